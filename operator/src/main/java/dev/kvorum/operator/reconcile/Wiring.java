@@ -9,8 +9,10 @@ import dev.kvorum.operator.observe.Observer;
 import dev.kvorum.operator.plan.Planner;
 import dev.kvorum.operator.plan.Site;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.config.ConfigurationServiceOverrider;
 import io.javaoperatorsdk.operator.api.config.InformerStoppedHandler;
+import io.quarkiverse.operatorsdk.runtime.QuarkusConfigurationService;
 import io.quarkiverse.operatorsdk.runtime.api.ConfigurationServiceCustomizer;
 import io.quarkus.arc.Unremovable;
 import io.quarkus.runtime.Quarkus;
@@ -35,6 +37,19 @@ public class Wiring {
                 settings.assignedUsers() ? Users.ASSIGNED : Users.OURS,
                 new Blueprint.Site(settings.namespace(), settings.adminPort()));
         return new ClusterLoop(observer, new Planner(site), actor, announcer, InstantSource.system());
+    }
+
+    /**
+     * Replaces the operator that the Quarkus extension would make. That one is stopped twice at the same time, by
+     * Quarkus and by a shutdown hook of its own. If the hook is faster, the other stop throws, Quarkus skips the rest
+     * of the shutdown, and the Lease is not released.
+     */
+    @Produces
+    @Singleton
+    Operator operator(QuarkusConfigurationService configuration, KVClusterReconciler reconciler) {
+        Operator operator = new Operator(configuration);
+        operator.register(reconciler);
+        return operator;
     }
 
     /** Configures the Java Operator SDK at start. The Quarkus extension would fix these settings at build time. */
