@@ -36,7 +36,7 @@ final class Layers {
      * Packages of the core on which all others may depend. Each of the other packages implements one feature and knows
      * no other feature; only {@code node} knows them all.
      */
-    private static final Set<String> FOUNDATION = Set.of("step", "wire", "ring", "version", "request");
+    private static final Set<String> FOUNDATION = Set.of("step", "wire", "ring", "version", "request", "lane", "shard");
 
     static final ArchRule CORE_KNOWS_ONLY_THE_JDK = classes()
             .that(resideInAPackage(CORE))
@@ -69,7 +69,7 @@ final class Layers {
             .that(resideInAnyPackage(foundation()))
             .should()
             .dependOnClassesThat(resideInAPackage(CORE).and(not(resideInAnyPackage(foundation()))))
-            .because("ring, version, request and wire are values and pure functions that every feature stands on")
+            .because("every feature stands on these packages")
             .allowEmptyShould(true);
 
     static final ArchRule ONLY_NODE_KNOWS_NODE = noClasses()

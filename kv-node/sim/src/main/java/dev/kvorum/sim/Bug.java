@@ -2,8 +2,8 @@ package dev.kvorum.sim;
 
 import dev.kvorum.core.authority.AuthorityFlaw;
 import dev.kvorum.core.consensus.ConsensusFlaw;
+import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.node.LoopFlaw;
-import dev.kvorum.core.replication.ReplicationFlaw;
 import dev.kvorum.sim.authority.AuthorityRun;
 import dev.kvorum.sim.course.Course;
 import dev.kvorum.sim.group.GroupFlaws;

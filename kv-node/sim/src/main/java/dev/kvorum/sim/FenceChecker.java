@@ -1,8 +1,8 @@
 package dev.kvorum.sim;
 
-import dev.kvorum.core.replication.ReplicationMessage;
-import dev.kvorum.core.replication.ReplicationMessage.WriteAck;
-import dev.kvorum.core.replication.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
+import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.sim.check.Violation;
 import dev.kvorum.sim.world.Node;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.kvorum.sim;
 
-import dev.kvorum.core.replication.Replication;
-import dev.kvorum.core.replication.Standing;
+import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Loss;
 import dev.kvorum.core.ring.NodeId;

@@ -1,14 +1,14 @@
 package dev.kvorum.sim;
 
-import dev.kvorum.core.replication.ReplicationMessage;
-import dev.kvorum.core.replication.ReplicationMessage.Detour;
-import dev.kvorum.core.replication.ReplicationMessage.Forward;
-import dev.kvorum.core.replication.ReplicationMessage.Forwarded;
-import dev.kvorum.core.replication.ReplicationMessage.PageAnswer;
-import dev.kvorum.core.replication.ReplicationMessage.ReadAnswer;
-import dev.kvorum.core.replication.ReplicationMessage.ReadReplica;
-import dev.kvorum.core.replication.ReplicationMessage.WriteAck;
-import dev.kvorum.core.replication.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationMessage.Detour;
+import dev.kvorum.core.lane.ReplicationMessage.Forward;
+import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
+import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
+import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
+import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;

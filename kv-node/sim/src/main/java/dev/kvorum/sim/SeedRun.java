@@ -1,6 +1,6 @@
 package dev.kvorum.sim;
 
-import dev.kvorum.core.replication.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;

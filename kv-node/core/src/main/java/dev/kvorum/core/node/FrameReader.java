@@ -1,7 +1,7 @@
 package dev.kvorum.core.node;
 
-import dev.kvorum.core.replication.ReplicationCodec;
-import dev.kvorum.core.replication.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationCodec;
+import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package dev.kvorum.core.node;
 
-import dev.kvorum.core.replication.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.request.ClientReply;
 
 /** What one event loop of a node hands over to another one. */

@@ -1,9 +1,9 @@
 package dev.kvorum.core.node;
 
+import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.membership.Member;
 import dev.kvorum.core.membership.MemberState;
 import dev.kvorum.core.membership.MembershipEffect;
-import dev.kvorum.core.replication.ReplicationInput;
 import dev.kvorum.core.ring.NodeId;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.kvorum.core.node;
 
-import dev.kvorum.core.replication.Standing;
+import dev.kvorum.core.lane.Standing;
 
 /** What a node's shell must do because of a {@link NodeInput}. */
 public sealed interface NodeEffect {

@@ -1,6 +1,6 @@
 package dev.kvorum.core.node;
 
-import dev.kvorum.core.replication.Standing;
+import dev.kvorum.core.lane.Standing;
 
 /** Everything that changes what a node may do with its data. */
 public sealed interface NodeInput {

@@ -1,5 +1,6 @@
 package dev.kvorum.core.node;
 
+import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.node.NodeEffect.KeepMerge;
 import dev.kvorum.core.node.NodeEffect.Settled;
 import dev.kvorum.core.node.NodeEffect.Shows;
@@ -16,7 +17,6 @@ import dev.kvorum.core.node.NodeInput.Resumed;
 import dev.kvorum.core.node.NodeInput.Suspended;
 import dev.kvorum.core.node.NodeInput.Waits;
 import dev.kvorum.core.node.NodeStanding.State;
-import dev.kvorum.core.replication.Standing;
 import dev.kvorum.core.step.Machine;
 import java.util.Arrays;
 import java.util.function.Consumer;

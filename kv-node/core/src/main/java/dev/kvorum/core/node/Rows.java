@@ -1,7 +1,7 @@
 package dev.kvorum.core.node;
 
 import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.replication.ReplicationInput.RingChanged;
+import dev.kvorum.core.lane.ReplicationInput.RingChanged;
 import dev.kvorum.core.ring.Ring;
 
 /** Turns the authority's state into the input that the replication machines of the same node need. */

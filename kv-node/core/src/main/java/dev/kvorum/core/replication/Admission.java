@@ -1,10 +1,13 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.replication.ReplicationEffect.Event;
+import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.shard.LongMap;
+import dev.kvorum.core.shard.Surroundings;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +35,7 @@ final class Admission {
     private record Early(Origin origin, ClientRequest request, long deadlineMs) {}
 
     private final Surroundings here;
-    private final LongMap<ClientOperation> operations;
+    final LongMap<ClientOperation> operations;
     private final List<Early> early = new ArrayList<>();
 
     Admission(Surroundings here, LongMap<ClientOperation> operations) {

@@ -2,6 +2,7 @@ package dev.kvorum.core.replication;
 
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.shard.Surroundings;
 
 /** A client request that this node is working on. It is answered exactly once. */
 abstract sealed class ClientOperation permits WriteOperation, ReadOperation, ForwardOperation {

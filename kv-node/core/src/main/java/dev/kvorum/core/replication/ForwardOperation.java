@@ -1,6 +1,6 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.replication.ReplicationMessage.Detour;
+import dev.kvorum.core.lane.ReplicationMessage.Detour;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.NodeId;

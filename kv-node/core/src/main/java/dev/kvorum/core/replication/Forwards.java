@@ -1,17 +1,21 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.lane.ReplicationFlaw;
+import dev.kvorum.core.lane.ReplicationMessage.Detour;
+import dev.kvorum.core.lane.ReplicationMessage.Forward;
+import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
+import dev.kvorum.core.lane.ReplicationMessage.NotHome;
+import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
 import dev.kvorum.core.replication.ForwardOperation.Way;
-import dev.kvorum.core.replication.ReplicationEffect.Event;
-import dev.kvorum.core.replication.ReplicationMessage.Detour;
-import dev.kvorum.core.replication.ReplicationMessage.Forward;
-import dev.kvorum.core.replication.ReplicationMessage.Forwarded;
-import dev.kvorum.core.replication.ReplicationMessage.NotHome;
-import dev.kvorum.core.replication.ReplicationMessage.Refused.Reason;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.LongMap;
+import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.Timers;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

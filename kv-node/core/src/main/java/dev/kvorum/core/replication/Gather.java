@@ -1,6 +1,6 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.replication.ReplicationMessage.Detail;
+import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.version.KvObject;

@@ -1,13 +1,19 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.lane.ReplicationFlaw;
+import dev.kvorum.core.lane.ReplicationMessage.Detail;
+import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
 import dev.kvorum.core.replication.Gather.Answer;
-import dev.kvorum.core.replication.LocalObjects.Look;
-import dev.kvorum.core.replication.ReplicationEffect.Event;
-import dev.kvorum.core.replication.ReplicationMessage.Detail;
-import dev.kvorum.core.replication.ReplicationMessage.ReadAnswer;
-import dev.kvorum.core.replication.ReplicationMessage.ReadReplica;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.shard.LocalObjects;
+import dev.kvorum.core.shard.LocalObjects.Look;
+import dev.kvorum.core.shard.LongMap;
+import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.Timers;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;

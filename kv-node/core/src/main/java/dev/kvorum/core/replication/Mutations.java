@@ -1,5 +1,6 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.Change;
 import dev.kvorum.core.request.ClientReply;
@@ -8,6 +9,7 @@ import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.shard.Surroundings;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;

@@ -1,9 +1,11 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.replication.ReplicationMessage.Detour;
-import dev.kvorum.core.replication.ReplicationMessage.Forwarded;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationMessage.Detour;
+import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.Surroundings;
 
 /** Where the answer to a request goes. */
 sealed interface Origin {

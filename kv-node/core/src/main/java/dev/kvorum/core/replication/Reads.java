@@ -1,11 +1,10 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.replication.LocalObjects.AfterStore;
-import dev.kvorum.core.replication.LocalObjects.Merge;
+import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.lane.ReplicationFlaw;
+import dev.kvorum.core.lane.ReplicationMessage.Detail;
+import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.replication.ReadOperation.Phase;
-import dev.kvorum.core.replication.ReplicationEffect.Event;
-import dev.kvorum.core.replication.ReplicationMessage.Detail;
-import dev.kvorum.core.replication.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.request.Achieved.Repair;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
@@ -14,6 +13,12 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.shard.LocalObjects;
+import dev.kvorum.core.shard.LocalObjects.AfterStore;
+import dev.kvorum.core.shard.LocalObjects.Merge;
+import dev.kvorum.core.shard.LongMap;
+import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.Timers;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Version;
 import java.util.ArrayDeque;

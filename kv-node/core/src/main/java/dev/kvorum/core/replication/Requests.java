@@ -1,12 +1,15 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.replication.ReplicationMessage.Detour;
-import dev.kvorum.core.replication.ReplicationMessage.NotHome;
+import dev.kvorum.core.lane.ReplicationFlaw;
+import dev.kvorum.core.lane.ReplicationMessage.Detour;
+import dev.kvorum.core.lane.ReplicationMessage.NotHome;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.Claim;
+import dev.kvorum.core.shard.Surroundings;
 
 /** Decides which node coordinates a request: this one, the shard's home, or another replica. */
 final class Requests {

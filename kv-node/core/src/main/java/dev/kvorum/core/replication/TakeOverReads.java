@@ -1,6 +1,8 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.shard.Surroundings;
 
 /** Decides how many other replicas a home must read before it overwrites a key. */
 final class TakeOverReads {

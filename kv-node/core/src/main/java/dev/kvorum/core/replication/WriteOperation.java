@@ -7,13 +7,15 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.shard.Claim;
+import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A client write that this node coordinates, from the queue of its key to the last acknowledgement. */
-final class WriteOperation extends ClientOperation implements LocalObjects.Modification {
+final class WriteOperation extends ClientOperation implements LocalObjects.ClientWrite {
 
     /** How far the write has got. Only in {@link #ACKING} can any part of it have been stored or sent. */
     enum Phase {

@@ -1,11 +1,11 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.replication.LocalObjects.AfterStore;
-import dev.kvorum.core.replication.LocalObjects.Look;
-import dev.kvorum.core.replication.ReplicationEffect.Event;
-import dev.kvorum.core.replication.ReplicationMessage.Detail;
-import dev.kvorum.core.replication.ReplicationMessage.WriteAck;
-import dev.kvorum.core.replication.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.lane.ReplicationFlaw;
+import dev.kvorum.core.lane.ReplicationMessage.Detail;
+import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
+import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.replication.WriteOperation.Phase;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.Achieved.Repair;
@@ -15,6 +15,13 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.shard.LiveView;
+import dev.kvorum.core.shard.LocalObjects;
+import dev.kvorum.core.shard.LocalObjects.AfterStore;
+import dev.kvorum.core.shard.LocalObjects.Look;
+import dev.kvorum.core.shard.LongMap;
+import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.Timers;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,22 +44,22 @@ final class Writes {
     private final Admission admission;
     private final TakeOverReads takeOverReads;
     private final Mutations mutations;
-    final Hints hints;
+    private final Coordinator.Unacknowledged unacknowledged;
 
     Writes(
             Surroundings here,
             LocalObjects objects,
             Gathers gathers,
-            LongMap<ClientOperation> operations,
-            Admission admission) {
+            Admission admission,
+            Coordinator.Unacknowledged unacknowledged) {
         this.here = here;
         this.objects = objects;
         this.gathers = gathers;
-        this.operations = operations;
+        this.operations = admission.operations;
         this.admission = admission;
         this.takeOverReads = new TakeOverReads(here);
         this.mutations = new Mutations(here);
-        this.hints = new Hints(here, objects);
+        this.unacknowledged = unacknowledged;
     }
 
     void start(WriteOperation write) {
@@ -141,7 +148,7 @@ final class Writes {
         WriteOperation lead = apply(first, null);
         WriteOperation last = first;
         for (int size = 1; size < GROUP_MOST; size++) {
-            WriteOperation next = objects.nextWrite(first.key());
+            WriteOperation next = (WriteOperation) objects.nextWrite(first.key());
             if (next == null || !mayFollow(next, lead)) {
                 break;
             }
@@ -389,7 +396,7 @@ final class Writes {
         if (--lead.open == 0) {
             operations.remove(lead.id);
             if (lead.isSent()) {
-                hints.onAnswered(lead);
+                unacknowledged.onAnswered(lead.id, lead.key(), lead.acked);
                 if (!lead.isHeldHere) {
                     objects.release(lead.key());
                 }

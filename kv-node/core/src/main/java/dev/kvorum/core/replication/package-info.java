@@ -11,9 +11,8 @@
  * never reported as an absent key. Once a write has been sent or handed to the store, a failure is reported as
  * {@code unknown}, not as {@code not_applied}.
  *
- * <p>A node runs one {@link dev.kvorum.core.replication.Replication} per {@link dev.kvorum.core.replication.Lane} of
- * shards. Imports {@code core.step}, {@code core.wire}, {@code core.ring}, {@code core.version} and
- * {@code core.request}.
+ * <p>Other packages see only {@link dev.kvorum.core.replication.Coordinator}. Imports {@code core.shard},
+ * {@code core.lane} and the values below them.
  */
 @NullMarked
 package dev.kvorum.core.replication;

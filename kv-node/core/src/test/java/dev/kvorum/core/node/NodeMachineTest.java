@@ -1,9 +1,9 @@
 package dev.kvorum.core.node;
 
-import static dev.kvorum.core.replication.Standing.DRAINING;
-import static dev.kvorum.core.replication.Standing.FENCED;
-import static dev.kvorum.core.replication.Standing.MERGING;
-import static dev.kvorum.core.replication.Standing.VOTING;
+import static dev.kvorum.core.lane.Standing.DRAINING;
+import static dev.kvorum.core.lane.Standing.FENCED;
+import static dev.kvorum.core.lane.Standing.MERGING;
+import static dev.kvorum.core.lane.Standing.VOTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.node.NodeStanding.State;
@@ -20,7 +20,7 @@ class NodeMachineTest {
         own.step(0, input, effects::add);
     }
 
-    private void requires(State shown, dev.kvorum.core.replication.Standing replicas) {
+    private void requires(State shown, dev.kvorum.core.lane.Standing replicas) {
         assertThat(own.shown().state()).isEqualTo(shown);
         assertThat(own.ofReplicas()).isEqualTo(replicas);
     }

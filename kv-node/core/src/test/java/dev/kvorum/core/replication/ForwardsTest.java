@@ -3,15 +3,20 @@ package dev.kvorum.core.replication;
 import static dev.kvorum.core.replication.OneOfThree.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.replication.ReplicationInput.Received;
-import dev.kvorum.core.replication.ReplicationMessage.Detour;
-import dev.kvorum.core.replication.ReplicationMessage.Forward;
-import dev.kvorum.core.replication.ReplicationMessage.Forwarded;
-import dev.kvorum.core.replication.ReplicationMessage.Refused;
+import dev.kvorum.core.lane.Pace;
+import dev.kvorum.core.lane.ReplicationConfig;
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput.Received;
+import dev.kvorum.core.lane.ReplicationMessage.Detour;
+import dev.kvorum.core.lane.ReplicationMessage.Forward;
+import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
+import dev.kvorum.core.lane.ReplicationMessage.Refused;
+import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.shard.Links;
 import dev.kvorum.core.version.Dot;
 import org.junit.jupiter.api.Test;
 

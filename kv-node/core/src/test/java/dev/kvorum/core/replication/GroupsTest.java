@@ -3,9 +3,10 @@ package dev.kvorum.core.replication;
 import static dev.kvorum.core.replication.OneOfThree.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.replication.ReplicationInput.Received;
-import dev.kvorum.core.replication.ReplicationMessage.WriteAck;
-import dev.kvorum.core.replication.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationInput.Received;
+import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
+import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.ConditionFailed;
 import dev.kvorum.core.request.ClientReply.Written;

@@ -3,9 +3,11 @@ package dev.kvorum.core.replication;
 import static dev.kvorum.core.replication.OneOfThree.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.replication.ReplicationInput.Received;
-import dev.kvorum.core.replication.ReplicationMessage.WriteAck;
-import dev.kvorum.core.replication.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.handoff.Hints;
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput.Received;
+import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
+import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.version.Version;
 import java.util.List;
 import org.junit.jupiter.api.Test;

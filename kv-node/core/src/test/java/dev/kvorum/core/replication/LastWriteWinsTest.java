@@ -2,7 +2,7 @@ package dev.kvorum.core.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.replication.ReplicationMessage.ReadReplica;
+import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketSettings.Conflict;
 import dev.kvorum.core.ring.BucketSettings.Mode;

@@ -3,10 +3,11 @@ package dev.kvorum.core.replication;
 import static dev.kvorum.core.replication.OneOfThree.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.replication.ReplicationInput.Received;
-import dev.kvorum.core.replication.ReplicationMessage.End;
-import dev.kvorum.core.replication.ReplicationMessage.PageAnswer;
-import dev.kvorum.core.replication.ReplicationMessage.PageRequest;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationInput.Received;
+import dev.kvorum.core.lane.ReplicationMessage.End;
+import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.PageRequest;
 import dev.kvorum.core.ring.Loss;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,8 @@ package dev.kvorum.core.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.lane.ReplicationCodec;
+import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;

@@ -1,9 +1,12 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.replication.ReplicationMessage.Detail;
-import dev.kvorum.core.replication.ReplicationMessage.End;
-import dev.kvorum.core.replication.ReplicationMessage.Refused;
-import dev.kvorum.core.replication.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.Pace;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationMessage.Detail;
+import dev.kvorum.core.lane.ReplicationMessage.End;
+import dev.kvorum.core.lane.ReplicationMessage.Refused;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;

@@ -2,7 +2,9 @@ package dev.kvorum.core.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.replication.ReplicationMessage.ReadReplica;
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
+import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.ring.Loss;
 import dev.kvorum.core.version.KvObject;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.membership.Contact;
 import dev.kvorum.core.membership.LocalNode;
 import dev.kvorum.core.membership.MemberView;
@@ -12,7 +13,6 @@ import dev.kvorum.core.membership.MembershipPacket;
 import dev.kvorum.core.membership.Seed;
 import dev.kvorum.core.membership.Transport;
 import dev.kvorum.core.node.MemberWatch;
-import dev.kvorum.core.replication.ReplicationInput;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.wire.MalformedException;
 import io.vertx.core.Future;

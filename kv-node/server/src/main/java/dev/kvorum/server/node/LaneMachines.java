@@ -1,9 +1,9 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.node.Lanes;
-import dev.kvorum.core.replication.Lane;
-import dev.kvorum.core.replication.Replication;
-import dev.kvorum.core.replication.ReplicationConfig;
+import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.ring.NodeId;
 import java.security.SecureRandom;
 import java.util.ArrayList;

@@ -1,18 +1,18 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput.LoadFailed;
+import dev.kvorum.core.lane.ReplicationInput.Loaded;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.node.LaneLoop;
 import dev.kvorum.core.node.Lanes;
 import dev.kvorum.core.node.LoopFlaw;
 import dev.kvorum.core.node.LoopInput;
+import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.node.Rows;
-import dev.kvorum.core.replication.Replication;
-import dev.kvorum.core.replication.ReplicationEffect;
-import dev.kvorum.core.replication.ReplicationEffect.Event;
-import dev.kvorum.core.replication.ReplicationInput;
-import dev.kvorum.core.replication.ReplicationInput.LoadFailed;
-import dev.kvorum.core.replication.ReplicationInput.Loaded;
-import dev.kvorum.core.replication.ReplicationMessage;
-import dev.kvorum.core.replication.ShardOutlook;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;

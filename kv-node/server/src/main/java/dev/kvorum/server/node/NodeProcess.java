@@ -1,5 +1,6 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.node.Lanes;
 import dev.kvorum.core.node.LoopInput;
 import dev.kvorum.core.node.NodeEffect;
@@ -7,8 +8,7 @@ import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.NodeMachine;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.NodeStanding.State;
-import dev.kvorum.core.replication.Replication;
-import dev.kvorum.core.replication.ReplicationInput;
+import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;

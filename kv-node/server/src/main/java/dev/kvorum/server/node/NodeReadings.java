@@ -1,7 +1,7 @@
 package dev.kvorum.server.node;
 
-import dev.kvorum.core.replication.Replication;
-import dev.kvorum.core.replication.ReplicationEffect.Event;
+import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.node.Replication;
 import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.storage.NodeStorage;

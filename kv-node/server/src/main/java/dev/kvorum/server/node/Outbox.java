@@ -1,7 +1,7 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.node.FrameWriter;
-import dev.kvorum.core.replication.ReplicationMessage;
 import dev.kvorum.core.ring.NodeId;
 import io.vertx.core.Context;
 import java.util.ArrayList;

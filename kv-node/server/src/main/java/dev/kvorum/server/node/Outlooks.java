@@ -1,7 +1,7 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.node.Lanes;
-import dev.kvorum.core.replication.ShardOutlook;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import java.util.List;

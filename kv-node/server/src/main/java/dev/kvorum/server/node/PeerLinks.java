@@ -2,8 +2,8 @@ package dev.kvorum.server.node;
 
 import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.authority.GreetingVerdict;
+import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.node.Lanes;
-import dev.kvorum.core.replication.ReplicationMessage;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;

@@ -1,12 +1,12 @@
 package dev.kvorum.server.node;
 
-import dev.kvorum.core.replication.ReplicationEffect;
-import dev.kvorum.core.replication.ReplicationInput;
-import dev.kvorum.core.replication.ReplicationInput.ScanFailed;
-import dev.kvorum.core.replication.ReplicationInput.Scanned;
-import dev.kvorum.core.replication.ReplicationInput.StoreFailed;
-import dev.kvorum.core.replication.ReplicationMessage.End;
-import dev.kvorum.core.replication.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput.ScanFailed;
+import dev.kvorum.core.lane.ReplicationInput.Scanned;
+import dev.kvorum.core.lane.ReplicationInput.StoreFailed;
+import dev.kvorum.core.lane.ReplicationMessage.End;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.version.KvObject;

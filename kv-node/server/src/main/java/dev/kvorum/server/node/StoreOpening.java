@@ -1,6 +1,6 @@
 package dev.kvorum.server.node;
 
-import dev.kvorum.core.replication.Standing;
+import dev.kvorum.core.lane.Standing;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Recovery;

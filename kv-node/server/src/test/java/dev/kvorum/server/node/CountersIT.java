@@ -2,7 +2,7 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.replication.ReplicationEffect.Event;
+import dev.kvorum.core.lane.ReplicationEffect.Event;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

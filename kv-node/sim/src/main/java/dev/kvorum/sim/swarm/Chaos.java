@@ -1,6 +1,6 @@
 package dev.kvorum.sim.swarm;
 
-import dev.kvorum.core.replication.Standing;
+import dev.kvorum.core.lane.Standing;
 import dev.kvorum.sim.course.Blows;
 import dev.kvorum.sim.world.Action;
 import dev.kvorum.sim.world.Cuts;

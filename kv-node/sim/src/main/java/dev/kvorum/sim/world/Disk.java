@@ -1,6 +1,6 @@
 package dev.kvorum.sim.world;
 
-import dev.kvorum.core.replication.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;

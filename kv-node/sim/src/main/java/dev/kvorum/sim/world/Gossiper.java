@@ -1,5 +1,6 @@
 package dev.kvorum.sim.world;
 
+import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.membership.LocalNode;
 import dev.kvorum.core.membership.Membership;
 import dev.kvorum.core.membership.MembershipCodec;
@@ -10,7 +11,6 @@ import dev.kvorum.core.membership.Profile;
 import dev.kvorum.core.membership.Seed;
 import dev.kvorum.core.membership.Transport;
 import dev.kvorum.core.node.MemberWatch;
-import dev.kvorum.core.replication.ReplicationInput;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.kvorum.sim.world;
 
-import dev.kvorum.core.replication.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.sim.world.Connection.End;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;

@@ -1,18 +1,18 @@
 package dev.kvorum.sim.world;
 
+import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.node.FrameReader;
 import dev.kvorum.core.node.FrameWriter;
 import dev.kvorum.core.node.LaneLoop;
 import dev.kvorum.core.node.Lanes;
 import dev.kvorum.core.node.LoopInput;
 import dev.kvorum.core.node.NodeInput;
-import dev.kvorum.core.replication.Lane;
-import dev.kvorum.core.replication.Replication;
-import dev.kvorum.core.replication.ReplicationEffect;
-import dev.kvorum.core.replication.ReplicationEffect.Event;
-import dev.kvorum.core.replication.ReplicationInput;
-import dev.kvorum.core.replication.ReplicationMessage;
-import dev.kvorum.core.replication.ShardOutlook;
+import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.Key;

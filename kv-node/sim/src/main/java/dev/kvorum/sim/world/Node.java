@@ -1,12 +1,12 @@
 package dev.kvorum.sim.world;
 
+import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.membership.Membership;
 import dev.kvorum.core.node.Lanes;
 import dev.kvorum.core.node.NodeInput;
-import dev.kvorum.core.replication.Lane;
-import dev.kvorum.core.replication.Replication;
-import dev.kvorum.core.replication.ReplicationInput;
-import dev.kvorum.core.replication.Standing;
+import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.NodeId;

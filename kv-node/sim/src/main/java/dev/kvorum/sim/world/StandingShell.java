@@ -1,10 +1,10 @@
 package dev.kvorum.sim.world;
 
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.node.NodeEffect;
 import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.NodeMachine;
-import dev.kvorum.core.replication.ReplicationInput;
-import dev.kvorum.core.replication.Standing;
 
 /**
  * Runs the state machine that decides whether this node may serve clients, vote in reads and coordinate writes, and

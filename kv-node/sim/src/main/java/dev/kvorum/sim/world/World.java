@@ -1,7 +1,7 @@
 package dev.kvorum.sim.world;
 
-import dev.kvorum.core.replication.ReplicationConfig;
-import dev.kvorum.core.replication.ReplicationEffect.Event;
+import dev.kvorum.core.lane.ReplicationConfig;
+import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Bootstrap;

@@ -1,8 +1,8 @@
 package dev.kvorum.sim.world;
 
+import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.membership.MembershipFlaw;
 import dev.kvorum.core.node.LoopFlaw;
-import dev.kvorum.core.replication.ReplicationFlaw;
 import java.util.EnumSet;
 import org.jspecify.annotations.Nullable;
 

@@ -1,0 +1,37 @@
+package dev.kvorum.core.lane;
+
+import java.util.EnumSet;
+
+/**
+ * The limits of a replication machine; a node has one for each {@link Lane}.
+ *
+ * @param hedgeAfterMs how long a read waits for a replica before it asks another one too; a lower value shortens the
+ *     slowest reads and costs more messages
+ * @param holdMs how long the answer "unknown" to a forwarded write is held back after the home disappeared. The other
+ *     nodes notice that within about 100 ms, so a client that then retries on another node finds a new home
+ * @param settledKeys how many keys a home remembers as read since it took over, a power of two; a forgotten key is read
+ *     again
+ * @param maxOperations requests in progress per machine before further ones are refused as overloaded
+ * @param flaws planted bugs; always empty except when the simulator checks that it finds them
+ */
+public record ReplicationConfig(
+        int hedgeAfterMs, int holdMs, int settledKeys, int maxOperations, EnumSet<ReplicationFlaw> flaws) {
+
+    public ReplicationConfig {
+        if (hedgeAfterMs < 1 || holdMs < 0 || maxOperations < 1) {
+            throw new IllegalArgumentException("replication limits must be positive");
+        }
+        if (Integer.bitCount(settledKeys) != 1) {
+            throw new IllegalArgumentException("settledKeys must be a power of two, not " + settledKeys);
+        }
+    }
+
+    /** The limits for production. */
+    public static ReplicationConfig standard() {
+        return new ReplicationConfig(50, 200, 1 << 15, 8_192, EnumSet.noneOf(ReplicationFlaw.class));
+    }
+
+    public boolean has(ReplicationFlaw flaw) {
+        return flaws.contains(flaw);
+    }
+}

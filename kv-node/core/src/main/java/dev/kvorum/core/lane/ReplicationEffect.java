@@ -1,0 +1,99 @@
+package dev.kvorum.core.lane;
+
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Durability;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.version.KvObject;
+import org.jspecify.annotations.Nullable;
+
+/** Everything that a replication machine may ask its shell to do. */
+public sealed interface ReplicationEffect {
+
+    /**
+     * Send the message to the node, at most once and in order. If it cannot be sent it is dropped, and nobody is told.
+     */
+    record Send(NodeId to, ReplicationMessage message) implements ReplicationEffect {}
+
+    /** Answer the client request that came with {@link ReplicationInput.Submit} and this id. */
+    record Reply(long requestId, ClientReply reply) implements ReplicationEffect {}
+
+    /**
+     * Write this object to the disk under the key. Objects must be written in the order in which they are emitted, so
+     * once a later one is durable, all earlier ones are too.
+     */
+    record Store(long storeId, Key key, KvObject object, Durability durability) implements ReplicationEffect {}
+
+    /**
+     * Several writes to one key were applied together, and only the last result is stored. This reports an intermediate
+     * result. The shell does nothing; the simulator's checkers need it to judge each write.
+     */
+    record Overwritten(Key key, KvObject object) implements ReplicationEffect {}
+
+    /**
+     * Read the object stored under the key. The result must reflect at least every store that was reported durable
+     * before.
+     */
+    record Load(long loadId, Key key) implements ReplicationEffect {}
+
+    /** Read the next page of a shard's objects in store order, beginning behind the given key. */
+    record Scan(long scanId, int shard, @Nullable Key after) implements ReplicationEffect {}
+
+    /**
+     * Another node has a newer entry of this shard, so this node's ring is outdated. The shell may fetch the newer ring
+     * at once; sooner or later the authority's log brings it anyway.
+     */
+    record RingBehind(NodeId ahead, int shard, long epoch) implements ReplicationEffect {}
+
+    /**
+     * This machine uses the ring of this epoch, and everything that it began under an earlier entry of a changed shard
+     * has ended or was refused. From now on it acknowledges, returns and stores nothing on behalf of an earlier entry.
+     * The shell reports this to the authority. Emitted once for each ring that the machine was given, in order.
+     */
+    record Settled(int lane, long epoch) implements ReplicationEffect {}
+
+    /**
+     * All shards of this machine were merged from enough other replicas. The node may vote in reads again once the
+     * machines of all lanes have reported this.
+     */
+    record Merged() implements ReplicationEffect {}
+
+    /**
+     * This node has copied all data of a shard of which it was an incomplete replica. The shell reports this to the
+     * authority, which makes the replica complete unless the shard has changed since.
+     *
+     * @param epoch of the shard's entry
+     */
+    record Rebuilt(int shard, long epoch) implements ReplicationEffect {}
+
+    /**
+     * An event for the counters.
+     *
+     * @param shard the shard concerned; any shard of the lane if all are concerned, -1 if none is
+     */
+    record Trace(Event event, int shard) implements ReplicationEffect {}
+
+    /** The events that are counted. */
+    enum Event {
+        FORWARDED,
+        FORWARDED_AGAIN,
+        TOOK_OVER,
+        TAKE_OVER_READ,
+        HEDGED,
+        REPAIRED,
+        REPAIR_REFUSED,
+        EPOCH_REFUSED,
+        EPOCH_AWAITED,
+        APPLIED_UNDER_OLDER_EPOCH,
+        EXPIRED,
+        REFUSED_OVERLOAD,
+        ACTOR_RENEWED,
+        /** This machine was paused for so long that another node may have acted as the home in its place. */
+        STOOD_STILL,
+        PAGE_MERGED,
+        /** A replica was sent the present object of a key because it had not acknowledged the last write. */
+        HINT_SENT,
+        /** Too many keys wait for replicas that are away, so one was forgotten. */
+        HINT_DROPPED
+    }
+}

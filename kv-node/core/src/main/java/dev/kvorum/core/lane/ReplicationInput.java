@@ -1,0 +1,101 @@
+package dev.kvorum.core.lane;
+
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.version.KvObject;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** What the shell passes to a replication machine: time, requests, messages, and answers from the store. */
+public sealed interface ReplicationInput {
+
+    /**
+     * Time has passed; the shell sends this input every 5 to 10 ms.
+     *
+     * @param wallMs the wall clock, which may jump, in milliseconds since 1970
+     */
+    record Tick(long wallMs) implements ReplicationInput {}
+
+    /** A client request. Answered by exactly one {@link ReplicationEffect.Reply} with the same id. */
+    record Submit(long requestId, ClientRequest request) implements ReplicationInput {}
+
+    /** A message from the machine of the same lane on another node. */
+    record Received(NodeId from, ReplicationMessage message) implements ReplicationInput {}
+
+    /** The object that {@link ReplicationEffect.Store} wrote under this id is as durable as asked. */
+    record Stored(long storeId) implements ReplicationInput {}
+
+    /**
+     * The {@link ReplicationEffect.Store} with this id failed or was refused. The object may or may not be on disk
+     * after a restart.
+     */
+    record StoreFailed(long storeId) implements ReplicationInput {}
+
+    /** The object that {@link ReplicationEffect.Load} asked for; {@link KvObject#ABSENT} if the key has none. */
+    record Loaded(long loadId, KvObject object) implements ReplicationInput {}
+
+    /**
+     * The key that {@link ReplicationEffect.Load} asked for could not be read, so it is not known whether it exists.
+     */
+    record LoadFailed(long loadId) implements ReplicationInput {}
+
+    /** One page of objects that {@link ReplicationEffect.Scan} asked for, in store order. */
+    record Scanned(long scanId, List<ReplicationMessage.StoredObject> objects, ReplicationMessage.End end)
+            implements ReplicationInput {}
+
+    /** The {@link ReplicationEffect.Scan} with this id failed. */
+    record ScanFailed(long scanId) implements ReplicationInput {}
+
+    /**
+     * The node uses a new ring: the first one, one with a higher epoch, or the present one with other buckets or
+     * rows. A ring with an older epoch is ignored. {@link ReplicationEffect.Settled} follows once all work begun
+     * under the previous ring has ended.
+     *
+     * @param buckets the settings of all buckets, at the index that {@link dev.kvorum.core.ring.Key#bucket()} refers
+     *     to; the list never shrinks
+     * @param rows of all shards, by number
+     * @param unsettled shards of which some replica may still act by an earlier entry
+     */
+    record RingChanged(Ring ring, List<BucketSettings> buckets, List<Row> rows, SortedSet<Integer> unsettled)
+            implements ReplicationInput {
+        public RingChanged {
+            buckets = List.copyOf(buckets);
+            rows = List.copyOf(rows);
+            unsettled = Collections.unmodifiableSortedSet(new TreeSet<>(unsettled));
+        }
+
+        /** A ring of which all replicas are complete. */
+        public RingChanged(Ring ring, List<BucketSettings> buckets) {
+            this(ring, buckets, ring.entries().stream().map(Row::whole).toList(), new TreeSet<>());
+        }
+    }
+
+    /** The other nodes that membership considers alive; replaces the previous set. */
+    record MembersChanged(SortedSet<NodeId> alive) implements ReplicationInput {}
+
+    /** The link to this node is open: messages pass in both directions from now on. */
+    record LinkOpened(NodeId node) implements ReplicationInput {}
+
+    /** The link to this node is closed. Messages are lost from now on, and some sent before may be lost too. */
+    record LinkClosed(NodeId node) implements ReplicationInput {}
+
+    /** This node has a new {@link Standing}, which says what it may do with its data. */
+    record StandingChanged(Standing standing) implements ReplicationInput {}
+
+    /**
+     * Other nodes may have considered this one dead: it had to refute a suspicion, or its loop paused for longer than a
+     * probe interval. Another replica may have acted as the home meanwhile.
+     */
+    record WasAway() implements ReplicationInput {}
+
+    /** The disk ran full. */
+    record DiskFull() implements ReplicationInput {}
+
+    /** The disk has room again. */
+    record DiskFreed() implements ReplicationInput {}
+}

@@ -1,0 +1,78 @@
+package dev.kvorum.core.node;
+
+import dev.kvorum.core.shard.LocalObjects;
+import dev.kvorum.core.shard.LocalObjects.AfterStore;
+import dev.kvorum.core.shard.LocalObjects.ClientWrite;
+import dev.kvorum.core.shard.LocalObjects.Look;
+import dev.kvorum.core.shard.LocalObjects.Merge;
+import dev.kvorum.core.shard.LocalObjects.Modification;
+import dev.kvorum.core.version.KvObject;
+
+/** Passes the results of look-ups and stores on to those parts of the machine that asked for them. */
+final class ObjectRouting implements LocalObjects.Listener {
+
+    private final Replication machine;
+
+    ObjectRouting(Replication machine) {
+        this.machine = machine;
+    }
+
+    @Override
+    public void onTurn(Modification modification, KvObject object) {
+        switch (modification) {
+            case ClientWrite write -> machine.coordinator.onTurn(write, object);
+            case Merge merge -> machine.replica.onTurn(merge, object);
+        }
+    }
+
+    @Override
+    public void onTurnFailed(Modification modification) {
+        switch (modification) {
+            case ClientWrite write -> machine.coordinator.onTurnFailed(write);
+            case Merge merge -> {
+                machine.replica.onTurnFailed(merge);
+                onNotDurable(merge.after());
+            }
+        }
+    }
+
+    @Override
+    public void onSeen(Look look, KvObject object) {
+        switch (look) {
+            case Look.ForGather gather -> machine.coordinator.onSeen(gather, object);
+            case Look.ForPeer peer -> machine.replica.onSeen(peer, object);
+            case Look.ForHint hint -> machine.hints.onSeen(hint, object);
+            case Look.ForCondition condition -> machine.coordinator.onSeen(condition, object);
+        }
+    }
+
+    @Override
+    public void onLookFailed(Look look) {
+        switch (look) {
+            case Look.ForGather gather -> machine.coordinator.onLookFailed(gather);
+            case Look.ForPeer peer -> machine.replica.onLookFailed(peer);
+            case Look.ForHint ignored -> {} // The key is repaired when it is read.
+            case Look.ForCondition condition -> machine.coordinator.onLookFailed(condition);
+        }
+    }
+
+    @Override
+    public void onDurable(AfterStore after) {
+        switch (after) {
+            case AfterStore.AckTo ack -> machine.replica.onDurable(ack);
+            case AfterStore.CountSelf(long operationId) -> machine.coordinator.onWriteDurable(operationId);
+            case AfterStore.CountRepair(long operationId) -> machine.coordinator.onRepairDurable(operationId);
+            case AfterStore.CountPage(long pullId) -> machine.pulls.onObjectMerged(pullId);
+        }
+    }
+
+    @Override
+    public void onNotDurable(AfterStore after) {
+        switch (after) {
+            case AfterStore.AckTo ack -> machine.replica.onNotDurable(ack);
+            case AfterStore.CountRepair(long operationId) -> machine.coordinator.onRepairNotDurable(operationId);
+            case AfterStore.CountPage(long pullId) -> machine.pulls.onFailed(pullId);
+            case AfterStore.CountSelf ignored -> {}
+        }
+    }
+}

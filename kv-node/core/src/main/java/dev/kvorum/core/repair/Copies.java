@@ -1,0 +1,232 @@
+package dev.kvorum.core.repair;
+
+import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.lane.ReplicationFlaw;
+import dev.kvorum.core.lane.ReplicationMessage.End;
+import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.PageRequest;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.request.Durability;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.LocalObjects;
+import dev.kvorum.core.shard.LocalObjects.AfterStore;
+import dev.kvorum.core.shard.LocalObjects.Merge;
+import dev.kvorum.core.shard.LongMap;
+import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.Timers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies whole shards from other replicas, page by page, and merges them into this node's data. Each shard is copied
+ * from as many complete replicas as together hold every acknowledged write. A replica can be copied from even if it is
+ * merging itself: only what it holds on its disk counts.
+ */
+final class Copies {
+
+    private static final int MOST_STREAMS = 4;
+    private static final int RETRY_MS = 500;
+
+    /** The copying of one shard from one other replica. */
+    private static final class Stream {
+        final long id;
+        final int shard;
+        final NodeId source;
+
+        @Nullable
+        Key after;
+
+        End end = End.MORE;
+        int unmerged;
+        int page;
+        int pageAtLastRetry = -1;
+        int silentRetries;
+
+        Stream(long id, int shard, NodeId source) {
+            this.id = id;
+            this.shard = shard;
+            this.source = source;
+        }
+    }
+
+    private final Surroundings here;
+    private final LocalObjects objects;
+    private final IntConsumer copied;
+    private final LongMap<Stream> streams = new LongMap<>();
+
+    /**
+     * Shards that must still be copied from further replicas, each with the replicas from which it has been merged
+     * already.
+     */
+    private final TreeMap<Integer, List<NodeId>> missing = new TreeMap<>();
+
+    /** @param copied is told each shard that was merged from enough replicas */
+    Copies(Surroundings here, LocalObjects objects, IntConsumer copied) {
+        this.here = here;
+        this.objects = objects;
+        this.copied = copied;
+    }
+
+    boolean isEmpty() {
+        return missing.isEmpty();
+    }
+
+    boolean has(int shard) {
+        return missing.containsKey(shard);
+    }
+
+    /** Copies this shard from its beginning, once {@link #openStreams} finds time for it. */
+    void add(int shard) {
+        missing.put(shard, new ArrayList<>(2));
+    }
+
+    /** Stops copying this shard. Returns false if it was not being copied. */
+    boolean remove(int shard) {
+        streams.inOrder().stream().filter(stream -> stream.shard == shard).forEach(stream -> streams.remove(stream.id));
+        return missing.remove(shard) != null;
+    }
+
+    void clear() {
+        missing.clear();
+        streams.inOrder().forEach(stream -> streams.remove(stream.id));
+    }
+
+    void openStreams() {
+        for (var shard : List.copyOf(missing.keySet())) {
+            if (streams.size() >= MOST_STREAMS) {
+                return;
+            }
+            if (!isStreaming(shard)) {
+                open(shard);
+            }
+        }
+    }
+
+    private boolean isStreaming(int shard) {
+        return streams.inOrder().stream().anyMatch(stream -> stream.shard == shard);
+    }
+
+    private void open(int shard) {
+        List<NodeId> merged = missing.getOrDefault(shard, List.of());
+        for (NodeId replica : here.table().row(shard).complete()) {
+            if (here.view().isLive(replica) && !merged.contains(replica)) {
+                Stream stream = new Stream(here.nextId(), shard, replica);
+                streams.put(stream.id, stream);
+                askNextPage(stream);
+                here.timers.at(here.nowMs() + RETRY_MS, stream.id, Timers.Cause.RETRY);
+                return;
+            }
+        }
+    }
+
+    private void askNextPage(Stream stream) {
+        here.send(
+                stream.source,
+                new PageRequest(stream.id, here.entry(stream.shard).epoch(), stream.shard, stream.after));
+    }
+
+    void onPage(NodeId from, PageAnswer page) {
+        Stream stream = streams.get(page.id());
+        if (stream == null || !from.equals(stream.source) || isUnexpected(page, stream)) {
+            return;
+        }
+        stream.page++;
+        stream.silentRetries = 0;
+        stream.end = page.objects().isEmpty() ? End.LAST : page.end();
+        stream.unmerged = page.objects().size();
+        if (stream.unmerged == 0) {
+            onPageMerged(stream);
+            return;
+        }
+        stream.after = page.objects().getLast().key();
+        for (StoredObject stored : page.objects()) {
+            objects.modify(new Merge(
+                    stored.key(),
+                    stored.object(),
+                    Durability.FSYNC,
+                    Long.MAX_VALUE,
+                    new AfterStore.CountPage(stream.id)));
+        }
+    }
+
+    private static boolean isUnexpected(PageAnswer page, Stream stream) {
+        return stream.unmerged > 0 || page.shard() != stream.shard || isRepeated(page, stream.after);
+    }
+
+    /** Whether this is the second answer to a question that was asked again. */
+    private static boolean isRepeated(PageAnswer page, @Nullable Key after) {
+        return after != null
+                && !page.objects().isEmpty()
+                && after.equals(page.objects().getLast().key());
+    }
+
+    void onObjectMerged(long streamId) {
+        Stream stream = streams.get(streamId);
+        if (stream != null && --stream.unmerged == 0) {
+            onPageMerged(stream);
+        }
+    }
+
+    private void onPageMerged(Stream stream) {
+        here.trace(Event.PAGE_MERGED, stream.shard);
+        if (stream.end == End.MORE) {
+            askNextPage(stream);
+            return;
+        }
+        streams.remove(stream.id);
+        List<NodeId> sources = missing.get(stream.shard);
+        if (sources != null) {
+            sources.add(stream.source);
+            if (sources.size() >= here.table().copySources(stream.shard)
+                    || here.config.has(ReplicationFlaw.REBUILT_FROM_ONE)) {
+                missing.remove(stream.shard);
+                copied.accept(stream.shard);
+            }
+        }
+        openStreams();
+    }
+
+    /**
+     * Called when a page could not be read or merged. The shard is copied again from its beginning, from any live
+     * replica.
+     */
+    void onFailed(long streamId) {
+        if (streams.remove(streamId) != null) {
+            here.timers.at(here.nowMs() + RETRY_MS, 0, Timers.Cause.RETRY);
+        }
+    }
+
+    /**
+     * Called from time to time while a shard is copied. If no page has arrived since the last call, asks for it again,
+     * less and less often: a slow disk may need seconds for a page. Only when the source cannot be reached is the shard
+     * copied again from its beginning. Returns whether the stream was known.
+     */
+    boolean onRetry(long streamId) {
+        Stream stream = streams.get(streamId);
+        if (stream == null) {
+            return false;
+        }
+        boolean isSilent = stream.pageAtLastRetry == stream.page && stream.unmerged == 0;
+        if (isSilent && !here.view().isLive(stream.source)) {
+            streams.remove(streamId);
+            return true;
+        }
+        if (isSilent && Integer.bitCount(++stream.silentRetries) == 1) {
+            askNextPage(stream);
+        }
+        stream.pageAtLastRetry = stream.page;
+        here.timers.at(here.nowMs() + RETRY_MS, streamId, Timers.Cause.RETRY);
+        return true;
+    }
+
+    /** Sets a timer for another try if no replica can be copied from at present. */
+    void retryIfIdle() {
+        if (streams.size() == 0 && !missing.isEmpty()) {
+            here.timers.at(here.nowMs() + RETRY_MS, 0, Timers.Cause.RETRY);
+        }
+    }
+}

@@ -1,0 +1,270 @@
+package dev.kvorum.core.replication;
+
+import dev.kvorum.core.lane.ReplicationFlaw;
+import dev.kvorum.core.lane.ReplicationMessage.Forward;
+import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
+import dev.kvorum.core.lane.ReplicationMessage.NotHome;
+import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.Refused;
+import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
+import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.Claim;
+import dev.kvorum.core.shard.LiveView;
+import dev.kvorum.core.shard.LocalObjects;
+import dev.kvorum.core.shard.LocalObjects.ClientWrite;
+import dev.kvorum.core.shard.LocalObjects.Look;
+import dev.kvorum.core.shard.LongMap;
+import dev.kvorum.core.shard.Replica;
+import dev.kvorum.core.shard.Settling;
+import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.version.KvObject;
+import java.util.List;
+
+/**
+ * Carries out the client requests of one lane. Passes each answer of a replica or the store, each timer and each change
+ * of the ring to the read, write or forwarded request that it concerns.
+ */
+public final class Coordinator implements Settling.Requests {
+
+    /** Hears of each write when its clients have their answers, and looks after replicas that still lack it. */
+    public interface Unacknowledged {
+        void onAnswered(long id, Key key, List<NodeId> acked);
+    }
+
+    private final Surroundings here;
+    private final Replica replica;
+    private final LongMap<ClientOperation> operations = new LongMap<>();
+    private final Admission admission;
+    private final Gathers gathers;
+    private final Writes writes;
+    private final Reads reads;
+    private final Forwards forwards;
+    private final Requests requests;
+
+    public Coordinator(Surroundings here, LocalObjects objects, Replica replica, Unacknowledged unacknowledged) {
+        this.here = here;
+        this.replica = replica;
+        admission = new Admission(here, operations);
+        gathers = new Gathers(here, objects, new GatherRouting());
+        writes = new Writes(here, objects, gathers, admission, unacknowledged);
+        reads = new Reads(here, objects, gathers, operations);
+        forwards = new Forwards(here, gathers, operations, admission);
+        requests = new Requests(here, admission, writes, reads, forwards);
+    }
+
+    public int operationsInFlight() {
+        return operations.size() + admission.waiting();
+    }
+
+    @Override
+    public boolean hasAny(Settling.Round round, long lastId) {
+        return operations.anyUpTo(lastId, operation -> round.concerns(operation.shard));
+    }
+
+    public void onSubmit(long requestId, ClientRequest request) {
+        requests.take(new Origin.Door(requestId), request);
+    }
+
+    /** Tries again the requests that wait for a home or for more live replicas. */
+    public void retryWaiting() {
+        requests.retryWaiting();
+    }
+
+    // ---- messages
+
+    public void onForward(NodeId from, Forward forward) {
+        ClientRequest request = forward.request();
+        if (!forwards.isFirst(from, forward)) {
+            replica.refuse(from, forward.id(), Reason.REPEATED);
+        } else if (!here.hasRing() || !mayTake(request)) {
+            replica.refuse(from, forward.id(), Reason.NOT_COMPLETE);
+        } else if (request.timeoutMs() <= 0) {
+            replica.refuse(from, forward.id(), Reason.EXPIRED);
+        } else {
+            requests.take(new Origin.Peer(from, forward.id(), forward.detour()), request);
+        }
+    }
+
+    /** A node that is stopping or incomplete must not coordinate a write, but can still say which node is the home. */
+    private boolean mayTake(ClientRequest request) {
+        int shard = here.shardOf(request.key());
+        boolean knowsHome = request.operation() instanceof Operation.Write && here.home(shard) != null && here.serves();
+        return (here.coordinates() && here.mayCoordinate(shard)) || (knowsHome && !here.homes.isSelf(shard));
+    }
+
+    public void onForwarded(NodeId from, Forwarded answer) {
+        forwards.onForwarded(from, answer);
+    }
+
+    public void onNotHome(NodeId from, NotHome answer) {
+        forwards.onNotHome(from, answer);
+    }
+
+    public void onReadAnswer(NodeId from, ReadAnswer answer) {
+        gathers.onAnswer(from, answer);
+    }
+
+    /** A new backer is sent the writes in progress again, because what it acknowledged before may not have counted. */
+    public void onBacked(Claim claim, NodeId backer) {
+        for (ClientOperation operation : operations.inOrder()) {
+            if (operation instanceof WriteOperation write
+                    && write.tenure == claim
+                    && write.isSent()
+                    && write.isDependent) {
+                writes.send(write, backer);
+            }
+        }
+    }
+
+    public void onAck(NodeId from, WriteAck ack) {
+        switch (operations.get(ack.id())) {
+            case WriteOperation write -> {
+                if (write.isFoundOn(from) || here.config.has(ReplicationFlaw.ANY_ACK_COUNTS)) {
+                    writes.onAck(from, write, ack);
+                }
+            }
+            case ReadOperation read -> reads.onRepaired(read, from);
+            case ForwardOperation ignored -> {}
+            case null -> {}
+        }
+    }
+
+    public void onRefused(NodeId from, Refused refused) {
+        switch (operations.get(refused.id())) {
+            case ReadOperation read -> reads.onRepairRefused(read, from);
+            case ForwardOperation forward -> forwards.onRefused(forward, from, refused.reason());
+            case WriteOperation ignored -> {}
+            case null -> gathers.onFailed(refused.id(), from);
+        }
+    }
+
+    // ---- timers
+
+    public void onDeadline(long operationId) {
+        switch (operations.get(operationId)) {
+            case WriteOperation write -> writes.onDeadline(write);
+            case ReadOperation read -> reads.onDeadline(read);
+            case ForwardOperation forward -> forwards.onDeadline(forward);
+            case null -> {}
+        }
+    }
+
+    public void onHedge(long gatherId) {
+        gathers.onHedge(gatherId);
+    }
+
+    public void onHeldLongEnough(long operationId) {
+        if (operations.get(operationId) instanceof ForwardOperation forward) {
+            forwards.onHeldLongEnough(forward);
+        }
+    }
+
+    /** Returns false if the timer belongs to no read in progress. */
+    public boolean onRetry(long operationId) {
+        if (operations.get(operationId) instanceof ReadOperation read) {
+            reads.onRepairLate(read);
+            return true;
+        }
+        return false;
+    }
+
+    // ---- changes of the ring and of the reachable nodes
+
+    public void onEntryChanged(int shard) {
+        for (ClientOperation operation : operations.inOrder()) {
+            if (operation.shard == shard) {
+                switch (operation) {
+                    case WriteOperation write -> writes.onEntryChanged(write);
+                    case ReadOperation read -> reads.onEntryChanged(read);
+                    case ForwardOperation ignored -> {}
+                }
+            }
+        }
+        gathers.onEntryChanged(shard);
+    }
+
+    public void onViewChanged(LiveView former) {
+        gathers.onViewChanged();
+        for (ClientOperation operation : operations.inOrder()) {
+            switch (operation) {
+                case WriteOperation write -> writes.onViewChanged(write, former);
+                case ReadOperation read -> reads.onViewChanged(read);
+                case ForwardOperation forward -> forwards.onViewChanged(forward);
+            }
+        }
+        requests.retryWaiting();
+    }
+
+    // ---- results of look-ups, stores and gathers
+
+    public void onTurn(ClientWrite write, KvObject object) {
+        writes.onTurn((WriteOperation) write, object);
+    }
+
+    public void onTurnFailed(ClientWrite write) {
+        writes.onTurnFailed((WriteOperation) write);
+    }
+
+    public void onSeen(Look.ForGather look, KvObject object) {
+        gathers.onSelf(look.gatherId(), object);
+    }
+
+    public void onSeen(Look.ForCondition look, KvObject object) {
+        if (operations.get(look.operationId()) instanceof WriteOperation write) {
+            writes.onConditionSeen(write, object);
+        }
+    }
+
+    public void onLookFailed(Look.ForGather look) {
+        gathers.onFailed(look.gatherId(), here.self);
+    }
+
+    public void onLookFailed(Look.ForCondition look) {
+        if (operations.get(look.operationId()) instanceof WriteOperation write) {
+            writes.onConditionUnseen(write);
+        }
+    }
+
+    public void onWriteDurable(long operationId) {
+        if (operations.get(operationId) instanceof WriteOperation write) {
+            writes.onSelfStored(write);
+        }
+    }
+
+    public void onRepairDurable(long operationId) {
+        if (operations.get(operationId) instanceof ReadOperation read) {
+            reads.onRepaired(read, here.self);
+        }
+    }
+
+    public void onRepairNotDurable(long operationId) {
+        if (operations.get(operationId) instanceof ReadOperation read) {
+            reads.onRepairRefused(read, here.self);
+        }
+    }
+
+    private final class GatherRouting implements Gathers.Listener {
+
+        @Override
+        public void onGathered(Gather gather) {
+            switch (gather.owner) {
+                case ReadOperation read -> reads.onGathered(read, gather);
+                case WriteOperation write -> writes.onGathered(write, gather);
+                case ForwardOperation ignored -> throw new IllegalStateException("a forward gathers nothing");
+            }
+        }
+
+        @Override
+        public void onGatherFailed(Gather gather) {
+            switch (gather.owner) {
+                case ReadOperation read -> reads.onGatherFailed(read, gather);
+                case WriteOperation write -> writes.onGatherFailed(write);
+                case ForwardOperation ignored -> throw new IllegalStateException("a forward gathers nothing");
+            }
+        }
+    }
+}

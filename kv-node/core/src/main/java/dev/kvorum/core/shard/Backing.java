@@ -1,0 +1,140 @@
+package dev.kvorum.core.shard;
+
+import dev.kvorum.core.lane.ReplicationFlaw;
+import dev.kvorum.core.lane.ReplicationMessage.NotHome;
+import dev.kvorum.core.lane.ReplicationMessage.Yield;
+import dev.kvorum.core.lane.ReplicationMessage.Yielded;
+import dev.kvorum.core.ring.NodeId;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * As a replica, backs one home of each shard at a time: the one that this node itself considers the home.
+ *
+ * <p>While a home that this node backs can be reached, no other one is backed, until the first says that it has
+ * stopped. If it has been silent, or another node has been the home in this node's view for {@link
+ * Claims#MOST_WAIT_MS}, this node tells it that it is not backed any more. Links preserve the order of messages, so the
+ * former home hears that before any acknowledgement of this node that the next home may not know of.
+ */
+final class Backing {
+
+    private record Backed(NodeId home, long claim) {}
+
+    private record Question(int shard, NodeId asker) implements Comparable<Question> {
+        @Override
+        public int compareTo(Question that) {
+            return shard != that.shard ? Integer.compare(shard, that.shard) : asker.compareTo(that.asker);
+        }
+    }
+
+    /** A node that wants to be backed, and the other home that it was told of last. */
+    private record Asked(Yield claim, @Nullable NodeId told, long sinceMs, long untilMs) {}
+
+    private final Surroundings here;
+    private final Links links;
+    private final TreeMap<Integer, Backed> backed = new TreeMap<>();
+    private final TreeMap<Question, Asked> asked = new TreeMap<>();
+
+    /** When each former home that did not say that it has stopped must have noticed that it was left, by shard. */
+    private final TreeMap<Integer, Long> stoppedMs = new TreeMap<>();
+
+    Backing(Surroundings here, Links links) {
+        this.here = here;
+        this.links = links;
+    }
+
+    void onYield(NodeId from, Yield claim) {
+        if (claim.shard() < 0 || claim.shard() >= here.ring().shards()) {
+            return;
+        }
+        long untilMs = here.nowMs() + 2 * Claims.MOST_WAIT_MS;
+        asked.compute(
+                new Question(claim.shard(), from),
+                (key, former) -> former != null && former.claim.id() == claim.id()
+                        ? new Asked(claim, former.told, former.sinceMs, untilMs)
+                        : new Asked(claim, null, here.nowMs(), untilMs));
+    }
+
+    /** Called when the given node has stopped being the home. Everything that it wrote has arrived before that. */
+    void onStopped(NodeId home, int shard) {
+        Backed former = backed.get(shard);
+        if (former != null && former.home.equals(home)) {
+            backed.remove(shard);
+        }
+        asked.remove(new Question(shard, home));
+    }
+
+    /**
+     * Called when the link to a node was closed or is a new one. Acknowledgements that this node sent before do not
+     * reach it any more, and the node does not count later ones until it is backed anew.
+     */
+    void onLinkChanged(NodeId node) {
+        backed.entrySet().removeIf(entry -> {
+            boolean isLeft = entry.getValue().home.equals(node);
+            if (isLeft) {
+                leave(entry.getKey());
+            }
+            return isLeft;
+        });
+        asked.keySet().removeIf(question -> question.asker.equals(node));
+    }
+
+    private void leave(int shard) {
+        stoppedMs.put(shard, here.nowMs() + Claims.MOST_WAIT_MS);
+    }
+
+    /**
+     * From when on no former home makes new writes. A home that cannot hear its backers any more notices that within a
+     * second. An increment that it makes until then is not acknowledged, but stays on its disk. If it were later than
+     * those of the next home, it would count as the newest value once both nodes meet again.
+     */
+    long formerStoppedMs(int shard) {
+        return stoppedMs.getOrDefault(shard, 0L);
+    }
+
+    /** Answers the questions that can be answered by now. */
+    void answer() {
+        asked.values().removeIf(question -> question.untilMs < here.nowMs());
+        List.copyOf(asked.keySet()).forEach(this::answer);
+    }
+
+    private void answer(Question question) {
+        Asked waiting = asked.get(question);
+        int shard = question.shard;
+        if (waiting == null
+                || shard >= here.ring().shards()
+                || here.entry(shard).epoch() != waiting.claim.epoch()) {
+            return;
+        }
+        NodeId home = here.home(shard);
+        if (question.asker.equals(home)) {
+            if (back(shard, question.asker, waiting.claim.id(), waiting.sinceMs)) {
+                asked.remove(question);
+                here.send(question.asker, new Yielded(waiting.claim.id(), shard));
+            }
+        } else if (home != null && !home.equals(waiting.told)) {
+            asked.put(question, new Asked(waiting.claim, home, waiting.sinceMs, waiting.untilMs));
+            here.send(question.asker, new NotHome(waiting.claim.id(), home));
+        }
+    }
+
+    /**
+     * Backs this claim, unless another home may still rely on this node.
+     *
+     * @param sinceMs when the claim was first heard of
+     */
+    boolean back(int shard, NodeId home, long claim, long sinceMs) {
+        Backed former = backed.get(shard);
+        if (former != null && !former.home.equals(home) && !here.config.has(ReplicationFlaw.BACKS_TWO_HOMES)) {
+            boolean mayStop = links.serves(former.home) && here.nowMs() - sinceMs < Claims.MOST_WAIT_MS;
+            if (former.home.equals(here.self) || mayStop) {
+                return false;
+            }
+            here.send(former.home, new NotHome(former.claim, home));
+            leave(shard);
+        }
+        backed.put(shard, new Backed(home, claim));
+        return true;
+    }
+}

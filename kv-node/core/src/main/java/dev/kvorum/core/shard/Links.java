@@ -1,0 +1,197 @@
+package dev.kvorum.core.shard;
+
+import dev.kvorum.core.lane.Pace;
+import dev.kvorum.core.lane.ReplicationMessage.Probe;
+import dev.kvorum.core.lane.ReplicationMessage.ProbeAnswer;
+import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.RingNode;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Keeps track of which other nodes can take requests: membership says they are alive, their link is open and answers,
+ * and their data allow them to serve.
+ *
+ * <p>Membership takes seconds to suspect a node. This class notices at once when a link closes, and after
+ * {@link #SILENT_MS} when a probe is not answered. The only consequence is that requests go to other nodes.
+ */
+public final class Links {
+
+    /** How long a peer may leave a probe unanswered before requests go elsewhere. */
+    public static final int SILENT_MS = 500;
+
+    private static final int PROBE_EVERY_MS = 100;
+
+    /**
+     * If a tick comes more than this after the last one, this node itself paused, and the silence of its peers proves
+     * nothing.
+     */
+    private static final int OWN_PAUSE_MS = 250;
+
+    private static final class Peer {
+        boolean open;
+        boolean silent;
+        Standing standing = Standing.STARTING;
+        Pace pace = Pace.WARMING_UP;
+        long waitingSinceMs = -1;
+    }
+
+    private final Surroundings here;
+    private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
+    private TreeSet<NodeId> alive = new TreeSet<>();
+    private long lastProbeMs = Long.MIN_VALUE / 2;
+    private long lastTickMs = Long.MIN_VALUE / 2;
+    private Pace toldPace = Pace.WARMING_UP;
+    private boolean changed;
+
+    public Links(Surroundings here) {
+        this.here = here;
+    }
+
+    public void onAlive(SortedSet<NodeId> members) {
+        alive = new TreeSet<>(members);
+        changed = true;
+    }
+
+    public void onRingChanged() {
+        changed = true;
+    }
+
+    void onOpened(NodeId node) {
+        changed = true;
+        Peer peer = peer(node);
+        peer.open = true;
+        peer.silent = false;
+        peer.waitingSinceMs = -1;
+        // The peer may be a new process. What the old one said about itself no longer counts.
+        peer.standing = Standing.STARTING;
+        peer.pace = Pace.WARMING_UP;
+        probe(node, peer);
+    }
+
+    void onClosed(NodeId node) {
+        changed = true;
+        Peer peer = peer(node);
+        peer.open = false;
+        peer.standing = Standing.STARTING;
+    }
+
+    public void onHeard(NodeId node) {
+        Peer peer = peer(node);
+        peer.waitingSinceMs = -1;
+        changed |= peer.silent;
+        peer.silent = false;
+    }
+
+    public void onProbe(NodeId from, Probe probe) {
+        here.clocks.told(from, here.nowMs(), probe.wallMs());
+        become(peer(from), probe.standing(), probe.pace());
+        here.send(from, new ProbeAnswer(probe.id(), here.standing(), here.pace(), ownWallMs()));
+    }
+
+    public void onProbeAnswer(NodeId from, ProbeAnswer answer) {
+        here.clocks.told(from, here.nowMs(), answer.wallMs());
+        become(peer(from), answer.standing(), answer.pace());
+    }
+
+    private long ownWallMs() {
+        return here.clocks.ownMs(here.nowMs());
+    }
+
+    private void become(Peer peer, Standing standing, Pace pace) {
+        changed |= peer.standing != standing || peer.pace != pace;
+        peer.standing = standing;
+        peer.pace = pace;
+    }
+
+    public void onTick() {
+        long nowMs = here.nowMs();
+        if (nowMs - lastTickMs > OWN_PAUSE_MS) {
+            peers.values().forEach(peer -> peer.waitingSinceMs = -1);
+        }
+        lastTickMs = nowMs;
+        if (nowMs - lastProbeMs >= PROBE_EVERY_MS) {
+            lastProbeMs = nowMs;
+            probeAll();
+        }
+        for (Peer peer : peers.values()) {
+            if (!peer.silent && peer.waitingSinceMs >= 0 && nowMs - peer.waitingSinceMs >= SILENT_MS) {
+                peer.silent = true;
+                changed = true;
+            }
+        }
+    }
+
+    /** Tells every peer if this node has become steady or is warming up again, before this step sends anything else. */
+    public void tellPace() {
+        if (here.pace() != toldPace) {
+            toldPace = here.pace();
+            probeAll();
+        }
+    }
+
+    /** Tells every connected peer now what this node may do with its data, and whether it runs steadily. */
+    public void probeAll() {
+        for (var entry : peers.entrySet()) {
+            if (entry.getValue().open) {
+                probe(entry.getKey(), entry.getValue());
+            }
+        }
+    }
+
+    /** Whether {@link #view} may return something else than at its last call. */
+    public boolean hasChanged() {
+        return changed;
+    }
+
+    public LiveView view() {
+        changed = false;
+        return new LiveView(
+                those(this::isLive),
+                those(node -> isLive(node) && peer(node).pace == Pace.STEADY),
+                those(node -> isLive(node) && here.votes(peer(node).standing)),
+                those(this::isOpen),
+                those(node -> isOpen(node) && here.votes(peer(node).standing)));
+    }
+
+    private SortedSet<NodeId> those(Predicate<NodeId> chosen) {
+        TreeSet<NodeId> those = new TreeSet<>();
+        if (here.hasRing()) {
+            for (RingNode node : here.ring().nodes()) {
+                if (chosen.test(node.id())) {
+                    those.add(node.id());
+                }
+            }
+        }
+        return those;
+    }
+
+    /** Whether that node can be reached and may still be working on writes, even if it is about to stop. */
+    boolean serves(NodeId node) {
+        Peer peer = peer(node);
+        return peer.open && !peer.silent && (isOpen(node) || peer.standing == Standing.DRAINING);
+    }
+
+    private boolean isLive(NodeId node) {
+        return isOpen(node) && !peer(node).silent && alive.contains(node);
+    }
+
+    private boolean isOpen(NodeId node) {
+        Peer peer = peer(node);
+        return peer.open && (here.votes(peer.standing) || peer.standing == Standing.MERGING);
+    }
+
+    private void probe(NodeId node, Peer peer) {
+        if (peer.waitingSinceMs < 0) {
+            peer.waitingSinceMs = here.nowMs();
+        }
+        here.send(node, new Probe(here.nextId(), here.standing(), here.pace(), ownWallMs()));
+    }
+
+    private Peer peer(NodeId node) {
+        return peers.computeIfAbsent(node, unknown -> new Peer());
+    }
+}

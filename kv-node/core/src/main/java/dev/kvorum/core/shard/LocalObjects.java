@@ -1,0 +1,382 @@
+package dev.kvorum.core.shard;
+
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationFlaw;
+import dev.kvorum.core.lane.ReplicationMessage.Detail;
+import dev.kvorum.core.request.Durability;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.version.KvObject;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The current objects of this lane's shards on this node. Looks first at objects that are still on their way to the
+ * disk (the pending map), then at the store, which is the database on the disk.
+ *
+ * <p>Modifications of a key run one at a time, in the order in which they arrive. While two objects of a key are on
+ * their way to the disk, the next client write also waits until one of them has arrived or is
+ * {@linkplain #release released}. Writes that come meanwhile can then be applied together and stored once. A read that
+ * finds a pending object waits until it is durable; otherwise a client could see a value that a crash then takes back.
+ */
+public final class LocalObjects {
+
+    /** A task in the queue of a key. The tasks of one key run one after the other. */
+    sealed interface Turn permits Modification, Reach {
+        Key key();
+    }
+
+    /** A task that reads the object of a key, changes it and stores the result. */
+    public sealed interface Modification extends Turn permits ClientWrite, Merge {}
+
+    /** A write of a client that this node coordinates. */
+    public non-sealed interface ClientWrite extends Modification {}
+
+    /** A task that changes nothing. When its turn comes, everything that was queued for the key before it has run. */
+    record Reach(Key key, Settling.Milestone milestone) implements Turn {}
+
+    /** Merges an object that came from another replica into the local one, then continues with {@code after}. */
+    public record Merge(Key key, KvObject incoming, Durability durability, long deadlineMs, AfterStore after)
+            implements Modification {}
+
+    /** A look at the object of a key, without changing it. */
+    public sealed interface Look {
+        Key key();
+
+        record ForGather(long gatherId, Key key) implements Look {}
+
+        record ForPeer(NodeId from, long id, Key key, Detail detail, long deadlineMs) implements Look {}
+
+        /** Shows a replica the object of which it has not acknowledged the last write ({@code Hints}). */
+        record ForHint(NodeId replica, Key key) implements Look {}
+
+        /** Shows a client the state for which the condition of its write failed, once that state is durable. */
+        record ForCondition(long operationId, Key key) implements Look {}
+    }
+
+    /** What to do once an object that was handed to the store is durable. */
+    public sealed interface AfterStore {
+        /** For a client write: count the coordinator's own replica among those that hold the write. */
+        record CountSelf(long operationId) implements AfterStore {}
+
+        /** For a write from another node: acknowledge it to that node. */
+        record AckTo(NodeId node, long id, int shard, long epoch) implements AfterStore {}
+
+        /** For a read that repairs replicas: count the reader's own replica among those that hold the merged state. */
+        record CountRepair(long operationId) implements AfterStore {}
+
+        /**
+         * For a page of objects that this node copies from another replica: count one object as merged ({@code Pulls}).
+         */
+        record CountPage(long pullId) implements AfterStore {}
+    }
+
+    /** Receives the objects that were read, and hears when an object is durable or could not be written. */
+    public interface Listener {
+        void onTurn(Modification modification, KvObject object);
+
+        void onTurnFailed(Modification modification);
+
+        void onSeen(Look look, KvObject object);
+
+        void onLookFailed(Look look);
+
+        void onDurable(AfterStore after);
+
+        void onNotDurable(AfterStore after);
+    }
+
+    private static final class Submitted {
+        final Key key;
+        final KvObject object;
+        final List<AfterStore> afters = new ArrayList<>(1);
+
+        @Nullable
+        List<Look> looks;
+
+        /** The previous object of this key, if it was still on its way to the disk when this one was handed over. */
+        @Nullable
+        Submitted former;
+
+        /** The next client write of this key. It waits until this object has reached the disk. */
+        @Nullable
+        ClientWrite next;
+
+        boolean ended;
+
+        Submitted(Key key, KvObject object) {
+            this.key = key;
+            this.object = object;
+        }
+    }
+
+    private final Surroundings here;
+    private final Listener listener;
+    private final LongMap<Submitted> submitted = new LongMap<>();
+    private final Map<Key, Submitted> pending = new HashMap<>();
+    private final Map<Key, ArrayDeque<Turn>> turns = new LinkedHashMap<>();
+    private final ArrayDeque<Turn> ready = new ArrayDeque<>();
+    private final LongMap<Modification> loadingTurns = new LongMap<>();
+    private final LongMap<Look> loadingLooks = new LongMap<>();
+    private long newestUnsynced;
+
+    public LocalObjects(Surroundings here, Listener listener) {
+        this.here = here;
+        this.listener = listener;
+    }
+
+    public int pendingStores() {
+        return submitted.size();
+    }
+
+    /** Puts the modification into the queue of its key. If none is in progress, it starts at the end of this step. */
+    public void modify(Modification modification) {
+        ArrayDeque<Turn> queue = turns.get(modification.key());
+        if (queue == null) {
+            turns.put(modification.key(), new ArrayDeque<>(0));
+            ready.add(modification);
+        } else {
+            queue.add(modification);
+        }
+    }
+
+    /** The next entry in the queue of this key if it is a client write; null otherwise. */
+    public @Nullable ClientWrite nextWrite(Key key) {
+        return Objects.requireNonNull(turns.get(key)).peek() instanceof ClientWrite next ? next : null;
+    }
+
+    /**
+     * Removes the write that {@link #nextWrite} returned from the queue, because it is applied together with the
+     * modification in progress.
+     */
+    public void takeNextWrite(Key key) {
+        Objects.requireNonNull(turns.get(key)).remove();
+    }
+
+    /**
+     * Lets the next write of this key start although earlier objects are still on their way to this node's disk. Called
+     * once the clients of the newest write have their answers, so that a slow disk on this node does not delay the next
+     * ones.
+     */
+    public void release(Key key) {
+        Submitted newest = pending.get(key);
+        if (newest != null && newest.former != null) {
+            end(newest.former);
+        }
+    }
+
+    /**
+     * Notes that the next client write of the key need not wait for this object to reach the disk, and lets it start.
+     */
+    private void end(Submitted store) {
+        store.ended = true;
+        store.former = null;
+        if (store.next != null) {
+            ready.add(store.next);
+            store.next = null;
+        }
+    }
+
+    /** Ends the modification in progress on this key, so that the next one in its queue can start. */
+    public void finish(Key key) {
+        ArrayDeque<Turn> queue = Objects.requireNonNull(turns.get(key));
+        Turn next = queue.poll();
+        if (next == null) {
+            turns.remove(key);
+        } else {
+            ready.add(next);
+        }
+    }
+
+    /**
+     * Starts every modification whose turn has come. Called once at the end of each step; a loop instead of recursion,
+     * so that a long queue cannot overflow the stack.
+     */
+    public void runReady() {
+        for (Turn next = ready.poll(); next != null; next = ready.poll()) {
+            switch (next) {
+                case Modification modification -> begin(modification);
+                case Reach(Key key, Settling.Milestone milestone) -> {
+                    milestone.reach();
+                    finish(key);
+                }
+            }
+        }
+    }
+
+    private void begin(Modification modification) {
+        Submitted newest = newest(modification.key());
+        Submitted former = newest == null ? null : newest.former;
+        if (former != null && !former.ended && modification instanceof ClientWrite write) {
+            former.next = write;
+        } else if (newest != null) {
+            listener.onTurn(modification, newest.object);
+        } else {
+            long loadId = here.nextId();
+            loadingTurns.put(loadId, modification);
+            here.emit(new ReplicationEffect.Load(loadId, modification.key()));
+        }
+    }
+
+    // ---- work begun before the replicas of a shard changed
+
+    /** Puts a marker for a ring change at the end of each queue of modifications that belongs to a changed shard. */
+    void mark(Settling.Round round) {
+        turns.forEach((key, queue) -> {
+            if (round.concerns(here.shardOf(key))) {
+                queue.add(new Reach(key, round.milestone()));
+            }
+        });
+    }
+
+    boolean hasLooks(Settling.Round round, long lastId) {
+        return loadingLooks.anyUpTo(lastId, look -> round.concerns(here.shardOf(look.key())));
+    }
+
+    boolean hasStores(Settling.Round round, long lastId) {
+        return submitted.anyUpTo(lastId, store -> round.concerns(here.shardOf(store.key)));
+    }
+
+    public void look(Look look) {
+        Submitted newest = newest(look.key());
+        if (newest == null) {
+            long loadId = here.nextId();
+            loadingLooks.put(loadId, look);
+            here.emit(new ReplicationEffect.Load(loadId, look.key()));
+        } else if (here.config.has(ReplicationFlaw.SHOW_BEFORE_STORED)) {
+            listener.onSeen(look, newest.object);
+        } else {
+            if (newest.looks == null) {
+                newest.looks = new ArrayList<>(2);
+            }
+            newest.looks.add(look);
+        }
+    }
+
+    public void store(Key key, KvObject object, Durability durability, AfterStore after) {
+        long storeId = here.nextId();
+        Submitted entry = new Submitted(key, object);
+        entry.afters.add(after);
+        submitted.put(storeId, entry);
+        entry.former = pending.put(key, entry);
+        if (durability == Durability.OS) {
+            newestUnsynced = storeId;
+        }
+        here.emit(new ReplicationEffect.Store(storeId, key, object, durability));
+    }
+
+    /**
+     * Continues with {@code after} once the present object of the key is as durable as asked. Writes the object again
+     * only if a crash could still remove it, because an earlier write to the disk was not synced or failed.
+     */
+    void whenDurable(Key key, KvObject object, Durability durability, AfterStore after) {
+        if (durability == Durability.FSYNC && newestUnsynced != 0) {
+            store(key, object, durability, after);
+            return;
+        }
+        Submitted newest = newest(key);
+        if (newest == null) {
+            listener.onDurable(after);
+        } else {
+            newest.afters.add(after);
+        }
+    }
+
+    public void onStored(long storeId) {
+        Submitted entry = submitted.remove(storeId);
+        if (entry == null) {
+            return;
+        }
+        if (storeId > newestUnsynced) {
+            newestUnsynced = 0;
+        }
+        pending.remove(entry.key, entry);
+        end(entry);
+        entry.afters.forEach(listener::onDurable);
+        if (entry.looks != null) {
+            entry.looks.forEach(look -> listener.onSeen(look, entry.object));
+        }
+    }
+
+    public void onStoreFailed(long storeId) {
+        Submitted entry = submitted.remove(storeId);
+        if (entry == null) {
+            return;
+        }
+        if (pending.remove(entry.key, entry)) {
+            uncover(entry.key);
+        }
+        end(entry);
+        // The object may be on the disk all the same, but until a later write is durable, a crash can remove it.
+        newestUnsynced = here.nextId();
+        if (!here.config.has(ReplicationFlaw.ACTOR_OUTLIVES_FAILED_STORE)) {
+            here.renewActor();
+        }
+        entry.afters.forEach(listener::onNotDurable);
+        if (entry.looks != null) {
+            entry.looks.forEach(this::look);
+        }
+    }
+
+    /**
+     * Called when the newest object of a key could not be written. If an older one is still on its way to the disk, the
+     * next modification must build on that one.
+     */
+    private void uncover(Key key) {
+        for (Submitted older : submitted.inOrder()) {
+            if (older.key.equals(key)) {
+                pending.put(key, older);
+            }
+        }
+    }
+
+    public void onLoaded(long loadId, KvObject object) {
+        Look look = loadingLooks.remove(loadId);
+        if (look != null) {
+            showLoaded(look, object);
+            return;
+        }
+        Modification modification = loadingTurns.remove(loadId);
+        if (modification != null) {
+            listener.onTurn(modification, object);
+        }
+    }
+
+    /**
+     * Reports an object that was read from the disk. If the key was modified meanwhile, the object may not be durable
+     * yet, so the read is repeated and waits until the newest object is.
+     */
+    private void showLoaded(Look look, KvObject object) {
+        if (newest(look.key()) == null) {
+            listener.onSeen(look, object);
+        } else {
+            look(look);
+        }
+    }
+
+    public void onLoadFailed(long loadId) {
+        if (here.config.has(ReplicationFlaw.FAILED_READ_IS_ABSENT)) {
+            onLoaded(loadId, KvObject.ABSENT);
+            return;
+        }
+        Look look = loadingLooks.remove(loadId);
+        if (look != null) {
+            listener.onLookFailed(look);
+            return;
+        }
+        Modification modification = loadingTurns.remove(loadId);
+        if (modification != null) {
+            listener.onTurnFailed(modification);
+        }
+    }
+
+    private @Nullable Submitted newest(Key key) {
+        return here.config.has(ReplicationFlaw.SKIP_PENDING_MAP) ? null : pending.get(key);
+    }
+}

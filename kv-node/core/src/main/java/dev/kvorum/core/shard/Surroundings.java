@@ -1,0 +1,408 @@
+package dev.kvorum.core.shard;
+
+import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.Pace;
+import dev.kvorum.core.lane.ReplicationConfig;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.lane.ReplicationEffect.Trace;
+import dev.kvorum.core.lane.ReplicationFlaw;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ShardOutlook;
+import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.request.Durability;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.Loss;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.version.Dot;
+import dev.kvorum.core.version.Hlc;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What all parts of one replication machine share: the step in progress, the ring, the live view, the node's standing,
+ * and the sources of dots, timestamps and ids.
+ */
+public final class Surroundings implements ShardOutlook {
+
+    public final NodeId self;
+    public final ReplicationConfig config;
+    public final Timers timers = new Timers();
+    public final Clocks clocks = new Clocks();
+    public final Homes homes;
+
+    private final WarmUp warmUp = new WarmUp();
+
+    private final Lane lane;
+    private final RandomGenerator random;
+    private Consumer<? super ReplicationEffect> out = Surroundings::outsideStep;
+    private long nowMs;
+
+    private @Nullable Table table;
+    private LiveView view = LiveView.ALONE;
+    private Standing standing = Standing.STARTING;
+    private Pace pace = Pace.WARMING_UP;
+    private boolean diskFull;
+
+    private final long session;
+    private long actor;
+    private long sequence;
+    private long lastHlc;
+    private long lastId;
+
+    public Surroundings(NodeId self, ReplicationConfig config, Lane lane, RandomGenerator random) {
+        this.self = self;
+        this.config = config;
+        this.lane = lane;
+        this.homes = new Homes(self, lane);
+        this.random = random;
+        this.session = random.nextLong();
+        this.actor = session;
+        this.lastId = random.nextLong() >>> 2;
+    }
+
+    public void beginStep(long stepNowMs, Consumer<? super ReplicationEffect> sink) {
+        out = sink;
+        nowMs = stepNowMs;
+        if (warmUp.step(stepNowMs)) {
+            trace(Event.STOOD_STILL, -1);
+            if (!config.has(ReplicationFlaw.OWN_PAUSE_UNNOTICED)) {
+                fall();
+            }
+        }
+        findPace();
+    }
+
+    /**
+     * Called when this node paused or was suspected, so that another node may have acted as the home. This node takes
+     * over again wherever it is the home, and has to warm up first, because whatever caused the pause may happen again.
+     */
+    public void fall() {
+        homes.takeOverAllAgain();
+        homes.endAllTenures();
+        warmUp.fall(nowMs);
+        findPace();
+    }
+
+    private void findPace() {
+        Pace former = pace;
+        pace = warmUp.isSteady() || config.has(ReplicationFlaw.COLD_HOME) ? Pace.STEADY : Pace.WARMING_UP;
+        if (pace != former) {
+            findHomes();
+        }
+    }
+
+    public void endStep() {
+        out = Surroundings::outsideStep;
+    }
+
+    private static void outsideStep(ReplicationEffect effect) {
+        throw new IllegalStateException("an effect outside a step: " + effect);
+    }
+
+    public void emit(ReplicationEffect effect) {
+        out.accept(effect);
+    }
+
+    public void trace(Event event, int shard) {
+        out.accept(new Trace(event, shard));
+    }
+
+    public void send(NodeId to, ReplicationMessage message) {
+        out.accept(new ReplicationEffect.Send(to, message));
+    }
+
+    public long nowMs() {
+        return nowMs;
+    }
+
+    public int remainingMs(long deadlineMs) {
+        return (int) Math.max(0, Math.min(Integer.MAX_VALUE, deadlineMs - nowMs));
+    }
+
+    /** What the cluster's clock shows, in milliseconds since 1970. */
+    public long wallMs() {
+        return clocks.clusterMs(nowMs);
+    }
+
+    /**
+     * The time at which values count as expired or not: the cluster's clock, but never before a timestamp issued or
+     * shown already.
+     */
+    public long nowHlcMs(long shownHlc) {
+        return Math.max(wallMs(), Math.max(Hlc.millis(lastHlc), Hlc.millis(shownHlc)));
+    }
+
+    /** A new timestamp, later than all that this machine has issued, and later than {@code above}. */
+    public long nextHlc(long above) {
+        lastHlc = Hlc.next(wallMs(), Math.max(lastHlc, above));
+        return lastHlc;
+    }
+
+    public Dot nextDot() {
+        return new Dot(actor, ++sequence);
+    }
+
+    /**
+     * Switches to a new actor id. After a failed write to the disk, later dots of the old actor would claim that this
+     * node holds the lost write. After a forged context, they may already be claimed although they were never issued.
+     */
+    public void renewActor() {
+        actor = random.nextLong();
+        sequence = 0;
+        homes.takeOverAllAgain();
+        trace(Event.ACTOR_RENEWED, lane.number());
+    }
+
+    public long session() {
+        return session;
+    }
+
+    int lane() {
+        return lane.number();
+    }
+
+    /**
+     * Ids start at a random number, so that an answer to an earlier process of this node is not mistaken for one to
+     * this process. Each id encodes its lane ({@link Lane#of}), so that answers from the store and from other nodes
+     * reach the right machine.
+     */
+    public long nextId() {
+        lastId = lane.next(lastId);
+        return lastId;
+    }
+
+    // ---- ring, view, standing
+
+    public boolean hasRing() {
+        return table != null;
+    }
+
+    public Table table() {
+        return Objects.requireNonNull(table, "no ring yet");
+    }
+
+    public Ring ring() {
+        return table().ring();
+    }
+
+    public int shardOf(Key key) {
+        return ring().shardOf(key.slot());
+    }
+
+    public ShardEntry entry(int shard) {
+        return table().row(shard).entry();
+    }
+
+    /**
+     * Whether this node is a complete replica of the shard. Only complete replicas coordinate, vote, and are merged
+     * from.
+     */
+    public boolean isComplete(int shard) {
+        return table().isOwn(shard);
+    }
+
+    public boolean mayCoordinate(int shard) {
+        return isComplete(shard) || config.has(ReplicationFlaw.INCOMPLETE_HOME);
+    }
+
+    public String incomplete(int shard) {
+        return "node " + self.shortName() + " is no complete replica of shard " + shard;
+    }
+
+    /** Whether the shard is stopped, because acknowledged writes may be lost and nobody has accepted that yet. */
+    public boolean hasStopped(int shard) {
+        return table().row(shard).loss() == Loss.POSSIBLE && !config.has(ReplicationFlaw.LOSS_UNNOTICED);
+    }
+
+    /** The error message for clients of a stopped shard. */
+    public String possibleLoss(int shard) {
+        Row row = table().row(shard);
+        return "shard " + shard + " has " + row.complete().size() + " complete replicas of "
+                + row.replicas().size() + ", too few to hold all acknowledged writes; bring nodes back, or"
+                + " accept the loss at epoch " + row.epoch();
+    }
+
+    public LiveView view() {
+        return view;
+    }
+
+    public Standing standing() {
+        return standing;
+    }
+
+    /** Milliseconds since the latest of these events: this node started, paused, or was suspected by other nodes. */
+    public long sinceFallMs() {
+        return nowMs - warmUp.lastFallMs();
+    }
+
+    Pace pace() {
+        return pace;
+    }
+
+    public boolean isDiskFull() {
+        return diskFull;
+    }
+
+    public void becomeStanding(Standing next) {
+        if (standing == Standing.STARTING) {
+            warmUp.begin(nowMs);
+            findPace();
+        }
+        standing = next;
+        findHomes();
+    }
+
+    public void becomeDiskFull(boolean full) {
+        diskFull = full;
+    }
+
+    /** Uses this table, with its new ring, from now on. Homes and take-overs are worked out anew. */
+    public void becomeTable(Table next) {
+        Table former = table;
+        table = next;
+        homes.resize(next.ring().shards());
+        if (former != null) {
+            // Between the two rings there may have been others that this node never saw, with other homes.
+            next.changedSince(former).forEach(homes::takeOverAgain);
+            boolean unnoticed = config.has(ReplicationFlaw.FALLEN_LEVEL_UNNOTICED);
+            if (next.hasWeakerWrites(former) && !unnoticed) {
+                homes.takeOverAllAgain();
+            }
+        }
+        findHomes();
+    }
+
+    public void becomeView(LiveView next) {
+        LiveView former = view;
+        view = next;
+        findHomes();
+        for (int shard = lane.number(); hasRing() && shard < ring().shards(); shard += lane.lanes()) {
+            if (homes.isSelf(shard) && hasReturned(entry(shard), former)) {
+                if (!config.has(ReplicationFlaw.RETURN_IS_NO_TAKE_OVER)) {
+                    homes.takeOverAgain(shard);
+                }
+                trace(Event.TOOK_OVER, shard);
+            }
+        }
+    }
+
+    /**
+     * Whether a replica of the shard is reachable again. While it could not hear this node, it may have acted as the
+     * home.
+     */
+    private boolean hasReturned(ShardEntry entry, LiveView former) {
+        for (NodeId replica : entry.replicas()) {
+            if (view.isLive(replica) && !former.isLive(replica)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public boolean serves() {
+        return coordinates() || standing == Standing.DRAINING;
+    }
+
+    public boolean coordinates() {
+        return standing == Standing.VOTING || standing == Standing.MERGING;
+    }
+
+    public boolean votes() {
+        return votes(standing);
+    }
+
+    /** Whether a node with this standing votes in reads. */
+    public boolean votes(Standing of) {
+        return of == Standing.VOTING || (of == Standing.MERGING && config.has(ReplicationFlaw.TORN_TAIL_VOTES));
+    }
+
+    public boolean isLive(NodeId node) {
+        return node.equals(self) ? coordinates() : view.isLive(node);
+    }
+
+    @Override
+    public int liveReplicas(int shard) {
+        return table == null ? 0 : live(table.row(shard).complete());
+    }
+
+    public int live(List<NodeId> nodes) {
+        int live = 0;
+        for (NodeId node : nodes) {
+            live += isLive(node) ? 1 : 0;
+        }
+        return live;
+    }
+
+    @Override
+    public boolean isSteady() {
+        return pace == Pace.STEADY;
+    }
+
+    private boolean isSteady(NodeId node) {
+        return node.equals(self) ? isSteady() : view.isSteady(node);
+    }
+
+    /**
+     * The first steady replica among the live complete ones; if none is steady, the first live one; null if none is
+     * live.
+     */
+    @Override
+    public @Nullable NodeId home(int shard) {
+        return homes.of(shard);
+    }
+
+    private void findHomes() {
+        if (table == null) {
+            return;
+        }
+        boolean any = config.has(ReplicationFlaw.INCOMPLETE_HOME);
+        for (int shard = lane.number(); shard < table.ring().shards(); shard += lane.lanes()) {
+            Row row = table.row(shard);
+            homes.become(shard, firstOf(any ? row.replicas() : row.complete()));
+        }
+    }
+
+    private @Nullable NodeId firstOf(List<NodeId> replicas) {
+        NodeId firstLive = null;
+        for (NodeId replica : replicas) {
+            boolean live = isLive(replica);
+            if (live && isSteady(replica)) {
+                return replica;
+            }
+            firstLive = live && firstLive == null ? replica : firstLive;
+        }
+        return firstLive;
+    }
+
+    // ---- counting
+
+    public String zone(NodeId node) {
+        RingNode found = ring().node(node);
+        return found == null ? "" : found.zone();
+    }
+
+    public int zones(List<NodeId> nodes) {
+        List<String> zones = new ArrayList<>(4);
+        for (NodeId node : nodes) {
+            String zone = zone(node);
+            if (!zones.contains(zone)) {
+                zones.add(zone);
+            }
+        }
+        return zones.size();
+    }
+
+    public Achieved achieved(List<NodeId> nodes, Durability durability, ShardEntry entry, Achieved.Repair repair) {
+        return new Achieved(nodes.size(), zones(nodes), durability, entry.epoch(), repair);
+    }
+}

@@ -1,0 +1,121 @@
+package dev.kvorum.core.shard;
+
+import dev.kvorum.core.lane.ReplicationInput.RingChanged;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.Row;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+
+/**
+ * The ring, its rows and the buckets, prepared for look-ups by shard and key: whether this node may coordinate, and how
+ * many replicas must be read. Built anew whenever one of them changes.
+ */
+public final class Table {
+
+    private final Ring ring;
+    private final List<BucketSettings> buckets;
+    private final List<Row> rows;
+    private final SortedSet<Integer> unsettled;
+    private final boolean[] own;
+    private final List<Integer> lacking = new ArrayList<>(0);
+    private final int weakestWrite;
+
+    public Table(NodeId self, RingChanged told) {
+        this.ring = told.ring();
+        this.buckets = told.buckets();
+        this.rows = told.rows();
+        this.unsettled = told.unsettled();
+        this.own = new boolean[ring.shards()];
+        for (Row row : rows) {
+            own[row.shard()] = row.isComplete(self);
+            if (!row.isComplete(self) && row.entry().isReplica(self)) {
+                lacking.add(row.shard());
+            }
+        }
+        this.weakestWrite = weakest(buckets, ring.factor());
+    }
+
+    private static int weakest(List<BucketSettings> buckets, int factor) {
+        int weakest = factor;
+        for (BucketSettings bucket : buckets) {
+            weakest = Math.min(weakest, bucket.write().of(factor));
+        }
+        return weakest;
+    }
+
+    public Ring ring() {
+        return ring;
+    }
+
+    public Row row(int shard) {
+        return rows.get(shard);
+    }
+
+    /** Whether this node is a complete replica of the shard. */
+    boolean isOwn(int shard) {
+        return own[shard];
+    }
+
+    /** The shards of which this node is a replica that lacks data. */
+    public List<Integer> lacking() {
+        return lacking;
+    }
+
+    /** Whether no replica of the shard acts by an earlier entry any more. */
+    public boolean isSettled(int shard) {
+        return !unsettled.contains(shard);
+    }
+
+    public boolean knowsBucket(Key key) {
+        return key.bucket() >= 0 && key.bucket() < buckets.size();
+    }
+
+    /** Whether the key's bucket keeps only the last of concurrent writes. */
+    public boolean keepsLastWrite(Key key) {
+        return knowsBucket(key) && buckets.get(key.bucket()).conflict() == BucketSettings.Conflict.LWW;
+    }
+
+    /** How many complete replicas a new home must read, itself included, to see all acknowledged writes of the key. */
+    public int takeOverReads(Key key, int shard) {
+        return row(shard)
+                .toSeeAll(knowsBucket(key) ? buckets.get(key.bucket()).write().of(ring.factor()) : 1);
+    }
+
+    /**
+     * How many other complete replicas this node must copy from to have every acknowledged write of any bucket. Its own
+     * replica does not count, because it may lack some.
+     */
+    public int copySources(int shard) {
+        Row row = row(shard);
+        int others = own[shard] ? row.mostOthersToRead() : row.complete().size();
+        return Math.min(others, row.toSeeAll(weakestWrite));
+    }
+
+    // ---- what changed
+
+    /** The shards whose row is not the same as in the former table. */
+    public List<Integer> changedSince(Table former) {
+        List<Integer> changed = new ArrayList<>();
+        for (int shard = 0; shard < ring.shards(); shard++) {
+            if (!row(shard).equals(former.row(shard))) {
+                changed.add(shard);
+            }
+        }
+        return changed;
+    }
+
+    /** Whether the write level of a bucket fell, so that writes may be on fewer replicas than the former table says. */
+    public boolean hasWeakerWrites(Table former) {
+        for (int number = 0; number < Math.min(buckets.size(), former.buckets.size()); number++) {
+            if (buckets.get(number).write().of(ring.factor())
+                    < former.buckets.get(number).write().of(former.ring.factor())) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
