@@ -1,5 +1,9 @@
 package dev.kvorum.core.shard;
 
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -22,15 +26,42 @@ public final class Timers {
         }
     }
 
-    private final PriorityQueue<Timer> queue = new PriorityQueue<>();
+    private final EnumMap<Cause, TimerQueue> byCause = new EnumMap<>(Cause.class);
+    private final List<TimerQueue> queues = new ArrayList<>();
+
+    /** The few timers that came too far out of order for their queue. */
+    private final PriorityQueue<Timer> strays = new PriorityQueue<>();
+
     private long order;
 
-    public void at(long atMs, long operationId, Cause cause) {
-        queue.add(new Timer(atMs, order++, operationId, cause));
+    Timers() {
+        for (Cause cause : Cause.values()) {
+            byCause.put(cause, new TimerQueue(cause));
+        }
+        queues.addAll(byCause.values());
     }
 
+    public void at(long atMs, long operationId, Cause cause) {
+        if (!Objects.requireNonNull(byCause.get(cause)).offer(atMs, ++order, operationId)) {
+            strays.add(new Timer(atMs, order, operationId, cause));
+        }
+    }
+
+    /** Takes the earliest timer that is due. Timers of the same time come in the order in which they were set. */
     public @Nullable Timer due(long nowMs) {
-        Timer next = queue.peek();
-        return next != null && next.atMs() <= nowMs ? queue.poll() : null;
+        Timer first = strays.peek();
+        TimerQueue source = null;
+        for (TimerQueue queue : queues) {
+            Timer next = queue.peek(nowMs);
+            if (next != null && (first == null || next.compareTo(first) < 0)) {
+                first = next;
+                source = queue;
+            }
+        }
+        if (source == null) {
+            return first != null && first.atMs() <= nowMs ? strays.poll() : null;
+        }
+        source.remove();
+        return first;
     }
 }

@@ -1,0 +1,69 @@
+package dev.kvorum.core.shard;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Timers of one cause, sorted by time, in a ring of numbers. Each request leaves a timer that outlives it by seconds.
+ * As objects, the garbage collector would copy them all; and since they come nearly in order, they need no heap.
+ */
+final class TimerQueue {
+
+    /** A timer that would have to overtake more than so many is refused, so that adding takes constant time. */
+    private static final int MOST_OVERTAKEN = 64;
+
+    /** Each timer is its time, its number in the order of all timers, and the id of its operation. */
+    private static final int WORDS = 3;
+
+    private final Timers.Cause cause;
+    private int capacity = 16;
+    private long[] ring = new long[capacity * WORDS];
+    private int head;
+    private int size;
+
+    TimerQueue(Timers.Cause cause) {
+        this.cause = cause;
+    }
+
+    boolean offer(long atMs, long order, long operationId) {
+        if (size > MOST_OVERTAKEN && ring[at(size - 1 - MOST_OVERTAKEN)] > atMs) {
+            return false;
+        }
+        if (size == capacity) {
+            grow();
+        }
+        int place = size++;
+        for (; place > 0 && ring[at(place - 1)] > atMs; place--) {
+            System.arraycopy(ring, at(place - 1), ring, at(place), WORDS);
+        }
+        ring[at(place)] = atMs;
+        ring[at(place) + 1] = order;
+        ring[at(place) + 2] = operationId;
+        return true;
+    }
+
+    /** The first timer, if it is due. */
+    Timers.@Nullable Timer peek(long nowMs) {
+        int first = at(0);
+        return size == 0 || ring[first] > nowMs
+                ? null
+                : new Timers.Timer(ring[first], ring[first + 1], ring[first + 2], cause);
+    }
+
+    void remove() {
+        head = (head + 1) & (capacity - 1);
+        size--;
+    }
+
+    private int at(int place) {
+        return ((head + place) & (capacity - 1)) * WORDS;
+    }
+
+    private void grow() {
+        long[] larger = new long[ring.length * 2];
+        System.arraycopy(ring, at(0), larger, 0, ring.length - at(0));
+        System.arraycopy(ring, 0, larger, ring.length - at(0), at(0));
+        ring = larger;
+        capacity *= 2;
+        head = 0;
+    }
+}
