@@ -31,6 +31,7 @@ final class RocksOptions implements AutoCloseable {
     private static final int DIARIES = 4;
     private static final int BLOCK_BYTES = 4 << 10;
     private static final int BLOOM_BITS_PER_KEY = 10;
+    private static final double MEMTABLE_BLOOM_SHARE = 0.01;
     private static final int BACKGROUND_JOBS = 2;
 
     private final NativeHandles handles = new NativeHandles();
@@ -128,6 +129,9 @@ final class RocksOptions implements AutoCloseable {
         return handles.own(new ColumnFamilyOptions())
                 .setTableFormatConfig(table)
                 .setWriteBufferSize(memtableBytes)
+                // A key that the object cache lacks is rarely in a memtable. A Bloom filter saves the search.
+                .setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_SHARE)
+                .setMemtableWholeKeyFiltering(true)
                 .setTargetFileSizeBase(sizes.fileBytes())
                 .setMaxBytesForLevelBase(sizes.levelBytes())
                 .setLevel0SlowdownWritesTrigger(sizes.levelZeroFiles())

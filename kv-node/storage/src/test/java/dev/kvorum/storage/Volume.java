@@ -21,7 +21,7 @@ import java.util.UUID;
 /** A data directory as the tests use it, with a kernel of its own that can be restarted. */
 final class Volume {
 
-    static final StorageConfig.Memory SMALL = new StorageConfig.Memory(8 << 20, 4 << 20, 8 << 20);
+    static final StorageConfig.Memory SMALL = new StorageConfig.Memory(8 << 20, 6 << 20, 8 << 20);
 
     private final Path directory;
 
