@@ -10,10 +10,13 @@ import dev.kvorum.sim.group.GroupFlaws;
 import dev.kvorum.sim.group.GroupRun;
 import dev.kvorum.sim.group.GroupShellFlaw;
 import dev.kvorum.sim.swarm.Scenario;
+import dev.kvorum.sim.world.Dice;
+import dev.kvorum.sim.world.Healing;
 import dev.kvorum.sim.world.ShellFlaw;
 import dev.kvorum.sim.world.Trail;
 import dev.kvorum.sim.world.WorldSettings.Flaws;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +54,10 @@ record Bug(Flaws flaws, GroupFlaws group, @Nullable AuthorityFlaw authority) {
     private static final List<ReplicationFlaw> OF_PARTITIONS =
             List.of(ReplicationFlaw.BACKS_TWO_HOMES, ReplicationFlaw.ANY_ACK_COUNTS);
 
+    /** Bugs of anti-entropy. */
+    private static final EnumSet<ReplicationFlaw> OF_TREES =
+            EnumSet.range(ReplicationFlaw.TREE_KEEPS_FORMER, ReplicationFlaw.FETCH_SKIPS_TOMBSTONES);
+
     static final Bug NONE = new Bug(Flaws.NONE, GroupFlaws.NONE, null);
 
     /** Every bug that the simulator can plant. */
@@ -75,6 +82,14 @@ record Bug(Flaws flaws, GroupFlaws group, @Nullable AuthorityFlaw authority) {
             planted.add(new Bug(Flaws.NONE, GroupFlaws.NONE, flaw));
         }
         return planted;
+    }
+
+    /** Bugs of anti-entropy are looked for without hints, all others without anti-entropy, which would hide them. */
+    static Healing healing(Flaws flaws, Dice dice) {
+        if (flaws.equals(Flaws.NONE)) {
+            return dice.pick(List.of(Healing.values()));
+        }
+        return OF_TREES.contains(flaws.replication()) ? Healing.ANTI_ENTROPY : Healing.HINTS;
     }
 
     Verdict run(long seed, Scenario scenario, Trail trail) {

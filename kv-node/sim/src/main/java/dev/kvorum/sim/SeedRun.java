@@ -42,7 +42,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         this.trail = trail;
         nothingFails = scenario == Scenario.MOVES;
         settings = Draw.of(scenario, flaws, luck.settings());
-        world = new World(settings.world(), luck, trail, this);
+        world = new World(settings.world(), Bug.healing(flaws, luck.settings()), luck, trail, this);
         checker = new DotChecker(settings.world().factor(), this);
         clients = new Clients(world, settings.load(), luck.load(), checker);
         chaos = new Chaos(world, settings, luck.chaos());

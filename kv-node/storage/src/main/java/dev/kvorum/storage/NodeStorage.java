@@ -215,6 +215,10 @@ public final class NodeStorage implements AutoCloseable {
         return reader.scan(fromSlot, toSlot, cursor, limits);
     }
 
+    public StoreHashes tree() {
+        return new StoreHashes(this, reader, open.sink().tree());
+    }
+
     /** How many objects a slot range holds, tombstones included; blocks, and takes as long as reading them. */
     public Count count(int fromSlot, int toSlot) {
         return reader.count(fromSlot, toSlot);

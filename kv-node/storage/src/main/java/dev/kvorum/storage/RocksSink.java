@@ -23,6 +23,7 @@ final class RocksSink implements CommitSink, AutoCloseable {
     private final DamageLog damages;
     private final Witnesses witnesses;
     private final CompactionRoom room;
+    private final StoredTree tree;
     private final byte[] mark;
     private final WriteBatch batch = handles.own(new WriteBatch());
     private final WriteOptions synced = handles.own(new WriteOptions()).setSync(true);
@@ -35,8 +36,13 @@ final class RocksSink implements CommitSink, AutoCloseable {
         this.damages = damages;
         this.witnesses = witnesses;
         this.room = room;
+        this.tree = StoredTree.open(store, volume.commit().mark().committed(), damages);
         this.mark = BatchMark.template(volume.boot(), volume.identity().volumeId());
         this.syncedNumber = volume.commit().mark().synced();
+    }
+
+    StoredTree tree() {
+        return tree;
     }
 
     Witnesses witnesses() {
@@ -48,6 +54,10 @@ final class RocksSink implements CommitSink, AutoCloseable {
         try {
             switch (change) {
                 case Change.Put(Family family, byte[] key, byte[] value) -> batch.put(store.family(family), key, value);
+                case Change.PutObject(byte[] key, byte[] value, long hashChange) -> {
+                    batch.put(store.family(Family.DATA), key, value);
+                    tree.add(StoredKey.slot(key), hashChange);
+                }
                 case Change.Delete(Family family, byte[] key) -> batch.delete(store.family(family), key);
                 case Change.DeleteRange(Family family, byte[] from, byte[] to) ->
                     batch.deleteRange(store.family(family), from, to);
@@ -68,6 +78,7 @@ final class RocksSink implements CommitSink, AutoCloseable {
             for (Change seen : witnesses.changes()) {
                 add(seen);
             }
+            add(tree.seal(number));
             BatchMark.number(mark, number);
             batch.put(store.family(Family.META), RocksStore.COMMIT_KEY, mark);
             WriteOptions options = switch (durability) {
@@ -75,6 +86,7 @@ final class RocksSink implements CommitSink, AutoCloseable {
                 case OS -> unsynced;
             };
             store.database().write(options, batch);
+            tree.onWritten(number);
             batch.clear();
         } catch (RocksDBException failure) {
             damages.metWhileWriting(failure);

@@ -189,8 +189,14 @@ final class RocksStore implements AutoCloseable {
      * Visits the entries from {@code fromKey} (inclusive) to {@code toKey} (exclusive), in order, until told to stop.
      */
     void each(Family family, byte[] fromKey, byte[] toKey, Visitor visitor) throws RocksDBException {
+        try (ReadOptions range = new ReadOptions()) {
+            each(family, fromKey, toKey, range, visitor);
+        }
+    }
+
+    /** The same with the caller's options, such as a snapshot. They cannot be used for another read afterwards. */
+    void each(Family family, byte[] fromKey, byte[] toKey, ReadOptions range, Visitor visitor) throws RocksDBException {
         try (Slice end = new Slice(toKey);
-                ReadOptions range = new ReadOptions();
                 RocksIterator at = database.newIterator(
                         family(family),
                         range.setIterateUpperBound(end).setFillCache(false).setReadaheadSize(SCAN_READAHEAD_BYTES))) {

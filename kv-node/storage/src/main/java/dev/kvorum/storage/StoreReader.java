@@ -88,6 +88,22 @@ final class StoreReader {
         }
     }
 
+    /** Returns false if the objects could not be read. */
+    boolean rehash(Rehash rehash, StoredTree tree) {
+        if (!gate.enter()) {
+            return false;
+        }
+        try {
+            rehash.run(store, tree);
+            return true;
+        } catch (RocksDBException failure) {
+            damages.met(failure);
+            return false;
+        } finally {
+            gate.exit();
+        }
+    }
+
     void each(Family family, byte[] from, byte[] to, RocksStore.Visitor visitor) throws IOException {
         if (!gate.enter()) {
             throw new IOException("the storage is closed");

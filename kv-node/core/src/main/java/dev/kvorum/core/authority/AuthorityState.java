@@ -118,6 +118,11 @@ public record AuthorityState(
                 && shards.stream().anyMatch(shard -> shard.incomplete().contains(node));
     }
 
+    /** Whether replicas compare their data. A node of an older build would close its link at the first such message. */
+    public boolean compares() {
+        return featureLevel >= FeatureLevels.ANTI_ENTROPY;
+    }
+
     /** The shards of which some replica may still act by an earlier entry. */
     public SortedSet<Integer> unsettled() {
         TreeSet<Integer> unsettled = new TreeSet<>();

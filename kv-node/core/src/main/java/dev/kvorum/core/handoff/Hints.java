@@ -23,12 +23,9 @@ import java.util.TreeMap;
  * present objects when it can be reached again. So a node that was away has them without a read.
  *
  * <p>Only the keys are kept, in memory, because this node has the objects on its disk. Their number is bounded. What is
- * forgotten, or lost with this process, is still repaired when the key is read.
+ * forgotten, or lost with this process, is found by anti-entropy.
  */
 public final class Hints {
-
-    /** The most keys that this lane remembers, for all replicas together. */
-    static final int MOST_KEYS = 8_192;
 
     /** How long a replica may take to acknowledge a write before it counts as missing there. */
     public static final int PATIENCE_MS = 1_000;
@@ -125,7 +122,7 @@ public final class Hints {
         if (!isReplica(replica, key)) {
             return;
         }
-        if (count >= MOST_KEYS) {
+        if (count >= here.config.hintedKeys()) {
             here.trace(Event.HINT_DROPPED, here.shardOf(key));
         } else if (keys.computeIfAbsent(replica, first -> new LinkedHashSet<>()).add(key)) {
             count++;

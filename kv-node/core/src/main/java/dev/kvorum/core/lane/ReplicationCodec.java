@@ -1,8 +1,8 @@
 package dev.kvorum.core.lane;
 
+import dev.kvorum.core.lane.ReplicationMessage.Comparing;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.lane.ReplicationMessage.Detour;
-import dev.kvorum.core.lane.ReplicationMessage.End;
 import dev.kvorum.core.lane.ReplicationMessage.Forward;
 import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
 import dev.kvorum.core.lane.ReplicationMessage.NotHome;
@@ -13,7 +13,6 @@ import dev.kvorum.core.lane.ReplicationMessage.ProbeAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
-import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Yield;
@@ -41,8 +40,7 @@ public final class ReplicationCodec {
     private static final int READ_REPLICA = 5;
     private static final int READ_ANSWER = 6;
     private static final int REFUSED = 7;
-    private static final int PAGE_REQUEST = 8;
-    private static final int PAGE_ANSWER = 9;
+    // 8, 9 and 15 to 18 are in RepairCodec.
     private static final int PROBE = 10;
     private static final int PROBE_ANSWER = 11;
     private static final int NOT_HOME = 12;
@@ -51,9 +49,6 @@ public final class ReplicationCodec {
 
     /** Earlier builds expect a list of nodes here, and wait for each of them. */
     private static final int NO_NODES = 0;
-
-    /** The fewest bytes that a stored object takes on the wire: bucket, key length, key, object length. */
-    private static final int LEAST_STORED_BYTES = 4;
 
     private ReplicationCodec() {}
 
@@ -66,10 +61,7 @@ public final class ReplicationCodec {
                         .putEnum(forward.detour());
                 RequestCodec.write(forward.request(), out);
             }
-            case Forwarded forwarded -> {
-                begin(FORWARDED, message, out);
-                RequestCodec.write(forwarded.reply(), out);
-            }
+            case Forwarded forwarded -> RequestCodec.write(forwarded.reply(), begin(FORWARDED, message, out));
             case WriteReplica write -> writeReplica(write, begin(WRITE_REPLICA, message, out));
             case WriteAck ack -> begin(WRITE_ACK, message, out).putVar(ack.epoch());
             case ReadReplica read -> {
@@ -93,8 +85,9 @@ public final class ReplicationCodec {
             case Probe probe -> writeState(begin(PROBE, message, out), probe.standing(), probe.pace(), probe.wallMs());
             case ProbeAnswer answer ->
                 writeState(begin(PROBE_ANSWER, message, out), answer.standing(), answer.pace(), answer.wallMs());
-            case PageRequest request -> writePageRequest(request, begin(PAGE_REQUEST, message, out));
-            case PageAnswer page -> writePage(page, begin(PAGE_ANSWER, message, out));
+            case PageRequest request -> RepairCodec.write(request, out);
+            case PageAnswer page -> RepairCodec.write(page, out);
+            case Comparing comparing -> RepairCodec.write(comparing, out);
         }
     }
 
@@ -104,22 +97,6 @@ public final class ReplicationCodec {
         out.putEnum(write.durability())
                 .putVar(write.remainingMs())
                 .putBytes(write.object().encode());
-    }
-
-    private static void writePageRequest(PageRequest request, WireWriter out) {
-        out.putVar(request.epoch()).putVar(request.shard());
-        out.putByte(request.after() == null ? 0 : 1);
-        if (request.after() != null) {
-            request.after().write(out);
-        }
-    }
-
-    private static void writePage(PageAnswer page, WireWriter out) {
-        out.putVar(page.shard()).putEnum(page.end()).putVar(page.objects().size());
-        for (StoredObject stored : page.objects()) {
-            stored.key().write(out);
-            out.putBytes(stored.object().encode());
-        }
     }
 
     /**
@@ -150,19 +127,13 @@ public final class ReplicationCodec {
                 Refused.Reason reason = in.getEnum(Refused.Reason.values());
                 yield new Refused(id, reason, readEntry(in));
             }
-            case PAGE_REQUEST -> {
-                long epoch = in.getVar();
-                int shard = (int) in.getVar();
-                yield new PageRequest(id, epoch, shard, in.getByte() == 0 ? null : Key.read(in));
-            }
             case NOT_HOME -> new NotHome(id, NodeId.read(in));
             case YIELD -> new Yield(id, in.getVar(), (int) in.getVar());
             case YIELDED -> readYielded(id, in);
             case PROBE -> new Probe(id, in.getEnum(Standing.values()), in.getEnum(Pace.values()), in.getLong());
             case PROBE_ANSWER ->
                 new ProbeAnswer(id, in.getEnum(Standing.values()), in.getEnum(Pace.values()), in.getLong());
-            case PAGE_ANSWER -> readPage(id, in);
-            default -> throw new MalformedException("message kind " + kind);
+            default -> RepairCodec.read(kind, id, in);
         };
     }
 
@@ -185,18 +156,6 @@ public final class ReplicationCodec {
         Durability durability = in.getEnum(Durability.values());
         int remainingMs = (int) in.getVar();
         return new WriteReplica(id, epoch, key, KvObject.decode(in.getBytes()), durability, remainingMs);
-    }
-
-    private static PageAnswer readPage(long id, WireReader in) {
-        int shard = (int) in.getVar();
-        End end = in.getEnum(End.values());
-        int count = in.getCount(LEAST_STORED_BYTES);
-        List<StoredObject> objects = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            Key key = Key.read(in);
-            objects.add(new StoredObject(key, KvObject.decode(in.getBytes())));
-        }
-        return new PageAnswer(id, shard, objects, end);
     }
 
     private static WireWriter begin(int kind, ReplicationMessage message, WireWriter out) {

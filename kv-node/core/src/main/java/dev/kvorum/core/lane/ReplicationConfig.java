@@ -12,13 +12,21 @@ import java.util.EnumSet;
  * @param settledKeys how many keys a home remembers as read since it took over, a power of two; a forgotten key is read
  *     again
  * @param maxOperations requests in progress per machine before further ones are refused as overloaded
+ * @param hintedKeys the most keys that a machine remembers for replicas that missed their last write
+ * @param repairBytesPerSecond the most that all machines of a node together copy, compare and check
  * @param flaws planted bugs; always empty except when the simulator checks that it finds them
  */
 public record ReplicationConfig(
-        int hedgeAfterMs, int holdMs, int settledKeys, int maxOperations, EnumSet<ReplicationFlaw> flaws) {
+        int hedgeAfterMs,
+        int holdMs,
+        int settledKeys,
+        int maxOperations,
+        int hintedKeys,
+        long repairBytesPerSecond,
+        EnumSet<ReplicationFlaw> flaws) {
 
     public ReplicationConfig {
-        if (hedgeAfterMs < 1 || holdMs < 0 || maxOperations < 1) {
+        if (hedgeAfterMs < 1 || holdMs < 0 || maxOperations < 1 || hintedKeys < 0 || repairBytesPerSecond < 1) {
             throw new IllegalArgumentException("replication limits must be positive");
         }
         if (Integer.bitCount(settledKeys) != 1) {
@@ -28,7 +36,11 @@ public record ReplicationConfig(
 
     /** The limits for production. */
     public static ReplicationConfig standard() {
-        return new ReplicationConfig(50, 200, 1 << 15, 8_192, EnumSet.noneOf(ReplicationFlaw.class));
+        return new ReplicationConfig(50, 200, 1 << 17, 8_192, 8_192, 100L << 20, EnumSet.noneOf(ReplicationFlaw.class));
+    }
+
+    public ReplicationConfig withRepairBytesPerSecond(long limit) {
+        return new ReplicationConfig(hedgeAfterMs, holdMs, settledKeys, maxOperations, hintedKeys, limit, flaws);
     }
 
     public boolean has(ReplicationFlaw flaw) {

@@ -4,7 +4,9 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Everything that a replication machine may ask its shell to do. */
@@ -21,8 +23,11 @@ public sealed interface ReplicationEffect {
     /**
      * Write this object to the disk under the key. Objects must be written in the order in which they are emitted, so
      * once a later one is durable, all earlier ones are too.
+     *
+     * @param hashChange to apply to the key's slot in the store's {@link HashTree}, atomically with the object
      */
-    record Store(long storeId, Key key, KvObject object, Durability durability) implements ReplicationEffect {}
+    record Store(long storeId, Key key, KvObject object, Durability durability, long hashChange)
+            implements ReplicationEffect {}
 
     /**
      * Several writes to one key were applied together, and only the last result is stored. This reports an intermediate
@@ -36,8 +41,17 @@ public sealed interface ReplicationEffect {
      */
     record Load(long loadId, Key key) implements ReplicationEffect {}
 
-    /** Read the next page of a shard's objects in store order, beginning behind the given key. */
-    record Scan(long scanId, int shard, @Nullable Key after) implements ReplicationEffect {}
+    /** Read the next page of the objects of these slots in store order, beginning behind the given key. */
+    record Scan(long scanId, SlotRange slots, @Nullable Key after) implements ReplicationEffect {}
+
+    /** Look up these ranges in the store's {@link HashTree}. Never fails. */
+    record ReadHashes(long id, List<SlotRange> ranges) implements ReplicationEffect {}
+
+    /**
+     * Read all objects of these slots, and correct the store's {@link HashTree} where it does not match them. The
+     * machine does not ask for the same slots again before it has the answer.
+     */
+    record Rehash(long id, SlotRange slots) implements ReplicationEffect {}
 
     /**
      * Another node has a newer entry of this shard, so this node's ring is outdated. The shell may fetch the newer ring
@@ -94,6 +108,8 @@ public sealed interface ReplicationEffect {
         /** A replica was sent the present object of a key because it had not acknowledged the last write. */
         HINT_SENT,
         /** Too many keys wait for replicas that are away, so one was forgotten. */
-        HINT_DROPPED
+        HINT_DROPPED,
+        /** Anti-entropy found a write on another replica that this node lacked. */
+        KEY_FETCHED
     }
 }

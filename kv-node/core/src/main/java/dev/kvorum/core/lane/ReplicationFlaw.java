@@ -88,5 +88,14 @@ public enum ReplicationFlaw {
     /** Of several writes that are applied together, the last one is applied twice. */
     GROUP_REPEATS_ITS_LAST,
     /** Several writes that are applied together are all answered as soon as the first of them may be. */
-    GROUP_ANSWERED_AS_ITS_FIRST
+    GROUP_ANSWERED_AS_ITS_FIRST,
+    /** A write adds its object to the hash tree without taking the former one out. */
+    TREE_KEEPS_FORMER,
+    /** A replica compares its hash tree with only one of the others. */
+    TREE_OF_ONE_PEER,
+    /** A wrong hash is never computed anew from the objects. */
+    TREE_ALWAYS_TRUSTED,
+
+    /** A replica that is asked for differing objects leaves out those of deleted keys. */
+    FETCH_SKIPS_TOMBSTONES
 }

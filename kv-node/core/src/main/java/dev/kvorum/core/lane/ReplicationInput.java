@@ -2,6 +2,7 @@ package dev.kvorum.core.lane;
 
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.Row;
@@ -10,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** What the shell passes to a replication machine: time, requests, messages, and answers from the store. */
 public sealed interface ReplicationInput {
@@ -46,10 +48,27 @@ public sealed interface ReplicationInput {
 
     /** One page of objects that {@link ReplicationEffect.Scan} asked for, in store order. */
     record Scanned(long scanId, List<ReplicationMessage.StoredObject> objects, ReplicationMessage.End end)
-            implements ReplicationInput {}
+            implements ReplicationInput {
 
-    /** The {@link ReplicationEffect.Scan} with this id failed. */
+        /** The key behind which the next page begins; null if this is the last one. */
+        public @Nullable Key cursor() {
+            return end == ReplicationMessage.End.LAST || objects.isEmpty()
+                    ? null
+                    : objects.getLast().key();
+        }
+    }
+
+    /** The {@link ReplicationEffect.Scan} or {@link ReplicationEffect.Rehash} with this id failed. */
     record ScanFailed(long scanId) implements ReplicationInput {}
+
+    /** The hashes that {@link ReplicationEffect.ReadHashes} asked for, in the order of the ranges. */
+    record HashesRead(long id, List<Long> hashes) implements ReplicationInput {}
+
+    /** The {@link ReplicationEffect.Rehash} with this id is done. */
+    record Rehashed(long id, long readBytes) implements ReplicationInput {}
+
+    /** The store's hash tree is to be computed anew from the objects: it is unknown, or a person does not trust it. */
+    record CheckAsked() implements ReplicationInput {}
 
     /**
      * The node uses a new ring: the first one, one with a higher epoch, or the present one with other buckets or
@@ -60,8 +79,10 @@ public sealed interface ReplicationInput {
      *     to; the list never shrinks
      * @param rows of all shards, by number
      * @param unsettled shards of which some replica may still act by an earlier entry
+     * @param compares whether all nodes know the messages of anti-entropy
      */
-    record RingChanged(Ring ring, List<BucketSettings> buckets, List<Row> rows, SortedSet<Integer> unsettled)
+    record RingChanged(
+            Ring ring, List<BucketSettings> buckets, List<Row> rows, SortedSet<Integer> unsettled, boolean compares)
             implements ReplicationInput {
         public RingChanged {
             buckets = List.copyOf(buckets);
@@ -71,7 +92,7 @@ public sealed interface ReplicationInput {
 
         /** A ring of which all replicas are complete. */
         public RingChanged(Ring ring, List<BucketSettings> buckets) {
-            this(ring, buckets, ring.entries().stream().map(Row::whole).toList(), new TreeSet<>());
+            this(ring, buckets, ring.entries().stream().map(Row::whole).toList(), new TreeSet<>(), true);
         }
     }
 

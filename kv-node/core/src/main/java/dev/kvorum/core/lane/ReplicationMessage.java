@@ -6,6 +6,7 @@ import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ public sealed interface ReplicationMessage {
             case ProbeAnswer ignored -> this;
             case PageRequest ignored -> this;
             case PageAnswer ignored -> this;
+            case Comparing ignored -> this;
         };
     }
 
@@ -173,6 +175,39 @@ public sealed interface ReplicationMessage {
     /** Answer to {@link PageRequest}: objects in store order. */
     record PageAnswer(long id, int shard, List<StoredObject> objects, End end) implements ReplicationMessage {}
 
+    /** The messages of anti-entropy. Only sent when the cluster's feature level says that all nodes know them. */
+    sealed interface Comparing extends ReplicationMessage {}
+
+    /** Asks for the hashes of these ranges in the receiver's {@link HashTree}. */
+    record HashRequest(long id, List<SlotRange> ranges) implements Comparing {}
+
+    /** Answer to {@link HashRequest}: one hash for each range, in the same order. */
+    record HashAnswer(long id, List<Long> hashes) implements Comparing {}
+
+    /**
+     * Asks for those objects in a part of a shard that the sender does not have in the same state.
+     *
+     * @param after the part begins behind this key; null if it begins with the first of the slots
+     * @param through the last key of the part; null if it ends with the last of the slots
+     * @param held the hashes of the sender's objects in that part
+     */
+    record FetchRequest(
+            long id,
+            long epoch,
+            SlotRange slots,
+            @Nullable Key after,
+            @Nullable Key through,
+            List<Long> held) implements Comparing {}
+
+    /**
+     * Answer to {@link FetchRequest}.
+     *
+     * @param through the last key that was compared, which is earlier than asked if the part is longer than a page
+     *     here; null if the comparison reached the end of the slots
+     */
+    record FetchAnswer(
+            long id, List<StoredObject> objects, @Nullable Key through) implements Comparing {}
+
     /** Whether further pages of the shard follow. */
     enum End {
         MORE,
@@ -180,5 +215,16 @@ public sealed interface ReplicationMessage {
     }
 
     /** A key and the object stored under it. */
-    record StoredObject(Key key, KvObject object) {}
+    record StoredObject(Key key, KvObject object) {
+
+        public long hash() {
+            return HashTree.hashOf(key, object);
+        }
+
+        public static long sizeBytes(List<StoredObject> page) {
+            return page.stream()
+                    .mapToLong(stored -> stored.key.bytes().length + stored.object.sizeBytes())
+                    .sum();
+        }
+    }
 }

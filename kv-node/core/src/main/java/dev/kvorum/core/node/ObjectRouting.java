@@ -51,7 +51,7 @@ final class ObjectRouting implements LocalObjects.Listener {
         switch (look) {
             case Look.ForGather gather -> machine.coordinator.onLookFailed(gather);
             case Look.ForPeer peer -> machine.replica.onLookFailed(peer);
-            case Look.ForHint ignored -> {} // The key is repaired when it is read.
+            case Look.ForHint ignored -> {} // Anti-entropy repairs the key.
             case Look.ForCondition condition -> machine.coordinator.onLookFailed(condition);
         }
     }
@@ -63,6 +63,7 @@ final class ObjectRouting implements LocalObjects.Listener {
             case AfterStore.CountSelf(long operationId) -> machine.coordinator.onWriteDurable(operationId);
             case AfterStore.CountRepair(long operationId) -> machine.coordinator.onRepairDurable(operationId);
             case AfterStore.CountPage(long pullId) -> machine.pulls.onObjectMerged(pullId);
+            case AfterStore.CountFetched(long fetchId) -> machine.repair.onFetchedMerged(fetchId);
         }
     }
 
@@ -72,6 +73,7 @@ final class ObjectRouting implements LocalObjects.Listener {
             case AfterStore.AckTo ack -> machine.replica.onNotDurable(ack);
             case AfterStore.CountRepair(long operationId) -> machine.coordinator.onRepairNotDurable(operationId);
             case AfterStore.CountPage(long pullId) -> machine.pulls.onFailed(pullId);
+            case AfterStore.CountFetched(long fetchId) -> machine.repair.onFailed(fetchId);
             case AfterStore.CountSelf ignored -> {}
         }
     }

@@ -6,14 +6,17 @@ import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput.CheckAsked;
 import dev.kvorum.core.lane.ReplicationInput.DiskFreed;
 import dev.kvorum.core.lane.ReplicationInput.DiskFull;
+import dev.kvorum.core.lane.ReplicationInput.HashesRead;
 import dev.kvorum.core.lane.ReplicationInput.LinkClosed;
 import dev.kvorum.core.lane.ReplicationInput.LinkOpened;
 import dev.kvorum.core.lane.ReplicationInput.LoadFailed;
 import dev.kvorum.core.lane.ReplicationInput.Loaded;
 import dev.kvorum.core.lane.ReplicationInput.MembersChanged;
 import dev.kvorum.core.lane.ReplicationInput.Received;
+import dev.kvorum.core.lane.ReplicationInput.Rehashed;
 import dev.kvorum.core.lane.ReplicationInput.RingChanged;
 import dev.kvorum.core.lane.ReplicationInput.ScanFailed;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
@@ -24,6 +27,7 @@ import dev.kvorum.core.lane.ReplicationInput.Submit;
 import dev.kvorum.core.lane.ReplicationInput.Tick;
 import dev.kvorum.core.lane.ReplicationInput.WasAway;
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationMessage.Comparing;
 import dev.kvorum.core.lane.ReplicationMessage.Forward;
 import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
 import dev.kvorum.core.lane.ReplicationMessage.NotHome;
@@ -42,6 +46,8 @@ import dev.kvorum.core.lane.ReplicationMessage.Yielded;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.repair.Pulls;
+import dev.kvorum.core.repair.Repair;
+import dev.kvorum.core.repair.RepairProgress;
 import dev.kvorum.core.replication.Coordinator;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.NodeId;
@@ -78,6 +84,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     private final Claims claims;
     final Coordinator coordinator;
     final Replica replica;
+    final Repair repair;
     final Pulls pulls;
     private final Settling settling;
     final Hints hints;
@@ -92,7 +99,8 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         replica = new Replica(here, objects);
         hints = new Hints(here, objects);
         coordinator = new Coordinator(here, objects, replica, hints::onAnswered);
-        pulls = new Pulls(here, objects, lane);
+        repair = new Repair(here, objects, replica, lane);
+        pulls = repair.pulls();
         settling = new Settling(here, coordinator, objects, replica);
     }
 
@@ -109,6 +117,11 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     /** The number of keys whose last write some replica lacks, and will be sent when it can be reached. */
     public int hints() {
         return hints.size();
+    }
+
+    /** Can be called from any thread. */
+    public RepairProgress repairProgress() {
+        return repair.progress();
     }
 
     /** Homes and live replicas of the lane's shards, as this node sees them. */
@@ -135,30 +148,51 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
 
     private void take(ReplicationInput input) {
         switch (input) {
-            case Submit(long requestId, ClientRequest request) -> coordinator.onSubmit(requestId, request);
+            case Submit(long requestId, ClientRequest request) -> onSubmit(requestId, request);
             case Received(NodeId from, ReplicationMessage message) -> onMessage(from, message);
             case Stored(long storeId) -> objects.onStored(storeId);
             case Loaded(long loadId, KvObject object) -> objects.onLoaded(loadId, object);
             case Tick(long wallMs) -> onTick(wallMs);
             case StoreFailed(long storeId) -> objects.onStoreFailed(storeId);
             case LoadFailed(long loadId) -> objects.onLoadFailed(loadId);
-            case Scanned page -> replica.onScanned(page);
-            case ScanFailed(long scanId) -> replica.onScanFailed(scanId);
+            case Scanned page -> onScanned(page);
+            case ScanFailed(long scanId) -> onScanFailed(scanId);
+            case HashesRead read -> repair.onHashesRead(read);
+            case Rehashed done -> repair.onRehashed(done);
+            case CheckAsked() -> repair.onCheckAsked();
             case RingChanged change -> onRingChanged(change);
             case MembersChanged(SortedSet<NodeId> alive) -> links.onAlive(alive);
             case LinkOpened(NodeId node) -> claims.onLinkOpened(node);
             case LinkClosed(NodeId node) -> claims.onLinkClosed(node);
             case StandingChanged(Standing standing) -> onStandingChanged(standing);
             case WasAway() -> here.fall();
-            case DiskFull() -> here.becomeDiskFull(true);
-            case DiskFreed() -> here.becomeDiskFull(false);
+            case DiskFull() -> here.onDiskFull();
+            case DiskFreed() -> here.onDiskFreed();
         }
+    }
+
+    private void onSubmit(long requestId, ClientRequest request) {
+        repair.onClientWork();
+        coordinator.onSubmit(requestId, request);
+    }
+
+    private void onScanned(Scanned page) {
+        replica.onScanned(page);
+        repair.onScanned(page);
+    }
+
+    private void onScanFailed(long scanId) {
+        replica.onScanFailed(scanId);
+        repair.onFailed(scanId);
     }
 
     // ---- messages
 
     private void onMessage(NodeId from, ReplicationMessage message) {
         links.onHeard(from);
+        if (message instanceof WriteReplica || message instanceof ReadReplica || message instanceof Forward) {
+            repair.onClientWork();
+        }
         takeMessage(from, message);
     }
 
@@ -175,16 +209,14 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             case Forward forward -> coordinator.onForward(from, forward);
             case Forwarded forwarded -> coordinator.onForwarded(from, forwarded);
             case Refused refused -> onRefused(from, refused);
-            case NotHome elsewhere -> {
-                coordinator.onNotHome(from, elsewhere);
-                claims.onNotHome(from, elsewhere);
-            }
+            case NotHome elsewhere -> onNotHome(from, elsewhere);
             case Yield question -> claims.onYield(from, question);
             case Yielded answer -> onYielded(from, answer);
             case Probe probe -> links.onProbe(from, probe);
             case ProbeAnswer answer -> links.onProbeAnswer(from, answer);
             case PageRequest request -> replica.onPageRequest(from, request);
             case PageAnswer page -> pulls.onPage(from, page);
+            case Comparing comparing -> repair.onMessage(from, comparing);
         }
     }
 
@@ -205,7 +237,13 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             case Yield ignored -> {}
             case Yielded ignored -> {}
             case PageAnswer ignored -> {}
+            case Comparing ignored -> {}
         }
+    }
+
+    private void onNotHome(NodeId from, NotHome answer) {
+        coordinator.onNotHome(from, answer);
+        claims.onNotHome(from, answer);
     }
 
     private void onYielded(NodeId from, Yielded answer) {
@@ -221,6 +259,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     }
 
     private void onRefused(NodeId from, Refused refused) {
+        repair.onFailed(refused.id());
         ShardEntry newer = refused.newer();
         if (newer != null) {
             here.emit(new ReplicationEffect.RingBehind(from, newer.shard(), newer.epoch()));
@@ -240,6 +279,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         replica.onTick();
         settling.look();
         hints.onTick();
+        repair.onTick();
         for (var timer = here.timers.due(here.nowMs()); timer != null; timer = here.timers.due(here.nowMs())) {
             onDue(timer.cause(), timer.operationId());
         }
@@ -281,7 +321,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
 
     private void onEntryChanged(int shard) {
         coordinator.onEntryChanged(shard);
-        pulls.onEntryChanged(shard);
+        repair.onEntryChanged(shard);
     }
 
     private void reconsiderView() {

@@ -6,6 +6,7 @@ import dev.kvorum.core.lane.ReplicationMessage.End;
 import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.PageRequest;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -45,6 +46,11 @@ final class Copies {
         int page;
         int pageAtLastRetry = -1;
         int silentRetries;
+        long askedMs;
+        long pageBytes;
+
+        /** Whether the next page waits for the throttle. */
+        boolean rests;
 
         Stream(long id, int shard, NodeId source) {
             this.id = id;
@@ -55,6 +61,7 @@ final class Copies {
 
     private final Surroundings here;
     private final LocalObjects objects;
+    private final Throttle throttle;
     private final IntConsumer copied;
     private final LongMap<Stream> streams = new LongMap<>();
 
@@ -64,11 +71,22 @@ final class Copies {
      */
     private final TreeMap<Integer, List<NodeId>> missing = new TreeMap<>();
 
+    private int shardsDone;
+    private long keys;
+    private long bytes;
+    private long elapsedMs;
+    private long lastTickMs;
+
     /** @param copied is told each shard that was merged from enough replicas */
-    Copies(Surroundings here, LocalObjects objects, IntConsumer copied) {
+    Copies(Surroundings here, LocalObjects objects, Throttle throttle, IntConsumer copied) {
+        this.throttle = throttle;
         this.here = here;
         this.objects = objects;
         this.copied = copied;
+    }
+
+    RepairProgress.Copying progress() {
+        return new RepairProgress.Copying(shardsDone, missing.size(), keys, bytes, elapsedMs);
     }
 
     boolean isEmpty() {
@@ -81,6 +99,9 @@ final class Copies {
 
     /** Copies this shard from its beginning, once {@link #openStreams} finds time for it. */
     void add(int shard) {
+        if (missing.isEmpty()) {
+            lastTickMs = here.nowMs();
+        }
         missing.put(shard, new ArrayList<>(2));
     }
 
@@ -116,11 +137,46 @@ final class Copies {
             if (here.view().isLive(replica) && !merged.contains(replica)) {
                 Stream stream = new Stream(here.nextId(), shard, replica);
                 streams.put(stream.id, stream);
-                askNextPage(stream);
+                rest(stream);
                 here.timers.at(here.nowMs() + RETRY_MS, stream.id, Timers.Cause.RETRY);
                 return;
             }
         }
+    }
+
+    void onTick() {
+        if (!missing.isEmpty()) {
+            elapsedMs += here.nowMs() - lastTickMs;
+            lastTickMs = here.nowMs();
+            streams.inOrder().forEach(this::wake);
+        }
+    }
+
+    private void rest(Stream stream) {
+        stream.rests = true;
+        wake(stream);
+    }
+
+    private void wake(Stream stream) {
+        if (stream.rests && mayAsk()) {
+            stream.rests = false;
+            stream.askedMs = here.nowMs();
+            stream.pageAtLastRetry = -1;
+            askNextPage(stream);
+        }
+    }
+
+    /**
+     * While clients are served, one page is under way at a time. But a merge is not throttled: after a power failure
+     * of all nodes, no read succeeds until it is over.
+     */
+    private boolean mayAsk() {
+        if (here.standing() == Standing.MERGING) {
+            return true;
+        }
+        return throttle.isOpen(here.nowMs())
+                && (!throttle.hasClients(here.nowMs())
+                        || streams.inOrder().stream().allMatch(stream -> stream.rests));
     }
 
     private void askNextPage(Stream stream) {
@@ -134,8 +190,7 @@ final class Copies {
         if (stream == null || !from.equals(stream.source) || isUnexpected(page, stream)) {
             return;
         }
-        stream.page++;
-        stream.silentRetries = 0;
+        count(stream, page);
         stream.end = page.objects().isEmpty() ? End.LAST : page.end();
         stream.unmerged = page.objects().size();
         if (stream.unmerged == 0) {
@@ -153,8 +208,16 @@ final class Copies {
         }
     }
 
+    private void count(Stream stream, PageAnswer page) {
+        stream.page++;
+        stream.silentRetries = 0;
+        stream.pageBytes = StoredObject.sizeBytes(page.objects());
+        keys += page.objects().size();
+        bytes += stream.pageBytes;
+    }
+
     private static boolean isUnexpected(PageAnswer page, Stream stream) {
-        return stream.unmerged > 0 || page.shard() != stream.shard || isRepeated(page, stream.after);
+        return stream.rests || stream.unmerged > 0 || page.shard() != stream.shard || isRepeated(page, stream.after);
     }
 
     /** Whether this is the second answer to a question that was asked again. */
@@ -173,8 +236,11 @@ final class Copies {
 
     private void onPageMerged(Stream stream) {
         here.trace(Event.PAGE_MERGED, stream.shard);
+        if (here.standing() != Standing.MERGING) {
+            throttle.spend(stream.pageBytes, stream.askedMs, here.nowMs());
+        }
         if (stream.end == End.MORE) {
-            askNextPage(stream);
+            rest(stream);
             return;
         }
         streams.remove(stream.id);
@@ -184,6 +250,7 @@ final class Copies {
             if (sources.size() >= here.table().copySources(stream.shard)
                     || here.config.has(ReplicationFlaw.REBUILT_FROM_ONE)) {
                 missing.remove(stream.shard);
+                shardsDone++;
                 copied.accept(stream.shard);
             }
         }
@@ -210,7 +277,7 @@ final class Copies {
         if (stream == null) {
             return false;
         }
-        boolean isSilent = stream.pageAtLastRetry == stream.page && stream.unmerged == 0;
+        boolean isSilent = stream.pageAtLastRetry == stream.page && stream.unmerged == 0 && !stream.rests;
         if (isSilent && !here.view().isLive(stream.source)) {
             streams.remove(streamId);
             return true;

@@ -28,7 +28,7 @@ public final class Pulls {
 
     private final Surroundings here;
     private final Lane lane;
-    private final Copies copies;
+    final Copies copies;
 
     /** Shards that were rebuilt and reported, each with the epoch of its entry. */
     private final TreeMap<Integer, Long> rebuilt = new TreeMap<>();
@@ -38,10 +38,10 @@ public final class Pulls {
     /** Whether this lane has finished the merge. It must not start again while the node waits for its other lanes. */
     private boolean merged;
 
-    public Pulls(Surroundings here, LocalObjects objects, Lane lane) {
+    Pulls(Surroundings here, LocalObjects objects, Lane lane, Throttle throttle) {
         this.here = here;
         this.lane = lane;
-        this.copies = new Copies(here, objects, this::onCopied);
+        this.copies = new Copies(here, objects, throttle, this::onCopied);
     }
 
     /** Starts, continues or stops copying. Called when the node's standing, the ring or the reachable nodes changed. */
@@ -119,7 +119,7 @@ public final class Pulls {
      * the replicas that are complete now. Shards already merged stay merged. If this node is no longer a complete
      * replica, it does not merge the shard.
      */
-    public void onEntryChanged(int shard) {
+    void onEntryChanged(int shard) {
         if (copies.remove(shard) && merging) {
             expectMerge(shard);
         }

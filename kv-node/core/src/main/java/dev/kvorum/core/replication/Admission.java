@@ -5,6 +5,8 @@ import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Levels;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.shard.LongMap;
 import dev.kvorum.core.shard.Surroundings;
@@ -89,6 +91,18 @@ final class Admission {
         }
     }
 
+    /** Whether as many replicas and zones can be reached as the write needs. */
+    boolean canReach(WriteOperation write) {
+        List<NodeId> reachable = new ArrayList<>(3);
+        for (NodeId replica : here.entry(write.shard).replicas()) {
+            if (replica.equals(here.self) ? here.serves() : here.view().isOpen(replica)) {
+                reachable.add(replica);
+            }
+        }
+        Levels levels = write.levels();
+        return reachable.size() >= levels.write() && here.table().zones(reachable) >= levels.zones();
+    }
+
     private boolean meetsEnough(ClientRequest request) {
         int shard = here.shardOf(request.key());
         Row row = here.table().row(shard);
@@ -112,7 +126,7 @@ final class Admission {
         }
         int shard = here.shardOf(request.key());
         if (here.hasStopped(shard)) {
-            return Failed.notApplied(ErrorCode.POSSIBLE_LOSS, here.possibleLoss(shard));
+            return Failed.notApplied(ErrorCode.POSSIBLE_LOSS, here.table().possibleLoss(shard));
         }
         int inFlight = operations.size() + early.size();
         if (inFlight >= here.config.maxOperations()) {

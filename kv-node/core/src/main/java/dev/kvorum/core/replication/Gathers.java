@@ -170,12 +170,36 @@ final class Gathers {
         while (gather.answers.size() + gather.asked.size() < gather.need) {
             NodeId next = nextCandidate(gather);
             if (next == null) {
-                drop(gather);
-                listener.onGatherFailed(gather);
+                if (!awaitsBackers(gather)) {
+                    drop(gather);
+                    listener.onGatherFailed(gather);
+                }
                 return;
             }
             ask(gather, next);
         }
+    }
+
+    /** Whether a replica is left that can be asked once it backs this home. The timer of the hedge looks again. */
+    private boolean awaitsBackers(Gather gather) {
+        return voters(gather.shard).stream().anyMatch(replica -> mayAsk(gather, replica));
+    }
+
+    /**
+     * Whether a new home must not rely on this replica for a write that depends on the present value. A replica that
+     * still backs the former home may acknowledge an increment of that home after it has answered this one. Of three
+     * replicas, only the former home itself can be such a one, and it knows its own writes.
+     */
+    private boolean mayBackAnother(Gather gather, NodeId replica) {
+        if (!(gather.owner instanceof WriteOperation write) || write.tenure == null) {
+            return false;
+        }
+        int replicas = here.entry(gather.shard).replicas().size();
+        return replicas > 3
+                && 2 * write.levels().write() > replicas
+                && !Mutations.isUnconditional(write.operation)
+                && write.tenure == here.homes.tenure(gather.shard)
+                && !write.tenure.isBackedBy(replica);
     }
 
     private void ask(Gather gather, NodeId node) {
@@ -210,7 +234,9 @@ final class Gathers {
     private @Nullable NodeId nextCandidate(Gather gather) {
         NodeId best = null;
         for (NodeId replica : voters(gather.shard)) {
-            if (!gather.knows(replica) && mayAsk(gather, replica) && (best == null || isBetter(replica, best))) {
+            if (mayAsk(gather, replica)
+                    && !mayBackAnother(gather, replica)
+                    && (best == null || isBetter(replica, best))) {
                 best = replica;
             }
         }
@@ -224,6 +250,9 @@ final class Gathers {
     }
 
     private boolean mayAsk(Gather gather, NodeId replica) {
+        if (gather.knows(replica)) {
+            return false;
+        }
         return replica.equals(here.self)
                 ? gather.withSelf && here.votes()
                 : here.view().isOpenVoting(replica);
@@ -239,9 +268,9 @@ final class Gathers {
         if (here.view().isSteady(one) != here.view().isSteady(other)) {
             return here.view().isSteady(one);
         }
-        String own = here.zone(here.self);
-        boolean oneNear = here.zone(one).equals(own);
-        if (oneNear != here.zone(other).equals(own)) {
+        String own = here.table().zone(here.self);
+        boolean oneNear = here.table().zone(one).equals(own);
+        if (oneNear != here.table().zone(other).equals(own)) {
             return oneNear;
         }
         return outstanding(one) < outstanding(other);

@@ -197,7 +197,10 @@ final class Reads {
             case GATHERING -> {
                 if (here.hasStopped(read.shard)) {
                     gathers.cancel(read);
-                    end(read, Failed.notApplied(ErrorCode.POSSIBLE_LOSS, here.possibleLoss(read.shard)));
+                    end(
+                            read,
+                            Failed.notApplied(
+                                    ErrorCode.POSSIBLE_LOSS, here.table().possibleLoss(read.shard)));
                 }
             }
             case WAITING_FOR_REPAIR -> answer(read, read.merged, List.copyOf(read.holders), Repair.PENDING);

@@ -67,7 +67,7 @@ final class Requests {
         } else {
             var write = new WriteOperation(here.nextId(), origin, request, operation, shard, deadlineMs);
             Claim tenure = here.homes.tenure(shard);
-            if (tenure == null && here.homes.isSelf(shard) && writes.canReach(write)) {
+            if (tenure == null && here.homes.isSelf(shard) && admission.canReach(write)) {
                 waitForHome(write);
             } else if (tenure != null && isTooEarly(write, tenure)) {
                 admission.hold(origin, request, deadlineMs);

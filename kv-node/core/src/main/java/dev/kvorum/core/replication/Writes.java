@@ -23,7 +23,6 @@ import dev.kvorum.core.shard.LongMap;
 import dev.kvorum.core.shard.Surroundings;
 import dev.kvorum.core.shard.Timers;
 import dev.kvorum.core.version.KvObject;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +67,7 @@ final class Writes {
         write.tenure = here.homes.tenure(write.shard);
         if (here.isDiskFull()) {
             end(write, Failed.notApplied(ErrorCode.STORAGE_FULL, "the disk of node " + here.self + " is full"));
-        } else if (!canReach(write)) {
+        } else if (!admission.canReach(write)) {
             end(write, Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, tooFew(write)));
         } else {
             objects.modify(write);
@@ -208,7 +207,8 @@ final class Writes {
     }
 
     private void replicate(WriteOperation lead) {
-        objects.store(lead.key(), lead.written, lead.levels().durability(), new AfterStore.CountSelf(lead.id));
+        objects.store(
+                lead.key(), lead.local, lead.written, lead.levels().durability(), new AfterStore.CountSelf(lead.id));
         for (NodeId replica : here.entry(lead.shard).replicas()) {
             send(lead, replica);
         }
@@ -314,7 +314,7 @@ final class Writes {
      */
     void onEntryChanged(WriteOperation write) {
         if (here.hasStopped(write.shard)) {
-            abandon(write, ErrorCode.POSSIBLE_LOSS, here.possibleLoss(write.shard));
+            abandon(write, ErrorCode.POSSIBLE_LOSS, here.table().possibleLoss(write.shard));
         } else if (!here.mayCoordinate(write.shard)) {
             abandon(write, ErrorCode.QUORUM_UNAVAILABLE, here.incomplete(write.shard));
         } else if (write.isSent()) {
@@ -366,18 +366,6 @@ final class Writes {
                                 ? Failed.notApplied(code, why)
                                 : Failed.unknown(code, why));
         }
-    }
-
-    /** Whether as many replicas and zones can be reached as the write needs. */
-    boolean canReach(WriteOperation write) {
-        List<NodeId> reachable = new ArrayList<>(3);
-        for (NodeId replica : here.entry(write.shard).replicas()) {
-            if (replica.equals(here.self) ? here.serves() : here.view().isOpen(replica)) {
-                reachable.add(replica);
-            }
-        }
-        Levels levels = write.levels();
-        return reachable.size() >= levels.write() && here.zones(reachable) >= levels.zones();
     }
 
     private String tooFew(WriteOperation write) {

@@ -5,6 +5,7 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Comparator;
 
 /**
  * The full name of a value: the number of its bucket and the key within the bucket. The slot is computed once. The
@@ -14,6 +15,11 @@ public final class Key {
 
     /** The length of the longest key, in bytes. The shortest has one byte. */
     public static final int MAX_BYTES = 1_024;
+
+    /** The order of keys in the store, and so in the pages of a scan. */
+    public static final Comparator<Key> STORE_ORDER = Comparator.comparingInt(Key::slot)
+            .thenComparingInt(Key::bucket)
+            .thenComparing(Key::bytes, Arrays::compareUnsigned);
 
     private final int bucket;
     private final byte[] bytes;

@@ -1,5 +1,6 @@
 package dev.kvorum.core.shard;
 
+import dev.kvorum.core.lane.HashTree;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
@@ -75,6 +76,9 @@ public final class LocalObjects {
          * For a page of objects that this node copies from another replica: count one object as merged ({@code Pulls}).
          */
         record CountPage(long pullId) implements AfterStore {}
+
+        /** For an object that anti-entropy fetched from another replica: count it as merged. */
+        record CountFetched(long fetchId) implements AfterStore {}
     }
 
     /** Receives the objects that were read, and hears when an object is durable or could not be written. */
@@ -259,7 +263,7 @@ public final class LocalObjects {
         }
     }
 
-    public void store(Key key, KvObject object, Durability durability, AfterStore after) {
+    public void store(Key key, KvObject former, KvObject object, Durability durability, AfterStore after) {
         long storeId = here.nextId();
         Submitted entry = new Submitted(key, object);
         entry.afters.add(after);
@@ -268,7 +272,9 @@ public final class LocalObjects {
         if (durability == Durability.OS) {
             newestUnsynced = storeId;
         }
-        here.emit(new ReplicationEffect.Store(storeId, key, object, durability));
+        KvObject replaced = here.config.has(ReplicationFlaw.TREE_KEEPS_FORMER) ? KvObject.ABSENT : former;
+        here.emit(
+                new ReplicationEffect.Store(storeId, key, object, durability, HashTree.change(key, replaced, object)));
     }
 
     /**
@@ -277,7 +283,7 @@ public final class LocalObjects {
      */
     void whenDurable(Key key, KvObject object, Durability durability, AfterStore after) {
         if (durability == Durability.FSYNC && newestUnsynced != 0) {
-            store(key, object, durability, after);
+            store(key, object, object, durability, after);
             return;
         }
         Submitted newest = newest(key);

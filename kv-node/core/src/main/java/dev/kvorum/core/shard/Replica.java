@@ -16,6 +16,7 @@ import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.LocalObjects.AfterStore;
 import dev.kvorum.core.shard.LocalObjects.Look;
 import dev.kvorum.core.shard.LocalObjects.Merge;
@@ -87,13 +88,20 @@ public final class Replica {
         } else if (isTooLarge(merged, object) && merge.after() instanceof AfterStore.AckTo ack) {
             refuse(ack.node(), ack.id(), Reason.TOO_LARGE);
         } else {
-            objects.store(merge.key(), merged, merge.durability(), merge.after());
-            if (here.config.has(ReplicationFlaw.ACK_BEFORE_STORED)
-                    && merge.after() instanceof AfterStore.AckTo(NodeId from, long id, int shard, long ignored)) {
-                here.send(from, new WriteAck(id, here.entry(shard).epoch()));
-            }
+            store(merge, object, merged);
         }
         objects.finish(merge.key());
+    }
+
+    private void store(Merge merge, KvObject former, KvObject merged) {
+        objects.store(merge.key(), former, merged, merge.durability(), merge.after());
+        if (merge.after() instanceof AfterStore.CountFetched) {
+            here.trace(Event.KEY_FETCHED, here.shardOf(merge.key()));
+        }
+        if (here.config.has(ReplicationFlaw.ACK_BEFORE_STORED)
+                && merge.after() instanceof AfterStore.AckTo(NodeId from, long id, int shard, long ignored)) {
+            here.send(from, new WriteAck(id, here.entry(shard).epoch()));
+        }
     }
 
     /**
@@ -186,7 +194,7 @@ public final class Replica {
                 && shows(from, request.id(), request.shard())) {
             long scanId = here.nextId();
             scans.put(scanId, new PageFor(from, request.id(), request.shard()));
-            here.emit(new ReplicationEffect.Scan(scanId, request.shard(), request.after()));
+            here.emit(new ReplicationEffect.Scan(scanId, SlotRange.of(here.ring(), request.shard()), request.after()));
         }
     }
 
@@ -210,7 +218,7 @@ public final class Replica {
      * Whether this node's data are complete enough to answer another node; sends a refusal if not. Also checked after
      * the data have been read, because the node may have been fenced or become incomplete meanwhile.
      */
-    private boolean shows(NodeId asker, long id, int shard) {
+    public boolean shows(NodeId asker, long id, int shard) {
         boolean complete = here.isComplete(shard) || here.config.has(ReplicationFlaw.INCOMPLETE_VOTES);
         if (!here.serves() || !complete) {
             refuse(asker, id, Reason.NOT_COMPLETE);
@@ -223,7 +231,7 @@ public final class Replica {
      * Whether a message can be handled now. If not, refuses it, or keeps it until this node has the sender's newer
      * ring.
      */
-    private boolean admits(NodeId from, ReplicationMessage message, int shard, long epoch, int remainingMs) {
+    public boolean admits(NodeId from, ReplicationMessage message, int shard, long epoch, int remainingMs) {
         ShardEntry entry = here.entry(shard);
         if (remainingMs <= 0) {
             refuse(from, message.id(), Reason.EXPIRED);

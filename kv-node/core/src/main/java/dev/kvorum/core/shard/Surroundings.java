@@ -16,12 +16,10 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Loss;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
-import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -224,14 +222,6 @@ public final class Surroundings implements ShardOutlook {
         return table().row(shard).loss() == Loss.POSSIBLE && !config.has(ReplicationFlaw.LOSS_UNNOTICED);
     }
 
-    /** The error message for clients of a stopped shard. */
-    public String possibleLoss(int shard) {
-        Row row = table().row(shard);
-        return "shard " + shard + " has " + row.complete().size() + " complete replicas of "
-                + row.replicas().size() + ", too few to hold all acknowledged writes; bring nodes back, or"
-                + " accept the loss at epoch " + row.epoch();
-    }
-
     public LiveView view() {
         return view;
     }
@@ -262,8 +252,12 @@ public final class Surroundings implements ShardOutlook {
         findHomes();
     }
 
-    public void becomeDiskFull(boolean full) {
-        diskFull = full;
+    public void onDiskFull() {
+        diskFull = true;
+    }
+
+    public void onDiskFreed() {
+        diskFull = false;
     }
 
     /** Uses this table, with its new ring, from now on. Homes and take-overs are worked out anew. */
@@ -384,25 +378,7 @@ public final class Surroundings implements ShardOutlook {
         return firstLive;
     }
 
-    // ---- counting
-
-    public String zone(NodeId node) {
-        RingNode found = ring().node(node);
-        return found == null ? "" : found.zone();
-    }
-
-    public int zones(List<NodeId> nodes) {
-        List<String> zones = new ArrayList<>(4);
-        for (NodeId node : nodes) {
-            String zone = zone(node);
-            if (!zones.contains(zone)) {
-                zones.add(zone);
-            }
-        }
-        return zones.size();
-    }
-
     public Achieved achieved(List<NodeId> nodes, Durability durability, ShardEntry entry, Achieved.Repair repair) {
-        return new Achieved(nodes.size(), zones(nodes), durability, entry.epoch(), repair);
+        return new Achieved(nodes.size(), table().zones(nodes), durability, entry.epoch(), repair);
     }
 }

@@ -5,6 +5,7 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.Row;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,11 +24,13 @@ public final class Table {
     private final boolean[] own;
     private final List<Integer> lacking = new ArrayList<>(0);
     private final int weakestWrite;
+    private final boolean compares;
 
     public Table(NodeId self, RingChanged told) {
         this.ring = told.ring();
         this.buckets = told.buckets();
         this.rows = told.rows();
+        this.compares = told.compares();
         this.unsettled = told.unsettled();
         this.own = new boolean[ring.shards()];
         for (Row row : rows) {
@@ -53,6 +56,11 @@ public final class Table {
 
     public Row row(int shard) {
         return rows.get(shard);
+    }
+
+    /** Whether all nodes know the messages of anti-entropy. */
+    public boolean compares() {
+        return compares;
     }
 
     /** Whether this node is a complete replica of the shard. */
@@ -93,6 +101,31 @@ public final class Table {
         Row row = row(shard);
         int others = own[shard] ? row.mostOthersToRead() : row.complete().size();
         return Math.min(others, row.toSeeAll(weakestWrite));
+    }
+
+    /** The error message for clients of a stopped shard. */
+    public String possibleLoss(int shard) {
+        Row row = row(shard);
+        return "shard " + shard + " has " + row.complete().size() + " complete replicas of "
+                + row.replicas().size() + ", too few to hold all acknowledged writes; bring nodes back, or"
+                + " accept the loss at epoch " + row.epoch();
+    }
+
+    public String zone(NodeId node) {
+        RingNode found = ring.node(node);
+        return found == null ? "" : found.zone();
+    }
+
+    /** In how many zones these nodes are. */
+    public int zones(List<NodeId> nodes) {
+        List<String> zones = new ArrayList<>(4);
+        for (NodeId node : nodes) {
+            String zone = zone(node);
+            if (!zones.contains(zone)) {
+                zones.add(zone);
+            }
+        }
+        return zones.size();
     }
 
     // ---- what changed

@@ -134,7 +134,8 @@ final class OneOfThree {
         ShardEntry entry = ring.entry(0);
         List<NodeId> complete = new ArrayList<>(entry.replicas());
         List.of(incomplete).forEach(number -> complete.remove(id(number)));
-        step(new ReplicationInput.RingChanged(ring, buckets, List.of(new Row(entry, complete, loss)), unsettled));
+        step(new ReplicationInput.RingChanged(
+                ring, buckets, List.of(new Row(entry, complete, loss)), unsettled, false));
     }
 
     int hints() {
@@ -147,7 +148,16 @@ final class OneOfThree {
         Ring ring = ring(at, 0, 1, 3);
         ShardEntry entry = ring.entry(0);
         Row row = new Row(entry, entry.replicas(), Loss.NONE);
-        step(new ReplicationInput.RingChanged(ring, buckets, List.of(row), unsettled));
+        step(new ReplicationInput.RingChanged(ring, buckets, List.of(row), unsettled, false));
+    }
+
+    /** From this epoch on, nodes 3 and 4 are replicas too, and a write needs three. */
+    void growToFive(long at) {
+        epoch = at;
+        Ring ring = ring(at, 0, 1, 2, 3, 4);
+        step(new ReplicationInput.RingChanged(ring, List.of(bucket("default", 3))));
+        step(new ReplicationInput.MembersChanged(new TreeSet<>(List.of(id(1), id(2), id(3), id(4)))));
+        IntStream.rangeClosed(1, 4).forEach(peer -> step(new ReplicationInput.LinkOpened(id(peer))));
     }
 
     static Ring ring(long epoch) {
@@ -160,7 +170,7 @@ final class OneOfThree {
                         i -> new RingNode(id(i), "n" + i, "z" + i, 1, "h" + i, new Ports(8080, 6379, 7600, 7601, 9600)))
                 .toList();
         List<NodeId> replicas = nodes.stream().map(RingNode::id).toList();
-        return Ring.at("c", epoch, 3, nodes, List.of(new ShardEntry(0, epoch, replicas)));
+        return Ring.at("c", epoch, numbers.length, nodes, List.of(new ShardEntry(0, epoch, replicas)));
     }
 
     static BucketSettings bucket(String name, int write) {
@@ -210,7 +220,7 @@ final class OneOfThree {
                                 readsFail
                                         ? new ReplicationInput.LoadFailed(loadId)
                                         : new ReplicationInput.Loaded(loadId, disk.getOrDefault(key, KvObject.ABSENT)));
-            case ReplicationEffect.Store(long storeId, Key key, KvObject object, Durability ignored) -> {
+            case ReplicationEffect.Store(long storeId, Key key, KvObject object, var ignored, var change) -> {
                 disk.put(key, object);
                 (storesWait ? late : inputs)
                         .add(

@@ -4,10 +4,12 @@ import static dev.kvorum.core.replication.OneOfThree.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationInput.Received;
 import dev.kvorum.core.lane.ReplicationMessage.End;
 import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.PageRequest;
+import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.ring.Loss;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,20 @@ class RebuildTest {
         node.become(2, Loss.ACCEPTED, 0, 1, 2);
         assertThat(node.sent(PageRequest.class)).isEmpty();
         assertThat(rebuilt()).containsExactly(new ReplicationEffect.Rebuilt(0, 2));
+    }
+
+    @Test
+    void pageThatCannotBeReadIsRefusedAndNotShownEmpty() {
+        node.step(new Received(id(1), new PageRequest(79, 1, 0, null)));
+        for (ReplicationEffect effect : List.copyOf(node.effects)) {
+            if (effect instanceof ReplicationEffect.Scan scan) {
+                node.step(new ReplicationInput.ScanFailed(scan.scanId()));
+            }
+        }
+        assertThat(node.sent(PageAnswer.class)).isEmpty();
+        assertThat(node.sent(Refused.class))
+                .extracting(sent -> sent.message().reason())
+                .containsExactly(Refused.Reason.STORE_FAILED);
     }
 
     /** Each replica that was asked for a page since the last call has nothing more. */

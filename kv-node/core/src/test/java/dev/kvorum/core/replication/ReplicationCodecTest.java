@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.ReplicationCodec;
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationMessage.Comparing;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
@@ -51,7 +52,8 @@ class ReplicationCodecTest {
             assertThat(encode(read)).as("seed %d: %s", seed, message).isEqualTo(bytes);
             kinds.add(message.getClass().getSimpleName());
         }
-        assertThat(kinds).hasSize(ReplicationMessage.class.getPermittedSubclasses().length);
+        int comparing = Comparing.class.getPermittedSubclasses().length;
+        assertThat(kinds).hasSize(ReplicationMessage.class.getPermittedSubclasses().length - 1 + comparing);
     }
 
     @Test
@@ -87,7 +89,7 @@ class ReplicationCodecTest {
             byte[] bytes = new byte[random.nextInt(200)];
             random.nextBytes(bytes);
             if (bytes.length > 0) {
-                bytes[0] = (byte) random.nextInt(16);
+                bytes[0] = (byte) random.nextInt(20);
             }
             decode(bytes);
         }

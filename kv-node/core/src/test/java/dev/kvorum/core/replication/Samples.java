@@ -4,6 +4,10 @@ import dev.kvorum.core.lane.Pace;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.lane.ReplicationMessage.End;
+import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.FetchRequest;
+import dev.kvorum.core.lane.ReplicationMessage.HashAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.HashRequest;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.Standing;
@@ -21,6 +25,8 @@ import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.ring.Slots;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
@@ -42,7 +48,10 @@ final class Samples {
     ReplicationMessage message() {
         long id = random.nextLong(1, Long.MAX_VALUE);
         long epoch = random.nextLong(1, 1_000);
-        int kind = random.nextInt(14);
+        int kind = random.nextInt(18);
+        if (kind >= 14) {
+            return comparing(kind, id, epoch);
+        }
         return kind < 7 ? aboutAKey(kind, id, epoch) : aboutAShard(kind, id, epoch);
     }
 
@@ -79,6 +88,18 @@ final class Samples {
             case 11 -> new ReplicationMessage.Yield(id, epoch, random.nextInt(64));
             case 12 -> new ReplicationMessage.Yielded(id, random.nextInt(64));
             default -> new ReplicationMessage.PageAnswer(id, random.nextInt(64), page(), one(End.values()));
+        };
+    }
+
+    private ReplicationMessage comparing(int kind, long id, long epoch) {
+        SlotRange slots = new SlotRange(random.nextInt(100), random.nextInt(100, Slots.COUNT + 1));
+        List<Long> hashes = random.longs(random.nextInt(5)).boxed().toList();
+        Key through = random.nextBoolean() ? key() : null;
+        return switch (kind) {
+            case 14 -> new HashRequest(id, slots.split(random.nextInt(1, 5)));
+            case 15 -> new HashAnswer(id, hashes);
+            case 16 -> new FetchRequest(id, epoch, slots, random.nextBoolean() ? key() : null, through, hashes);
+            default -> new FetchAnswer(id, page(), through);
         };
     }
 

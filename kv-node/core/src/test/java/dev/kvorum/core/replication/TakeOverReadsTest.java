@@ -1,11 +1,22 @@
 package dev.kvorum.core.replication;
 
+import static dev.kvorum.core.replication.OneOfThree.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput.Received;
 import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
+import dev.kvorum.core.lane.ReplicationMessage.Refused;
+import dev.kvorum.core.lane.ReplicationMessage.Yielded;
 import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Condition;
+import dev.kvorum.core.request.Durability;
+import dev.kvorum.core.request.Expiry;
+import dev.kvorum.core.request.Levels;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Loss;
+import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,5 +36,43 @@ class TakeOverReadsTest {
         assertThat(home.sent(ReadReplica.class)).hasSize(2);
         home.answerReads(KvObject.ABSENT);
         assertThat(home.stored().siblingCount()).isEqualTo(1);
+    }
+
+    /** Nodes 1 and 2 may still acknowledge a lock of the former home after they have answered. */
+    @Test
+    void newHomeOfFiveReplicasReadsOnlyItsBackersBeforeItGivesALock() {
+        askForALockBackedByNodesThreeAndFour();
+
+        assertThat(home.sent(ReadReplica.class)).extracting(OneOfThree.Sent::to).containsExactly(id(3), id(4));
+    }
+
+    @Test
+    void readThatABackerRefusesWaitsForTheNextBacker() {
+        long request = askForALockBackedByNodesThreeAndFour();
+        long read = home.sent(ReadReplica.class).getFirst().message().id();
+        home.effects.clear();
+
+        home.step(new Received(id(3), new Refused(read, Refused.Reason.NOT_COMPLETE, null)));
+        home.run(100);
+        assertThat(home.sent(ReadReplica.class)).isEmpty();
+        backs(2);
+        home.run(100);
+
+        assertThat(home.sent(ReadReplica.class)).extracting(OneOfThree.Sent::to).containsExactly(id(2));
+        assertThat(home.replyTo(request)).isNull();
+    }
+
+    private long askForALockBackedByNodesThreeAndFour() {
+        home.yielding = false;
+        home.growToFive(2);
+        backs(3);
+        backs(4);
+        home.effects.clear();
+        var lock = new Operation.Put(Kind.BYTES, "", new byte[1], Expiry.NEVER, new Condition.Absent());
+        return home.ask(new ClientRequest(OneOfThree.KEY, lock, new Levels(3, 3, Durability.FSYNC, 1), null, 0, 2_000));
+    }
+
+    private void backs(int peer) {
+        home.step(new Received(id(peer), new Yielded(home.claim().id(), 0)));
     }
 }

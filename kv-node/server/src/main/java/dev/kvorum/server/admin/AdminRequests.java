@@ -29,6 +29,7 @@ final class AdminRequests {
     private static final String NOTHING_THERE =
             "there is nothing at this path; there are /health/started, /health/live, /health/ready, /metrics, "
                     + "and under /admin/v1 node, members, ring, stats, settings, cluster, drain, recover, "
+                    + "repair, repair/check, transitions, "
                     + "operator/sessions, buckets, buckets/NAME, shards/NUMBER/accept-loss and members/ID/lost";
     private static final int DOCUMENT_MOST_BYTES = 1_048_576;
     private static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
@@ -43,6 +44,7 @@ final class AdminRequests {
     private final AuthorityRequests authority;
     private final RecoveryRequests recovery;
     private final SettingsRequests settings;
+    private final RepairRequests repair;
     private final AdminToken token;
     private final int stuckLoopMs;
 
@@ -64,6 +66,7 @@ final class AdminRequests {
         this.authority = authority;
         this.recovery = new RecoveryRequests(control);
         this.settings = new SettingsRequests(documents, control);
+        this.repair = new RepairRequests(control);
         this.token = new AdminToken(config.adminTokenFile());
         this.stuckLoopMs = config.stuckLoopMs();
     }
@@ -91,12 +94,16 @@ final class AdminRequests {
                 Answers.send(Methods.gotten(request), 200, METRICS_TYPE, JsonText.utf8(metrics.scrape(figures.get())));
             case "/admin/v1/node" -> Answers.json(Methods.gotten(request), documents.node());
             case "/admin/v1/members" -> Answers.json(Methods.gotten(request), documents.members());
-            case "/admin/v1/ring" -> Answers.json(Methods.gotten(request), documents.ring(ring()));
+            case "/admin/v1/ring" ->
+                Answers.json(Methods.gotten(request), documents.ring(founded().ring()));
             case "/admin/v1/stats" -> Answers.json(Methods.gotten(request), stats.toBytes());
             case "/admin/v1/settings" -> settings.handle(request);
             case "/admin/v1/cluster" -> found(Methods.posted(request));
             case "/admin/v1/recover" -> recovery.recover(Methods.posted(request));
             case "/admin/v1/drain" -> drain(Methods.posted(request));
+            case "/admin/v1/repair" -> repair.show(Methods.gotten(request), founded());
+            case "/admin/v1/repair/check" -> repair.check(Methods.posted(request), founded());
+            case "/admin/v1/transitions" -> repair.showTransitions(Methods.gotten(request));
             default -> {
                 return false;
             }
@@ -154,7 +161,7 @@ final class AdminRequests {
                         request, new Problem(500, "drain_failed", String.valueOf(failure), Outcome.UNKNOWN, 0)));
     }
 
-    private Ring ring() {
+    private Founded founded() {
         Founded founded = node.founded();
         if (founded == null) {
             throw new Refused(new Problem(
@@ -165,6 +172,6 @@ final class AdminRequests {
                     Outcome.NOT_APPLIED,
                     STARTING_RETRY_MS));
         }
-        return founded.ring();
+        return founded;
     }
 }

@@ -15,7 +15,8 @@ public record ServerConfig(
         DoorSettings doors,
         AdminConfig admin,
         ProbeConfig probe,
-        StoreConfig store) {
+        StoreConfig store,
+        RepairConfig repair) {
 
     /** The records whose components are the keys of {@code kv-node.yaml}. */
     public static final List<Class<? extends Record>> COMPONENTS = List.of(
@@ -24,7 +25,8 @@ public record ServerConfig(
             DoorConfig.class,
             AdminConfig.class,
             ProbeConfig.class,
-            StoreConfig.class);
+            StoreConfig.class,
+            RepairConfig.class);
 
     /**
      * Reads the file, then lets {@code KVORUM_*} variables override it. Blocks; called once.
@@ -49,6 +51,7 @@ public record ServerConfig(
                 new DoorSettings(given),
                 given.build(AdminConfig.class),
                 given.build(ProbeConfig.class),
-                memory.shareOut(given.build(StoreConfig.class)));
+                memory.shareOut(given.build(StoreConfig.class)),
+                given.build(RepairConfig.class));
     }
 }

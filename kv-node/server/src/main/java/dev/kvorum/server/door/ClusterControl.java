@@ -21,6 +21,8 @@ public interface ClusterControl {
      */
     Future<Void> drain();
 
+    RepairControl repair();
+
     /**
      * Gives these settings new values without a restart, until the process ends. A setting without a value gets its
      * default.

@@ -5,6 +5,7 @@ import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.node.Lanes;
 import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.config.RepairConfig;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,12 +16,12 @@ final class LaneMachines {
 
     private LaneMachines() {}
 
-    static List<Replication> of(NodeId self, Lanes lanes) {
+    static List<Replication> of(NodeId self, Lanes lanes, RepairConfig repair) {
+        ReplicationConfig config = ReplicationConfig.standard().withRepairBytesPerSecond(repair.repairBytesPerSecond());
         SplittableRandom seeds = new SplittableRandom(new SecureRandom().nextLong());
         List<Replication> machines = new ArrayList<>();
         for (int lane = 0; lane < lanes.count(); lane++) {
-            machines.add(
-                    new Replication(self, ReplicationConfig.standard(), new Lane(lane, lanes.count()), seeds.split()));
+            machines.add(new Replication(self, config, new Lane(lane, lanes.count()), seeds.split()));
         }
         return machines;
     }

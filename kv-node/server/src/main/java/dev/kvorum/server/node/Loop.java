@@ -19,7 +19,6 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.server.door.Founded;
@@ -93,7 +92,6 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
     private final OwnThread thread;
     private volatile @Nullable LaneLoop data;
     private @Nullable StoreAccess store;
-    private @Nullable Ring ring;
     private long lastRequestId;
     private long falls;
     private boolean diskFull;
@@ -264,7 +262,9 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
             case ReplicationEffect.Store write -> store().submit(write);
             case ReplicationEffect.Overwritten ignored -> {}
             case ReplicationEffect.Load(long loadId, Key key) -> load(loadId, key);
-            case ReplicationEffect.Scan scan -> store().scan(scan, ring(), this::step);
+            case ReplicationEffect.Scan scan -> store().scan(scan, this::step);
+            case ReplicationEffect.ReadHashes read -> step(store().hashes(read));
+            case ReplicationEffect.Rehash rehash -> store().rehash(rehash, this::step);
             case ReplicationEffect.RingBehind behind -> LOG.warn("a peer acts under a newer ring: {}", behind);
             case ReplicationEffect.Settled(int lane, long epoch) -> node.onSettled(lane, epoch);
             case ReplicationEffect.Merged() -> node.onMerged();
@@ -382,13 +382,8 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
         return Objects.requireNonNull(store, "no store yet");
     }
 
-    private Ring ring() {
-        return Objects.requireNonNull(ring, "no ring yet");
-    }
-
     /** The replication machines use this ring and these buckets from now on. */
     void adopt(Founded founded) {
-        ring = founded.ring();
         step(Rows.of(founded.ring(), founded.state()));
     }
 

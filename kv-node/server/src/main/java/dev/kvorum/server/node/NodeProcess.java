@@ -21,6 +21,7 @@ import dev.kvorum.server.door.Identity;
 import dev.kvorum.server.door.MemberRow;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.door.RepairControl;
 import dev.kvorum.storage.NodeStorage;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -186,7 +187,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
             return;
         }
         control.begin(introduction.membershipConfig(), introduction.member(), first.ring());
-        List<Replication> machines = LaneMachines.of(introduction.id(), lanes);
+        List<Replication> machines = LaneMachines.of(introduction.id(), lanes, config.repair());
         List<Future<Void>> begun = new ArrayList<>();
         for (Loop loop : loops) {
             begun.add(Contexts.on(loop.context(), () -> {
@@ -206,6 +207,9 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     /** Opens the node only when all loops run: a request that one loop takes may be for a shard of another loop. */
     private void onAllBegun(Introduction introduction) {
         tell(new NodeInput.Joined());
+        if (store().tree().wasUnknown()) {
+            tellLoops(new ReplicationInput.CheckAsked());
+        }
         onFirstLoop(() -> links.begin(Objects.requireNonNull(founded).ring(), introduction));
     }
 
@@ -300,6 +304,11 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     }
 
     @Override
+    public RepairControl repair() {
+        return new Repairs(loops);
+    }
+
+    @Override
     public Future<Void> drain() {
         return tell(new NodeInput.Draining()).compose(told -> new Stopping(vertx, config, loops).drained());
     }
@@ -317,26 +326,12 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     /** Announces that the node leaves, then closes its links and the store; the client doors are closed already. */
     Future<Void> stop() {
-        return new Stopping(vertx, config, loops)
-                .told(Contexts.on(contexts.control(), control::leave))
+        Stopping stopping = new Stopping(vertx, config, loops);
+        return stopping.told(Contexts.on(contexts.control(), control::leave))
                 .eventually(() -> Contexts.on(loops.getFirst().context(), links::close))
                 .eventually(() -> Contexts.on(contexts.control(), belonging::close))
                 .eventually(() -> Contexts.on(contexts.control(), control::close))
-                .eventually(() -> Workers.call(vertx, () -> {
-                    closeStore();
-                    return true;
-                }));
-    }
-
-    private void closeStore() {
-        HomeScan scan = homeScan;
-        if (scan != null) {
-            scan.close();
-        }
-        NodeStorage store = storage;
-        if (store != null) {
-            store.close();
-        }
+                .eventually(() -> stopping.closed(homeScan, storage));
     }
 
     // ---- what the doors show

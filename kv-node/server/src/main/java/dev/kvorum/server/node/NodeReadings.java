@@ -2,6 +2,7 @@ package dev.kvorum.server.node;
 
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.node.Replication;
+import dev.kvorum.core.repair.RepairProgress;
 import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.storage.NodeStorage;
@@ -34,6 +35,7 @@ final class NodeReadings {
                 "The epoch of the ring in force; 0 without one.",
                 founded == null ? 0 : founded.ring().epoch());
         all.addReplication(loops);
+        all.addRepair(new Repairs(loops).progress());
         all.addLinks(links);
         if (store != null) {
             all.addStorage(store.metrics());
@@ -65,6 +67,18 @@ final class NodeReadings {
                 "replica_pending_stores",
                 "Objects handed to the store and not durable yet.",
                 sum(loops, loop -> loop.sum(Replication::pendingStores)));
+    }
+
+    private void addRepair(RepairProgress progress) {
+        RepairProgress.Comparing comparing = progress.comparing();
+        add("repair_comparisons_total", "Comparisons of a lane's hashes with another node's.", comparing.comparisons());
+        add("repair_differing_slots", "Slots that keep differing from another replica.", comparing.differingSlots());
+        add("repair_oldest_difference_ms", "Age of the oldest of those differences.", comparing.oldestMs());
+        add("repair_unchecked_slots", "Slots that a check has yet to read.", comparing.uncheckedSlots());
+        RepairProgress.Copying copying = progress.copying();
+        add("copy_shards_left", "Shards that this node has yet to copy from other replicas.", copying.shardsLeft());
+        add("copy_keys_total", "Objects received for copies of whole shards.", copying.keys());
+        add("copy_bytes_total", "Bytes of those objects and their keys.", copying.bytes());
     }
 
     private void addLinks(PeerLinks links) {

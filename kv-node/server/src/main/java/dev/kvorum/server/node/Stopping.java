@@ -1,10 +1,12 @@
 package dev.kvorum.server.node;
 
 import dev.kvorum.server.config.ServerConfig;
+import dev.kvorum.storage.NodeStorage;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The steps of an orderly stop that wait for something, each with a time limit. */
 record Stopping(Vertx vertx, ServerConfig config, List<Loop> loops) {
@@ -40,5 +42,18 @@ record Stopping(Vertx vertx, ServerConfig config, List<Loop> loops) {
         vertx.setTimer(LEAVE_WAIT_MS, late -> enough.tryComplete());
         goodbye.onComplete(told -> enough.tryComplete());
         return enough.future();
+    }
+
+    /** Closes the store, after the scans that read it. Both are null if the store was never opened. */
+    Future<Boolean> closed(@Nullable HomeScan scan, @Nullable NodeStorage store) {
+        return Workers.call(vertx, () -> {
+            if (scan != null) {
+                scan.close();
+            }
+            if (store != null) {
+                store.close();
+            }
+            return true;
+        });
     }
 }

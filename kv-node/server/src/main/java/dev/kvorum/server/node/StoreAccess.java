@@ -2,13 +2,14 @@ package dev.kvorum.server.node;
 
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput.HashesRead;
+import dev.kvorum.core.lane.ReplicationInput.Rehashed;
 import dev.kvorum.core.lane.ReplicationInput.ScanFailed;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationInput.StoreFailed;
 import dev.kvorum.core.lane.ReplicationMessage.End;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.PageLimits;
@@ -18,7 +19,6 @@ import dev.kvorum.storage.StoredKey;
 import dev.kvorum.storage.cache.ObjectCache;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.Durability;
-import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
 import io.vertx.core.Future;
@@ -60,7 +60,7 @@ final class StoreAccess {
     void submit(ReplicationEffect.Store write) {
         byte[] key = stored(write.key());
         byte[] value = write.object().encode();
-        var change = new Change.Put(Family.DATA, key, value);
+        var change = new Change.PutObject(key, value, write.hashChange());
         Submitted submitted = storage.queue(new WriteOp(change, durability(write), write.storeId(), loop));
         if (submitted != Submitted.ACCEPTED) {
             loop.take(new StoreFailed(write.storeId()));
@@ -124,15 +124,24 @@ final class StoreAccess {
         return StoredKey.of(key.slot(), key.bucket(), key.bytes());
     }
 
-    void scan(ReplicationEffect.Scan scan, Ring ring, Consumer<ReplicationInput> out) {
-        Workers.call(vertx, () -> page(scan, ring))
+    HashesRead hashes(ReplicationEffect.ReadHashes read) {
+        return new HashesRead(read.id(), storage.tree().hashes(read.ranges()));
+    }
+
+    void rehash(ReplicationEffect.Rehash rehash, Consumer<ReplicationInput> out) {
+        Workers.call(vertx, () -> storage.tree().rehash(rehash.slots()).orElseThrow())
+                .onSuccess(bytes -> out.accept(new Rehashed(rehash.id(), bytes)))
+                .onFailure(failed -> out.accept(new ScanFailed(rehash.id())));
+    }
+
+    void scan(ReplicationEffect.Scan scan, Consumer<ReplicationInput> out) {
+        Workers.call(vertx, () -> page(scan))
                 .onSuccess(out::accept)
                 .onFailure(failed -> out.accept(new ScanFailed(scan.scanId())));
     }
 
-    private ReplicationInput page(ReplicationEffect.Scan scan, Ring ring) {
-        Scan page =
-                storage.scan(ring.firstSlot(scan.shard()), ring.lastSlot(scan.shard()) + 1, cursor(scan.after()), PAGE);
+    private ReplicationInput page(ReplicationEffect.Scan scan) {
+        Scan page = storage.scan(scan.slots().first(), scan.slots().end(), cursor(scan.after()), PAGE);
         return switch (page) {
             case Scan.Page(List<Scan.Entry> entries, var cursor) ->
                 areIntact(entries)

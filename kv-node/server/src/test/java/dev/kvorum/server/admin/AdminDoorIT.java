@@ -10,6 +10,7 @@ import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.FakeAuthority;
 import dev.kvorum.server.door.FakeNode;
+import dev.kvorum.server.door.RepairControl;
 import dev.kvorum.server.json.BootstrapJson;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -50,6 +51,11 @@ class AdminDoorIT {
 
     /** Accepts one document. */
     private static final class Control implements ClusterControl {
+        @Override
+        public RepairControl repair() {
+            throw new UnsupportedOperationException("RepairIT asks real nodes");
+        }
+
         private @Nullable Bootstrap accepted;
         private boolean broken;
         private @Nullable DoorSettings settings;

@@ -13,6 +13,7 @@ import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.FakeAuthority;
 import dev.kvorum.server.door.FakeNode;
+import dev.kvorum.server.door.RepairControl;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.net.URI;
@@ -40,6 +41,11 @@ class AuthorityDoorIT {
 
     /** Nothing here founds or drains. */
     private static final class NoControl implements ClusterControl {
+        @Override
+        public RepairControl repair() {
+            throw new UnsupportedOperationException("RepairIT asks real nodes");
+        }
+
         @Override
         public Future<Founding> found(Bootstrap document) {
             throw new AssertionError("nobody founds here");

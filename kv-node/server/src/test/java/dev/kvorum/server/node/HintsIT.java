@@ -52,7 +52,7 @@ class HintsIT {
     }
 
     /** With one vote, a node shows its own replica and asks nobody. */
-    private static String ownReplica(HttpClient client, String host, String key) {
+    static String ownReplica(HttpClient client, String host, String key) {
         URI uri = URI.create("http://" + host + ":8080/v1/buckets/default/keys/" + key + "?r=1");
         try {
             HttpResponse<String> shown =

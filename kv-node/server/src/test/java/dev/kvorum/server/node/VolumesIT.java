@@ -64,6 +64,10 @@ class VolumesIT {
             nodes.found(LOST, document);
 
             awaitRebuilt(nodes, LOST);
+            LoopbackNodes.awaitTrue(
+                    "the progress shows each key from two replicas",
+                    () -> RepairIT.ask(nodes.host(LOST), "GET", "transitions")
+                            .contains("\"shardsDone\":64,\"shardsLeft\":0,\"keys\":120,"));
             assertItHas(nodes, "before");
         }
     }
@@ -122,7 +126,7 @@ class VolumesIT {
         }
         LoopbackNodes.awaitTrue(
                 "the cluster uses all that this build knows",
-                () -> AuthorityIT.view(nodes, 0).state().featureLevel() == 2);
+                () -> AuthorityIT.view(nodes, 0).state().compares());
         return nodes.document("it");
     }
 

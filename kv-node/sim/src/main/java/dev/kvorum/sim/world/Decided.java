@@ -26,8 +26,8 @@ public record Decided(
                 number, ring, buckets, ring.entries().stream().map(Row::whole).toList(), new TreeSet<>());
     }
 
-    ReplicationInput told() {
-        return new ReplicationInput.RingChanged(ring, buckets, rows, unsettled);
+    ReplicationInput told(Healing healing) {
+        return new ReplicationInput.RingChanged(ring, buckets, rows, unsettled, healing.compares());
     }
 
     /** The replicas of the shard that are complete, which means that they lack no data. */

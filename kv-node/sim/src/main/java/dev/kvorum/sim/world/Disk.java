@@ -6,9 +6,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.TreeMap;
@@ -21,11 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Disk {
 
-    /** The order in which a scan returns keys: by slot, bucket, key. */
-    private static final Comparator<Key> ORDER = Comparator.comparingInt(Key::slot)
-            .thenComparingInt(Key::bucket)
-            .thenComparing(Key::bytes, Arrays::compareUnsigned);
-
     /** Is told how a write to the disk ended. */
     interface Committed {
         void onStored(long storeId);
@@ -35,7 +28,7 @@ public final class Disk {
 
     /** A write to the disk that has not finished. */
     @SuppressWarnings("ArrayRecordComponent") // compared by identity only
-    record Write(Committed asker, long storeId, Key key, byte[] object, Durability durability) {}
+    record Write(Committed asker, long storeId, Key key, byte[] object, Durability durability, long hashChange) {}
 
     /** The faults that this disk has at the moment. */
     static final class Ailments {
@@ -53,8 +46,8 @@ public final class Disk {
     private final Dice dice;
     private final ArrayDeque<Write> queue = new ArrayDeque<>();
     private final ArrayDeque<Write> unsynced = new ArrayDeque<>();
-    private final TreeMap<Key, byte[]> visible = new TreeMap<>(ORDER);
-    private final TreeMap<Key, byte[]> durable = new TreeMap<>(ORDER);
+    private final Contents visible = new Contents();
+    private final TreeMap<Key, byte[]> durable = new TreeMap<>(Key.STORE_ORDER);
     private boolean busy;
     private @Nullable Action surprise;
 
@@ -66,11 +59,15 @@ public final class Disk {
 
     /** Everything that can be read from the disk now, synced or not, in the order of keys on disk. */
     public SequencedMap<Key, byte[]> contents() {
-        return Collections.unmodifiableSequencedMap(visible);
+        return Collections.unmodifiableSequencedMap(visible.objects);
+    }
+
+    public Contents visible() {
+        return visible;
     }
 
     byte @Nullable [] read(Key key) {
-        return visible.get(key);
+        return visible.objects.get(key);
     }
 
     /** Whether the object would survive a power failure, or a newer one that covers it. */
@@ -82,7 +79,7 @@ public final class Disk {
     /** The next keys of these slots after {@code after}, as many as fit on one page of a scan. */
     List<Key> page(int firstSlot, int lastSlot, @Nullable Key after) {
         List<Key> page = new ArrayList<>();
-        for (Key key : (after == null ? visible : visible.tailMap(after, false)).keySet()) {
+        for (Key key : (after == null ? visible.objects : visible.objects.tailMap(after, false)).keySet()) {
             if (key.slot() > lastSlot || page.size() == settings.pageObjects()) {
                 break;
             }
@@ -173,6 +170,7 @@ public final class Disk {
             return;
         }
         if (ailments.full || ailments.broken) {
+            visible.onWriteFailed();
             node.later(50, () -> finish(batch, false));
             return;
         }
@@ -194,7 +192,7 @@ public final class Disk {
     }
 
     private void write(Write write) {
-        visible.put(write.key(), write.object());
+        visible.put(write.key(), write.object(), write.hashChange());
         unsynced.add(write);
     }
 
@@ -202,6 +200,7 @@ public final class Disk {
         if (sync && ailments.nextSyncFails) {
             ailments.nextSyncFails = false;
             ailments.broken = true;
+            visible.onWriteFailed();
             keepSome(batch);
             finish(batch, false);
             node.onFailedSync();
@@ -233,8 +232,7 @@ public final class Disk {
         unsynced.removeAll(lost);
         TreeMap<Key, byte[]> kept = new TreeMap<>(durable);
         unsynced.forEach(write -> kept.put(write.key(), write.object()));
-        visible.clear();
-        visible.putAll(kept);
+        visible.become(kept);
     }
 
     /**
@@ -293,7 +291,6 @@ public final class Disk {
     private void forgetUnsynced() {
         queue.clear();
         busy = false;
-        visible.clear();
-        visible.putAll(durable);
+        visible.become(durable);
     }
 }

@@ -4,6 +4,8 @@ import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput.HashesRead;
+import dev.kvorum.core.lane.ReplicationInput.Rehashed;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.node.FrameReader;
@@ -16,7 +18,6 @@ import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -155,17 +156,15 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     @Override
     public void perform(ReplicationEffect effect) {
         switch (effect) {
-            case ReplicationEffect.Send(var to, ReplicationMessage message) -> {
-                int peer = world.indexOf(to);
-                world.witness().onSent(node, peer, message);
-                frames[peer].add(message);
-            }
+            case ReplicationEffect.Send(var to, ReplicationMessage message) -> send(world.indexOf(to), message);
             case ReplicationEffect.Reply(long requestId, var reply) ->
                 world.witness().onReply(node, reply);
             case ReplicationEffect.Store store -> store(store);
             case ReplicationEffect.Overwritten(Key key, KvObject object) -> witness(key, object);
             case ReplicationEffect.Load(long loadId, Key key) -> load(loadId, key);
             case ReplicationEffect.Scan scan -> node.later(node.disk().readUs() + 20, () -> scan(scan));
+            case ReplicationEffect.ReadHashes read -> readHashes(read);
+            case ReplicationEffect.Rehash rehash -> node.later(node.disk().readUs() + 20, () -> rehash(rehash));
             case ReplicationEffect.RingBehind(var ahead, int shard, long epoch) ->
                 node.rows().onRingBehind(world.indexOf(ahead));
             case ReplicationEffect.Settled(int lane, long epoch) -> node.take(new NodeInput.LaneSettled(lane, epoch));
@@ -195,7 +194,12 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         world.tell(node, () -> "store " + store.storeId() + " " + store.key() + " = " + store.object());
         node.disk()
                 .submit(new Disk.Write(
-                        this, store.storeId(), store.key(), store.object().encode(), store.durability()));
+                        this,
+                        store.storeId(),
+                        store.key(),
+                        store.object().encode(),
+                        store.durability(),
+                        store.hashChange()));
     }
 
     private void witness(Key key, KvObject object) {
@@ -236,8 +240,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             step(new ReplicationInput.ScanFailed(scan.scanId()));
             return;
         }
-        Ring ring = node.ring();
-        List<Key> page = node.disk().page(ring.firstSlot(scan.shard()), ring.lastSlot(scan.shard()), scan.after());
+        List<Key> page = node.disk().page(scan.slots().first(), scan.slots().end() - 1, scan.after());
         List<ReplicationMessage.StoredObject> objects = new ArrayList<>(page.size());
         for (Key key : page) {
             byte[] stored = node.disk().read(key);
@@ -249,7 +252,23 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         step(new ReplicationInput.Scanned(scan.scanId(), objects, end));
     }
 
+    private void readHashes(ReplicationEffect.ReadHashes read) {
+        step(new HashesRead(read.id(), node.disk().visible().tree().hashes(read.ranges())));
+    }
+
+    private void rehash(ReplicationEffect.Rehash rehash) {
+        step(
+                node.disk().failsRead()
+                        ? new ReplicationInput.ScanFailed(rehash.id())
+                        : new Rehashed(rehash.id(), node.disk().visible().rehash(rehash.slots())));
+    }
+
     // ---- frames
+
+    private void send(int peer, ReplicationMessage message) {
+        world.witness().onSent(node, peer, message);
+        frames[peer].add(message);
+    }
 
     private void flush() {
         for (int peer = 0; peer < frames.length; peer++) {

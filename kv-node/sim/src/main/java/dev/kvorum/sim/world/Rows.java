@@ -41,7 +41,7 @@ public final class Rows {
         }
         world.tell(node, () -> "adopts " + newer.number() + ": " + newer.ring() + " " + newer.rows());
         current = newer;
-        node.tell(newer.told());
+        node.tell(newer.told(world.healing()));
     }
 
     /**

@@ -27,6 +27,7 @@ public final class World {
     private static final Ports PORTS = new Ports(8080, 6379, 7600, 7601, 9600);
 
     private final WorldSettings settings;
+    private final Healing healing;
     private final Schedule schedule = new Schedule();
     private final Losses losses = new Losses(schedule);
     private final Trail trail;
@@ -39,7 +40,8 @@ public final class World {
     private final TreeMap<String, Integer> hosts = new TreeMap<>();
     private final EnumMap<Event, Integer> counts = new EnumMap<>(Event.class);
 
-    public World(WorldSettings settings, Luck luck, Trail trail, Witness witness) {
+    public World(WorldSettings settings, Healing healing, Luck luck, Trail trail, Witness witness) {
+        this.healing = healing;
         this.settings = settings;
         this.trail = trail;
         this.witness = witness;
@@ -131,6 +133,10 @@ public final class World {
         return Decided.whole(0, founding, document.buckets());
     }
 
+    public Healing healing() {
+        return healing;
+    }
+
     ReplicationConfig replicationConfig() {
         ReplicationConfig standard = ReplicationConfig.standard();
         return new ReplicationConfig(
@@ -138,6 +144,8 @@ public final class World {
                 standard.holdMs(),
                 settings.settledKeys(),
                 standard.maxOperations(),
+                healing == Healing.ANTI_ENTROPY ? 0 : standard.hintedKeys(),
+                standard.repairBytesPerSecond(),
                 settings.flaws().replicationFlaws());
     }
 

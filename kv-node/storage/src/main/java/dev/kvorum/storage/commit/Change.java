@@ -20,6 +20,14 @@ public sealed interface Change {
         }
     }
 
+    /** Stores an object under its {@code StoredKey}, and changes the hash of its slot in the store's hash tree. */
+    record PutObject(byte[] key, byte[] value, long hashChange) implements Change {
+        @Override
+        public int sizeBytes() {
+            return key.length + value.length;
+        }
+    }
+
     /** Removes {@code key}; no error when it is absent. */
     record Delete(Family family, byte[] key) implements Change {
         @Override

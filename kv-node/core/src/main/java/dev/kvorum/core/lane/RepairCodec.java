@@ -1,0 +1,129 @@
+package dev.kvorum.core.lane;
+
+import dev.kvorum.core.lane.ReplicationMessage.Comparing;
+import dev.kvorum.core.lane.ReplicationMessage.End;
+import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.FetchRequest;
+import dev.kvorum.core.lane.ReplicationMessage.HashAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.HashRequest;
+import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.PageRequest;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The part of {@link ReplicationCodec} for messages that copy and compare shards. */
+final class RepairCodec {
+
+    private static final int PAGE_REQUEST = 8;
+    private static final int PAGE_ANSWER = 9;
+    private static final int HASH_REQUEST = 15;
+    private static final int HASH_ANSWER = 16;
+    private static final int FETCH_REQUEST = 17;
+    private static final int FETCH_ANSWER = 18;
+
+    /** The fewest bytes that a stored object takes on the wire: bucket, key length, key, object length. */
+    private static final int LEAST_STORED_BYTES = 4;
+
+    private static final int RANGE_BYTES = 2 * Short.BYTES;
+
+    private RepairCodec() {}
+
+    static void write(PageRequest request, WireWriter out) {
+        out.putByte(PAGE_REQUEST).putLong(request.id()).putVar(request.epoch()).putVar(request.shard());
+        writeKey(request.after(), out);
+    }
+
+    static void write(PageAnswer page, WireWriter out) {
+        out.putByte(PAGE_ANSWER).putLong(page.id()).putVar(page.shard()).putEnum(page.end());
+        writeObjects(page.objects(), out);
+    }
+
+    static void write(Comparing message, WireWriter out) {
+        switch (message) {
+            case HashRequest(long id, List<SlotRange> ranges) -> {
+                out.putByte(HASH_REQUEST).putLong(id).putVar(ranges.size());
+                ranges.forEach(range -> range.write(out));
+            }
+            case HashAnswer(long id, List<Long> hashes) ->
+                writeHashes(hashes, out.putByte(HASH_ANSWER).putLong(id));
+            case FetchRequest request -> {
+                out.putByte(FETCH_REQUEST).putLong(request.id()).putVar(request.epoch());
+                request.slots().write(out);
+                writeKey(request.after(), out);
+                writeKey(request.through(), out);
+                writeHashes(request.held(), out);
+            }
+            case FetchAnswer answer -> {
+                writeObjects(answer.objects(), out.putByte(FETCH_ANSWER).putLong(answer.id()));
+                writeKey(answer.through(), out);
+            }
+        }
+    }
+
+    static ReplicationMessage read(int kind, long id, WireReader in) {
+        return switch (kind) {
+            case PAGE_REQUEST -> new PageRequest(id, in.getVar(), (int) in.getVar(), readKey(in));
+            case PAGE_ANSWER -> {
+                int shard = (int) in.getVar();
+                End end = in.getEnum(End.values());
+                yield new PageAnswer(id, shard, readObjects(in), end);
+            }
+            case HASH_REQUEST -> new HashRequest(id, readList(in, RANGE_BYTES, () -> SlotRange.read(in)));
+            case HASH_ANSWER -> new HashAnswer(id, readHashes(in));
+            case FETCH_REQUEST ->
+                new FetchRequest(id, in.getVar(), SlotRange.read(in), readKey(in), readKey(in), readHashes(in));
+            case FETCH_ANSWER -> new FetchAnswer(id, readObjects(in), readKey(in));
+            default -> throw new MalformedException("message kind " + kind);
+        };
+    }
+
+    private static void writeKey(@Nullable Key key, WireWriter out) {
+        out.putByte(key == null ? 0 : 1);
+        if (key != null) {
+            key.write(out);
+        }
+    }
+
+    private static @Nullable Key readKey(WireReader in) {
+        return in.getByte() == 0 ? null : Key.read(in);
+    }
+
+    private static void writeHashes(List<Long> hashes, WireWriter out) {
+        out.putVar(hashes.size());
+        hashes.forEach(out::putLong);
+    }
+
+    private static List<Long> readHashes(WireReader in) {
+        return readList(in, Long.BYTES, in::getLong);
+    }
+
+    private static void writeObjects(List<StoredObject> objects, WireWriter out) {
+        out.putVar(objects.size());
+        for (StoredObject stored : objects) {
+            stored.key().write(out);
+            out.putBytes(stored.object().encode());
+        }
+    }
+
+    private static List<StoredObject> readObjects(WireReader in) {
+        return readList(in, LEAST_STORED_BYTES, () -> new StoredObject(Key.read(in), KvObject.decode(in.getBytes())));
+    }
+
+    private static <T> List<T> readList(WireReader in, int leastBytesEach, Supplier<T> next) {
+        int count = in.getCount(leastBytesEach);
+        List<T> list = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            list.add(next.get());
+        }
+        return list;
+    }
+}

@@ -1,0 +1,96 @@
+package dev.kvorum.core.repair;
+
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationFlaw;
+import dev.kvorum.core.lane.ReplicationInput.HashesRead;
+import dev.kvorum.core.lane.ReplicationInput.Scanned;
+import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.FetchRequest;
+import dev.kvorum.core.lane.ReplicationMessage.HashAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.HashRequest;
+import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.LongMap;
+import dev.kvorum.core.shard.Replica;
+import dev.kvorum.core.shard.Surroundings;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Answers other replicas that compare their data with this node's. Keeps nothing from one question to the next. */
+final class Answers {
+
+    private record Asked<M>(NodeId from, M request) {}
+
+    private final Surroundings here;
+    private final Replica replica;
+    private final LongMap<Asked<HashRequest>> hashes = new LongMap<>();
+    private final LongMap<Asked<FetchRequest>> scans = new LongMap<>();
+
+    Answers(Surroundings here, Replica replica) {
+        this.here = here;
+        this.replica = replica;
+    }
+
+    /** Needs no fence: hashes only tell the asking node where to look. */
+    void onHashRequest(NodeId from, HashRequest request) {
+        long id = here.nextId();
+        hashes.put(id, new Asked<>(from, request));
+        here.emit(new ReplicationEffect.ReadHashes(id, request.ranges()));
+    }
+
+    void onHashesRead(HashesRead read) {
+        Asked<HashRequest> asked = hashes.remove(read.id());
+        if (asked != null) {
+            here.send(asked.from, new HashAnswer(asked.request.id(), read.hashes()));
+        }
+    }
+
+    void onFetchRequest(NodeId from, FetchRequest request) {
+        int shard = shardOf(request);
+        if (replica.admits(from, request, shard, request.epoch(), Exchange.PATIENCE_MS)
+                && replica.shows(from, request.id(), shard)) {
+            long id = here.nextId();
+            scans.put(id, new Asked<>(from, request));
+            here.emit(new ReplicationEffect.Scan(id, request.slots(), request.after()));
+        }
+    }
+
+    void onScanned(Scanned page) {
+        Asked<FetchRequest> asked = scans.remove(page.scanId());
+        if (asked != null && replica.shows(asked.from, asked.request.id(), shardOf(asked.request))) {
+            here.send(asked.from, answer(asked.request, page));
+        }
+    }
+
+    /** The two pages can be compared only up to the end of the one that ends first. */
+    private FetchAnswer answer(FetchRequest request, Scanned page) {
+        Key cursor = page.cursor();
+        Key through = cursor != null && isUpTo(cursor, request.through()) ? cursor : request.through();
+        Set<Long> held = new HashSet<>(request.held());
+        boolean onlyLive = here.config.has(ReplicationFlaw.FETCH_SKIPS_TOMBSTONES);
+        List<StoredObject> differing = page.objects().stream()
+                .filter(stored -> isUpTo(stored.key(), through) && !held.contains(stored.hash()))
+                .filter(stored -> !onlyLive || stored.object().newest(here.wallMs()) != null)
+                .toList();
+        return new FetchAnswer(request.id(), differing, through);
+    }
+
+    private static boolean isUpTo(Key key, @Nullable Key last) {
+        return last == null || Key.STORE_ORDER.compare(key, last) <= 0;
+    }
+
+    void onScanFailed(long scanId) {
+        Asked<FetchRequest> asked = scans.remove(scanId);
+        if (asked != null) {
+            replica.refuse(asked.from, asked.request.id(), Reason.STORE_FAILED);
+        }
+    }
+
+    private int shardOf(FetchRequest request) {
+        return here.ring().shardOf(request.slots().first());
+    }
+}

@@ -1,0 +1,105 @@
+package dev.kvorum.core.repair;
+
+import java.util.BitSet;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
+
+/**
+ * The slots in which the hashes of this node and one other replica differ, and what to do about each.
+ *
+ * <p>Most differences are writes on their way, and are gone at the next comparison. A difference is <em>lasting</em>
+ * if the XOR of the two hashes is the same twice in a row. Writes to other keys that reach both replicas do not change
+ * that XOR. A lasting difference is fetched at once. A slot with a key that is written all the time never shows the
+ * same XOR twice, so any slot that keeps differing is fetched too, less and less often.
+ */
+final class Differences {
+
+    private static final int FIRST_WAIT_MS = 10_000;
+    private static final int MOST_WAIT_MS = 600_000;
+
+    /** If a fetch changed nothing, the other replica gets this time to fetch its part. Then the hash is doubted. */
+    static final int DOUBT_MS = 5_000;
+
+    private enum Stage {
+        SEEN,
+        LASTING,
+        FETCHED,
+        DOUBTED
+    }
+
+    private static final class Difference {
+        Stage stage = Stage.SEEN;
+        long xor;
+        long sameSinceMs;
+        long waitsSinceMs;
+        int waitMs = FIRST_WAIT_MS;
+
+        Difference(long nowMs) {
+            waitsSinceMs = nowMs;
+        }
+
+        void see(long seen, long nowMs) {
+            if (seen != xor) {
+                xor = seen;
+                sameSinceMs = nowMs;
+                stage = Stage.SEEN;
+            } else if (stage == Stage.SEEN) {
+                stage = Stage.LASTING;
+            }
+        }
+
+        boolean isDue(long nowMs) {
+            return stage == Stage.LASTING || nowMs - waitsSinceMs >= waitMs;
+        }
+    }
+
+    private final TreeMap<Integer, Difference> bySlot = new TreeMap<>();
+
+    /** Takes the result of a comparison: the XOR of the two hashes for each slot in which they differ. */
+    void onCompared(SortedMap<Integer, Long> found, long nowMs) {
+        bySlot.keySet().retainAll(found.keySet());
+        found.forEach((slot, xor) ->
+                bySlot.computeIfAbsent(slot, first -> new Difference(nowMs)).see(xor, nowMs));
+    }
+
+    /** The slots whose keys are to be compared now. */
+    BitSet due(long nowMs) {
+        BitSet due = new BitSet();
+        bySlot.forEach((slot, difference) -> due.set(slot, difference.isDue(nowMs)));
+        return due;
+    }
+
+    /** Called when this node has all that the other replica held in the slot. */
+    void onFetched(int slot, long nowMs) {
+        Difference difference = Objects.requireNonNull(bySlot.get(slot));
+        if (difference.stage != Stage.LASTING) {
+            difference.waitMs = Math.min(MOST_WAIT_MS, 2 * difference.waitMs);
+        }
+        difference.stage = difference.stage == Stage.SEEN ? Stage.SEEN : Stage.FETCHED;
+        difference.waitsSinceMs = nowMs;
+    }
+
+    /** Names the slots whose hash may be wrong on this node, each once after each fetch. */
+    void doubt(long nowMs, IntConsumer doubted) {
+        bySlot.forEach((slot, difference) -> {
+            if (difference.stage == Stage.FETCHED && nowMs - difference.waitsSinceMs >= DOUBT_MS) {
+                difference.stage = Stage.DOUBTED;
+                doubted.accept(slot);
+            }
+        });
+    }
+
+    /** Adds the slots with lasting differences to the set, and returns the age of the oldest in milliseconds. */
+    long lasting(long nowMs, BitSet slots) {
+        long oldestMs = 0;
+        for (var entry : bySlot.entrySet()) {
+            if (entry.getValue().stage != Stage.SEEN) {
+                slots.set(entry.getKey());
+                oldestMs = Math.max(oldestMs, nowMs - entry.getValue().sameSinceMs);
+            }
+        }
+        return oldestMs;
+    }
+}

@@ -1,0 +1,49 @@
+package dev.kvorum.core.repair;
+
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.Surroundings;
+
+/** One step of anti-entropy with another replica. It waits for one answer at a time, from that node or the store. */
+abstract sealed class Exchange permits Descent, Fetch {
+
+    /** How long an answer may take. A message that is lost with its link gets none. */
+    static final int PATIENCE_MS = 10_000;
+
+    final Surroundings here;
+    final NodeId peer;
+
+    private long id;
+    private long askedMs;
+    private boolean waits;
+
+    Exchange(Surroundings here, NodeId peer) {
+        this.here = here;
+        this.peer = peer;
+    }
+
+    /** Returns the id for the next question. Late or repeated answers to earlier ones are ignored from now on. */
+    final long nextQuestion() {
+        id = here.nextId();
+        askedMs = here.nowMs();
+        waits = true;
+        return id;
+    }
+
+    final void stopWaiting() {
+        waits = false;
+    }
+
+    final boolean waits() {
+        return waits;
+    }
+
+    final boolean awaits(long answerId) {
+        return waits && id == answerId;
+    }
+
+    final boolean isOverdue() {
+        return waits && here.nowMs() - askedMs > PATIENCE_MS;
+    }
+
+    abstract boolean isDone();
+}

@@ -1,0 +1,106 @@
+package dev.kvorum.core.repair;
+
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationInput.Scanned;
+import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.FetchRequest;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.request.Durability;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.shard.LocalObjects;
+import dev.kvorum.core.shard.LocalObjects.AfterStore;
+import dev.kvorum.core.shard.LocalObjects.Merge;
+import dev.kvorum.core.shard.Surroundings;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gets from another replica the objects in which it differs from this node, page by page. This node reads a page of
+ * its own objects and sends their hashes. The other replica answers with those of its objects whose hashes are not
+ * among them, and this node merges them.
+ *
+ * <p>A page begins in a slot that differs, and may run on through further slots of the shard. With few keys in each
+ * slot, that saves most round trips.
+ */
+final class Fetch extends Exchange {
+
+    /** The slots that are still to be compared, and who is told when one is done. */
+    record Work(BitSet slots, IntConsumer done) {}
+
+    private final LocalObjects objects;
+    private final Throttle throttle;
+    private final Work work;
+
+    private SlotRange range = SlotRange.ALL;
+    private @Nullable Key after;
+    private long begunMs;
+    private long bytes;
+    private int unmerged;
+
+    Fetch(Surroundings here, NodeId peer, LocalObjects objects, Throttle throttle, Work work) {
+        super(here, peer);
+        this.objects = objects;
+        this.throttle = throttle;
+        this.work = work;
+    }
+
+    /** Begins the next page, unless one is under way or the throttle is closed. */
+    void goOn() {
+        if (waits() || isDone() || !throttle.isOpen(here.nowMs())) {
+            return;
+        }
+        int first = work.slots.nextSetBit(0);
+        int last = work.slots.previousSetBit(here.ring().lastSlot(here.ring().shardOf(first)));
+        range = new SlotRange(first, last + 1);
+        after = after != null && after.slot() == first ? after : null;
+        begunMs = here.nowMs();
+        here.emit(new ReplicationEffect.Scan(nextQuestion(), range, after));
+    }
+
+    void onOwnPage(Scanned page) {
+        bytes = StoredObject.sizeBytes(page.objects());
+        long epoch = here.entry(here.ring().shardOf(range.first())).epoch();
+        List<Long> held = page.objects().stream().map(StoredObject::hash).toList();
+        here.send(peer, new FetchRequest(nextQuestion(), epoch, range, after, page.cursor(), held));
+    }
+
+    void onAnswer(FetchAnswer answer) {
+        if (!awaits(answer.id())) {
+            return;
+        }
+        after = answer.through();
+        bytes += StoredObject.sizeBytes(answer.objects());
+        unmerged = answer.objects().size();
+        var count = new AfterStore.CountFetched(nextQuestion());
+        for (StoredObject stored : answer.objects()) {
+            objects.modify(new Merge(stored.key(), stored.object(), Durability.FSYNC, Long.MAX_VALUE, count));
+        }
+        if (unmerged == 0) {
+            endPage();
+        }
+    }
+
+    void onMerged() {
+        if (--unmerged == 0) {
+            endPage();
+        }
+    }
+
+    private void endPage() {
+        stopWaiting();
+        throttle.spend(bytes, begunMs, here.nowMs());
+        int reached = after == null ? range.end() : after.slot();
+        work.slots.get(0, reached).stream().forEach(work.done);
+        work.slots.clear(0, reached);
+        goOn();
+    }
+
+    @Override
+    boolean isDone() {
+        return work.slots.isEmpty();
+    }
+}

@@ -1,0 +1,119 @@
+package dev.kvorum.core.repair;
+
+import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.ReplicationInput.HashesRead;
+import dev.kvorum.core.lane.ReplicationInput.Rehashed;
+import dev.kvorum.core.lane.ReplicationInput.Scanned;
+import dev.kvorum.core.lane.ReplicationMessage.Comparing;
+import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.FetchRequest;
+import dev.kvorum.core.lane.ReplicationMessage.HashAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.HashRequest;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.shard.LocalObjects;
+import dev.kvorum.core.shard.Replica;
+import dev.kvorum.core.shard.Surroundings;
+
+/** All repair work of one lane, under one {@link Throttle}: copying whole shards, anti-entropy and checks. */
+public final class Repair {
+
+    private static final int PROGRESS_EVERY_MS = 250;
+
+    private final Surroundings here;
+    private final Lane lane;
+    private final Throttle throttle;
+    private final Pulls pulls;
+    private final Rehashes rehashes;
+    private final AntiEntropy antiEntropy;
+    private final Answers answers;
+    private volatile RepairProgress progress = RepairProgress.NONE;
+    private long nextProgressMs = Long.MIN_VALUE;
+
+    public Repair(Surroundings here, LocalObjects objects, Replica replica, Lane lane) {
+        this.here = here;
+        this.lane = lane;
+        throttle = new Throttle(Math.ceilDiv(here.config.repairBytesPerSecond(), lane.lanes()));
+        pulls = new Pulls(here, objects, lane, throttle);
+        rehashes = new Rehashes(here, throttle);
+        antiEntropy = new AntiEntropy(here, objects, lane, throttle, rehashes);
+        answers = new Answers(here, replica);
+    }
+
+    public Pulls pulls() {
+        return pulls;
+    }
+
+    /** For any thread; a quarter of a second old at most. */
+    public RepairProgress progress() {
+        return progress;
+    }
+
+    /** Called for each request of a client, and for each question of a node that coordinates one. */
+    public void onClientWork() {
+        throttle.onClientWork(here.nowMs());
+    }
+
+    public void onTick() {
+        if (!here.hasRing()) {
+            return;
+        }
+        pulls.copies.onTick();
+        antiEntropy.onTick();
+        rehashes.onTick();
+        if (here.nowMs() >= nextProgressMs) {
+            showProgress();
+        }
+    }
+
+    private void showProgress() {
+        nextProgressMs = here.nowMs() + PROGRESS_EVERY_MS;
+        progress = new RepairProgress(pulls.copies.progress(), antiEntropy.progress());
+    }
+
+    public void onCheckAsked() {
+        for (int shard = lane.number(); here.hasRing() && shard < here.ring().shards(); shard += lane.lanes()) {
+            rehashes.add(SlotRange.of(here.ring(), shard));
+        }
+        showProgress();
+    }
+
+    public void onEntryChanged(int shard) {
+        pulls.onEntryChanged(shard);
+        antiEntropy.onEntryChanged();
+    }
+
+    public void onMessage(NodeId from, Comparing message) {
+        switch (message) {
+            case HashRequest request -> answers.onHashRequest(from, request);
+            case HashAnswer answer -> antiEntropy.onHashAnswer(answer);
+            case FetchRequest request -> answers.onFetchRequest(from, request);
+            case FetchAnswer answer -> antiEntropy.onFetchAnswer(answer);
+        }
+    }
+
+    public void onHashesRead(HashesRead read) {
+        answers.onHashesRead(read);
+        antiEntropy.onHashesRead(read);
+    }
+
+    public void onScanned(Scanned page) {
+        answers.onScanned(page);
+        antiEntropy.onScanned(page);
+    }
+
+    public void onRehashed(Rehashed done) {
+        rehashes.onDone(done);
+    }
+
+    public void onFetchedMerged(long id) {
+        antiEntropy.onMerged(id);
+    }
+
+    /** Called when another replica refused a question, or the store failed. Ids of other work are ignored. */
+    public void onFailed(long id) {
+        answers.onScanFailed(id);
+        rehashes.onFailed(id);
+        antiEntropy.onFailed(id);
+    }
+}

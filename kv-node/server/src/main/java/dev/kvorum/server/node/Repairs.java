@@ -1,0 +1,38 @@
+package dev.kvorum.server.node;
+
+import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.lane.ReplicationInput.CheckAsked;
+import dev.kvorum.core.node.Replication;
+import dev.kvorum.core.repair.RepairProgress;
+import dev.kvorum.server.door.RepairControl;
+import io.vertx.core.Future;
+import java.util.List;
+
+/** The repair work of all event loops of a node together. */
+record Repairs(List<Loop> loops) implements RepairControl {
+
+    @Override
+    public RepairProgress progress() {
+        return loops.stream()
+                .flatMap(loop -> loop.machines().stream())
+                .map(Replication::repairProgress)
+                .reduce(RepairProgress.NONE, RepairProgress::plus);
+    }
+
+    @Override
+    public long repairedKeys() {
+        return loops.stream().mapToLong(loop -> loop.count(Event.KEY_FETCHED)).sum();
+    }
+
+    @Override
+    public Future<Void> check() {
+        return Future.join(loops.stream().map(Repairs::check).toList()).mapEmpty();
+    }
+
+    private static Future<Void> check(Loop loop) {
+        return Contexts.on(loop.context(), () -> {
+            loop.take(new CheckAsked());
+            return Future.succeededFuture();
+        });
+    }
+}

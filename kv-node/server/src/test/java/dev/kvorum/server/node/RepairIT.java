@@ -1,0 +1,137 @@
+package dev.kvorum.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.Recovery;
+import dev.kvorum.storage.StorageConfig;
+import dev.kvorum.storage.StoredKey;
+import dev.kvorum.storage.commit.Change;
+import dev.kvorum.storage.commit.CommitListener;
+import dev.kvorum.storage.commit.Durability;
+import dev.kvorum.storage.commit.Family;
+import dev.kvorum.storage.commit.WriteOp;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Replicas become equal without a read and without hints. */
+class RepairIT {
+
+    /** Half of them share a slot, which then takes several pages. */
+    private static final int KEYS = 1_200;
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void nodeFetchesExactlyTheWritesAndDeletesThatNobodyRemembersForIt() throws Exception {
+        try (LoopbackNodes nodes = new LoopbackNodes(directory);
+                HttpClient client = HttpClient.newHttpClient()) {
+            found(nodes);
+            write(nodes, key -> List.of("SET", name(key), "old"));
+            nodes.stop(2);
+            write(nodes, key -> key % 3 == 0 ? List.of("DEL", name(key)) : List.of("SET", name(key), "new"));
+            nodes.restart(0);
+            nodes.restart(1);
+            nodes.startAgain(2);
+
+            awaitShown(nodes, 2, "\"differingSlots\":0,\"oldestDifferenceMs\":0,\"repairedKeys\":" + KEYS + ",");
+            for (int key = 0; key < KEYS; key++) {
+                String path = URLEncoder.encode(name(key), StandardCharsets.UTF_8);
+                assertThat(HintsIT.ownReplica(client, nodes.host(2), path)).isEqualTo(key % 3 == 0 ? "404" : "200 new");
+            }
+        }
+    }
+
+    @Test
+    void fullCheckFindsAMissingObjectOfWhichTheTreeKnowsNothing() throws Exception {
+        try (LoopbackNodes nodes = new LoopbackNodes(directory);
+                HttpClient client = HttpClient.newHttpClient()) {
+            found(nodes);
+            Redis.call(nodes.host(0), "SET", "k", "v");
+            LoopbackNodes.awaitTrue(
+                    "node 2 has the key",
+                    () -> HintsIT.ownReplica(client, nodes.host(2), "k").equals("200 v"));
+            nodes.stop(2);
+            removeBehindTheTree(nodes, new Key(0, new byte[] {'k'}));
+            nodes.startAgain(2);
+            nodes.awaitLinked();
+            assertThat(HintsIT.ownReplica(client, nodes.host(2), "k")).isEqualTo("404");
+
+            assertThat(ask(nodes.host(2), "GET", "repair/check")).contains("method_not_allowed");
+            assertThat(ask(nodes.host(2), "POST", "repair/check")).containsPattern("\"uncheckedSlots\":[1-9]");
+
+            awaitShown(nodes, 2, "\"repairedKeys\":1,\"uncheckedSlots\":0}");
+            assertThat(HintsIT.ownReplica(client, nodes.host(2), "k")).isEqualTo("200 v");
+        }
+    }
+
+    private static void removeBehindTheTree(LoopbackNodes nodes, Key key) throws IOException {
+        Recovery opened = NodeStorage.open(StorageConfig.of(nodes.volume(2), "node-2"));
+        try (NodeStorage storage = ((Recovery.Clean) opened).storage()) {
+            var removal = new Change.Delete(Family.DATA, StoredKey.of(key.slot(), key.bucket(), key.bytes()));
+            storage.submit(new WriteOp(removal, Durability.FSYNC, 0, new Unheard()));
+        }
+    }
+
+    /** The storage writes what it has accepted before it closes. */
+    private static final class Unheard implements CommitListener {
+        @Override
+        public void committed(long[] ids, int count) {}
+
+        @Override
+        public void failed(long[] ids, int count, Throwable cause) {}
+    }
+
+    private static void found(LoopbackNodes nodes) throws Exception {
+        nodes.foundAll();
+        for (int node = 0; node < 3; node++) {
+            awaitShown(nodes, node, "\"antiEntropy\":\"on\"");
+        }
+    }
+
+    private static String name(int key) {
+        return (key % 2 == 0 ? "{one}" : "k") + key;
+    }
+
+    private static void write(LoopbackNodes nodes, IntFunction<List<String>> command) throws IOException {
+        try (RedisTalk talk = new RedisTalk(new InetSocketAddress(nodes.host(0), 6379))) {
+            for (int first = 0; first < KEYS; first += 50) {
+                assertThat(talk.ask(IntStream.range(first, first + 50)
+                                .mapToObj(command)
+                                .toList()))
+                        .isSubsetOf("+OK", ":1");
+            }
+        }
+    }
+
+    private static void awaitShown(LoopbackNodes nodes, int node, String text) {
+        LoopbackNodes.awaitTrue(
+                "node " + node + " shows " + text,
+                () -> ask(nodes.host(node), "GET", "repair").contains(text));
+    }
+
+    static String ask(String host, String method, String path) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + host + ":9600/admin/v1/" + path))
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .build();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package dev.kvorum.storage;
+
+import dev.kvorum.core.lane.HashTree;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.storage.commit.Family;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+
+/**
+ * Computes the hashes of some slots from a snapshot of their objects, and corrects the hash tree by the error that it
+ * had at the time of the snapshot. Writes go on meanwhile: they change the right hash and the wrong one alike.
+ */
+final class Rehash implements RocksStore.Visitor {
+
+    private final SlotRange slots;
+    private final long[] hashes;
+    private long readBytes;
+    private boolean hasCorrected;
+    private byte @Nullable [] damagedKey;
+
+    Rehash(SlotRange slots) {
+        this.slots = slots;
+        this.hashes = new long[slots.size()];
+    }
+
+    long readBytes() {
+        return readBytes;
+    }
+
+    boolean hasCorrected() {
+        return hasCorrected;
+    }
+
+    /** The stored key of an object that does not match its checksum. If there is one, nothing was corrected. */
+    byte @Nullable [] damagedKey() {
+        return damagedKey;
+    }
+
+    void run(RocksStore store, StoredTree tree) throws RocksDBException {
+        StoredTree.Moment moment = tree.moment(store.database(), slots);
+        try (ReadOptions then = new ReadOptions()) {
+            then.setSnapshot(moment.snapshot());
+            byte[] mark = store.database().get(store.family(Family.META), then, RocksStore.COMMIT_KEY);
+            long batch = mark == null ? 0 : BatchMark.read(mark).orElseThrow().number();
+            store.each(Family.DATA, StoredKey.firstOf(slots.first()), StoredKey.firstOf(slots.end()), then, this);
+            if (damagedKey == null) {
+                correct(tree, batch == moment.lastBatch() ? moment.before() : moment.after());
+            }
+        } finally {
+            store.database().releaseSnapshot(moment.snapshot());
+        }
+    }
+
+    @Override
+    public boolean visit(RocksIterator at) {
+        byte[] stored = at.key();
+        byte[] value = at.value();
+        if (!KvObject.isIntact(value)) {
+            damagedKey = stored;
+            return false;
+        }
+        Key key = new Key(StoredKey.bucket(stored), StoredKey.key(stored));
+        hashes[StoredKey.slot(stored) - slots.first()] ^= HashTree.hashOf(key, KvObject.decode(value));
+        readBytes += stored.length + value.length;
+        return true;
+    }
+
+    private void correct(StoredTree tree, List<Long> kept) {
+        for (int i = 0; i < hashes.length; i++) {
+            long error = hashes[i] ^ kept.get(i);
+            if (error != 0) {
+                tree.correct(slots.first() + i, error);
+                hasCorrected = true;
+            }
+        }
+    }
+}

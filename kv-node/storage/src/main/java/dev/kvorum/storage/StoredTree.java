@@ -1,0 +1,128 @@
+package dev.kvorum.storage;
+
+import dev.kvorum.core.lane.HashTree;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.ring.Slots;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import dev.kvorum.storage.commit.Change;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Snapshot;
+
+/**
+ * The hash tree of an open store. The committer changes it with each batch, and any thread may read or correct it. No
+ * method waits for the disk while it holds the lock, because event loops take it too.
+ */
+final class StoredTree {
+
+    /**
+     * A snapshot of the database, with the hashes of some slots at that moment.
+     *
+     * @param before the hashes after the batch {@code lastBatch}
+     * @param after the hashes after the next batch. RocksDB may have written it just before the snapshot was taken
+     */
+    record Moment(Snapshot snapshot, long lastBatch, List<Long> before, List<Long> after) {}
+
+    private final HashTree tree;
+    private final boolean wasUnknown;
+
+    /** The changes of the next batch. Until it is sealed, only the committer's thread touches them. */
+    private final WireWriter changes = new WireWriter();
+
+    /** Corrections that the tree in memory has, and the disk has not. */
+    private final WireWriter corrections = new WireWriter();
+
+    private boolean isSealed;
+    private boolean owesCheckpoint;
+    private long lastBatch;
+
+    private StoredTree(Optional<HashTree> kept, long lastBatch) {
+        this.tree = kept.orElseGet(StoredTree::unknown);
+        this.wasUnknown = kept.isEmpty();
+        this.owesCheckpoint = wasUnknown;
+        this.lastBatch = lastBatch;
+    }
+
+    static StoredTree open(RocksStore store, long lastBatch, DamageLog damages) {
+        try {
+            return new StoredTree(TreeRecords.read(store, lastBatch), lastBatch);
+        } catch (RocksDBException failure) {
+            damages.met(failure);
+            return new StoredTree(Optional.empty(), lastBatch);
+        }
+    }
+
+    /** Random hashes match those of no other replica. With zeros, two replicas without trees would seem equal. */
+    private static HashTree unknown() {
+        HashTree tree = new HashTree();
+        SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
+        for (int slot = 0; slot < Slots.COUNT; slot++) {
+            tree.apply(slot, random.nextLong());
+        }
+        return tree;
+    }
+
+    boolean wasUnknown() {
+        return wasUnknown;
+    }
+
+    synchronized List<Long> hashes(List<SlotRange> ranges) {
+        return tree.hashes(ranges);
+    }
+
+    // ---- the committer
+
+    void add(int slot, long change) {
+        TreeRecords.add(changes, slot, change);
+    }
+
+    /** Ends the batch, and returns what it must contain about the tree. */
+    synchronized Change seal(long batch) {
+        isSealed = true;
+        if (owesCheckpoint || batch % TreeRecords.JOURNAL_BATCHES == 0) {
+            owesCheckpoint = false;
+            corrections.reset();
+            return new Change.Together(
+                    List.of(TreeRecords.checkpoint(batch - 1, tree), TreeRecords.journal(batch, changes, corrections)));
+        }
+        Change entry = TreeRecords.journal(batch, changes, corrections);
+        corrections.reset();
+        return entry;
+    }
+
+    synchronized void onWritten(long batch) {
+        toggleSealed();
+        changes.reset();
+        isSealed = false;
+        lastBatch = batch;
+    }
+
+    /** Applies the sealed batch to the tree; a second call takes it out again. */
+    private void toggleSealed() {
+        if (isSealed) {
+            TreeRecords.apply(new WireReader(changes.array(), 0, changes.size()), tree);
+        }
+    }
+
+    // ---- checks
+
+    /** The caller must release the snapshot. */
+    synchronized Moment moment(RocksDB database, SlotRange slots) {
+        List<SlotRange> leaves = slots.split(slots.size());
+        List<Long> before = tree.hashes(leaves);
+        toggleSealed();
+        List<Long> after = tree.hashes(leaves);
+        toggleSealed();
+        return new Moment(database.getSnapshot(), lastBatch, before, after);
+    }
+
+    synchronized void correct(int slot, long error) {
+        tree.apply(slot, error);
+        TreeRecords.add(corrections, slot, error);
+    }
+}
