@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -35,8 +37,27 @@ class FaultsE2E {
 
     private static final Duration READY_LIMIT = Duration.ofSeconds(90);
     private static final String SIX = "six";
+    private static final @Nullable Integer LOOPS = Integer.getInteger("kvorum.e2e.loops");
 
     private final Ground ground = Grounds.shared();
+
+    /** Below four cores, nodes have one event loop unless {@code -Dkvorum.e2e.loops} says more. */
+    @BeforeAll
+    static void setLoops() {
+        if (LOOPS != null) {
+            Ground ground = Grounds.shared();
+            List<Node> before = ground.nodes("demo");
+            ground.kubectl(
+                            "patch",
+                            "kvc/demo",
+                            "--type=merge",
+                            "-p",
+                            "{\"spec\":{\"config\":{\"loops\":" + LOOPS + "}}}")
+                    .mustSucceed();
+            before.forEach(node -> ground.awaitSuccessor(node, READY_LIMIT));
+            ground.awaitReady("demo", READY_LIMIT);
+        }
+    }
 
     @Test
     @Needs(Ability.KILL_NODE)
@@ -137,7 +158,8 @@ class FaultsE2E {
     }
 
     private void applySix() {
-        ground.apply(ground.example(SIX, 6));
+        String config = LOOPS == null ? "" : "  config: {loops: " + LOOPS + "}\n";
+        ground.apply(ground.example(SIX, 6).replace("\nspec:\n", "\nspec:\n" + config));
         ground.awaitReady(SIX, Duration.ofMinutes(2));
     }
 

@@ -20,8 +20,8 @@ class VolumesE2E {
     private final Ground ground = Grounds.shared();
 
     /**
-     * At the end no volume is left on which the first data were written. Copying does not yield to clients yet, so on a
-     * slow machine some of their requests may time out; the output says how many.
+     * At the end no volume is left on which the first data were written. The output says how many requests
+     * failed meanwhile.
      */
     @Test
     void everyVolumeDeletedOneAfterTheOtherLosesNothing() throws Exception {

@@ -1,0 +1,127 @@
+package dev.kvorum.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.e2e.ground.Ability;
+import dev.kvorum.e2e.ground.Ground;
+import dev.kvorum.e2e.ground.Grounds;
+import dev.kvorum.e2e.ground.Needs;
+import dev.kvorum.e2e.ground.Node;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+/** A node that was away becomes equal to the others by itself. */
+class RepairE2E {
+
+    private static final int KEYS = 20_000;
+    private static final int CLIENTS = 8;
+    private static final Duration AWAY = Duration.ofMinutes(2);
+    private static final Duration EQUAL_LIMIT = Duration.ofSeconds(30);
+    private static final Duration READY_LIMIT = Duration.ofSeconds(90);
+
+    private final Ground ground = Grounds.shared();
+
+    @FunctionalInterface
+    private interface KeyTask {
+        void run(int key) throws Exception;
+    }
+
+    /** The other nodes are killed before it returns, so that they have no hints for it. */
+    @Test
+    @Needs({Ability.ZONE_AWAY, Ability.KILL_NODE})
+    void nodeAwayForTwoMinutesOfWritesAndDeletesIsEqualWithoutARead() throws Exception {
+        ground.awaitReady("demo", READY_LIMIT);
+        List<Node> nodes = ground.nodes("demo");
+        List<Node> others = nodes.subList(1, 3);
+        int lastRound;
+        try (RetryingClient client =
+                new RetryingClient(() -> others.stream().map(Node::address).toList())) {
+            eachKey(key -> client.call(key, "SET", "repair-" + key, "old"));
+            ground.takeAway("zone-a");
+            lastRound = writeAndDelete(client);
+            ground.kill(others);
+            others.forEach(node -> ground.awaitSuccessor(node, READY_LIMIT));
+        } finally {
+            ground.bringBack("zone-a");
+        }
+        Node back = ground.awaitSuccessor(nodes.getFirst(), READY_LIMIT);
+        awaitRepaired(back);
+        assertOwnReplica(back, lastRound);
+    }
+
+    private static int writeAndDelete(RetryingClient client) throws Exception {
+        long endNs = System.nanoTime() + AWAY.toNanos();
+        int rounds = 0;
+        while (System.nanoTime() < endNs) {
+            int round = ++rounds;
+            eachKey(key -> {
+                if (isDeleted(key, round)) {
+                    client.call(key, "DEL", "repair-" + key);
+                } else {
+                    client.call(key, "SET", "repair-" + key, "round " + round);
+                }
+            });
+        }
+        System.out.println(rounds * KEYS + " writes and deletes of " + KEYS + " keys while a node was away");
+        return rounds;
+    }
+
+    private static boolean isDeleted(int key, int round) {
+        return (key + round) % 3 == 0;
+    }
+
+    private void awaitRepaired(Node node) {
+        try (AdminClient admin = new AdminClient(ground, "demo")) {
+            Awaitility.await().atMost(READY_LIMIT).until(() -> admin.isReady(node));
+            Awaitility.await()
+                    .atMost(EQUAL_LIMIT)
+                    .until(
+                            () -> admin.get(node, "/admin/v1/repair").body(),
+                            shown -> shown.path("repairedKeys").asLong() >= KEYS
+                                    && shown.path("differingSlots").asInt() == 0);
+        }
+        System.out.println("equal " + (System.currentTimeMillis() - ground.startedMs(node)) + " ms after its start");
+    }
+
+    /** A read of one replica shows what the node holds, and repairs nothing. */
+    private static void assertOwnReplica(Node node, int round) throws Exception {
+        try (HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            eachKey(key -> {
+                URI uri =
+                        URI.create("http://" + node.address() + ":8080/v1/buckets/default/keys/repair-" + key + "?r=1");
+                var shown = http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+                assertThat(shown.statusCode() == 404 ? "gone" : shown.body())
+                        .as("key %d", key)
+                        .isEqualTo(isDeleted(key, round) ? "gone" : "round " + round);
+            });
+        }
+    }
+
+    private static void eachKey(KeyTask task) throws Exception {
+        AtomicInteger next = new AtomicInteger();
+        Callable<Boolean> client = () -> {
+            for (int key = next.getAndIncrement(); key < KEYS; key = next.getAndIncrement()) {
+                task.run(key);
+            }
+            return true;
+        };
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Future<Boolean> done : threads.invokeAll(Collections.nCopies(CLIENTS, client))) {
+                done.get();
+            }
+        }
+    }
+}
