@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.RejectedExecutionException;
 
 /** Runs blocking tasks, such as disk reads and host name look-ups, on the worker pool. */
 final class Workers {
@@ -12,6 +13,11 @@ final class Workers {
 
     /** Tasks may run in parallel, so a slow one does not delay the next. The result arrives on the caller's context. */
     static <T> Future<T> call(Vertx vertx, Callable<T> task) {
-        return vertx.executeBlocking(task, false).map(Objects::requireNonNull);
+        try {
+            return vertx.executeBlocking(task, false).map(Objects::requireNonNull);
+        } catch (RejectedExecutionException closed) {
+            // A stopping Vert.x closes the pool before the loops. A last tick would take the exception for a bug.
+            return Future.failedFuture(closed);
+        }
     }
 }
