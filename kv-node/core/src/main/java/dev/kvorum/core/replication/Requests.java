@@ -78,7 +78,17 @@ final class Requests {
     }
 
     private boolean isTooEarly(WriteOperation write, Claim tenure) {
-        return here.nowMs() < tenure.dependentFromMs && !Mutations.isUnconditional(write.operation);
+        return (here.nowMs() < tenure.dependentFromMs || lacksBackers(write, tenure))
+                && !Mutations.isUnconditional(write.operation);
+    }
+
+    /**
+     * Whether a home that began without backers would send this write to silent replicas. It could not be acknowledged,
+     * but would stay on this disk, and might later count as newer than the increments of the true home.
+     */
+    private boolean lacksBackers(WriteOperation write, Claim tenure) {
+        int replicas = here.entry(write.shard).replicas().size();
+        return tenure.isAlone && 2 * write.levels().write() > replicas && admission.canReach(write);
     }
 
     /**

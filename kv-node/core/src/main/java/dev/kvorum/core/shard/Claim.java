@@ -35,7 +35,7 @@ public final class Claim {
     boolean hasStopped;
 
     /** Whether the node became the home although it could not reach a majority of the replicas. */
-    boolean isAlone;
+    public boolean isAlone;
 
     /**
      * When this home may begin with writes that depend on the value they replace: see {@link Backing#formerStoppedMs}.
