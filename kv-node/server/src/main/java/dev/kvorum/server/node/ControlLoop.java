@@ -267,6 +267,7 @@ final class ControlLoop {
     }
 
     Future<Void> close() {
+        machine = null;
         NetServer opened = server;
         DatagramSocket open = datagrams;
         return (open == null ? Future.<Void>succeededFuture() : open.close())

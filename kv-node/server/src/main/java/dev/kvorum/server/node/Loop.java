@@ -29,6 +29,7 @@ import dev.kvorum.storage.Read;
 import dev.kvorum.storage.cache.ObjectCache;
 import dev.kvorum.storage.commit.CommitListener;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -93,6 +94,7 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
     private volatile @Nullable LaneLoop data;
     private @Nullable StoreAccess store;
     private long lastRequestId;
+    private long tickTimer = -1;
     private long falls;
     private boolean diskFull;
 
@@ -124,8 +126,16 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
     void begin(Lanes lanes, IntFunction<Replication> machines, NodeStorage storage, long cacheBytes) {
         data = new LaneLoop(number, lanes, machines, EnumSet.noneOf(LoopFlaw.class), this);
         store = new StoreAccess(vertx, storage, new ObjectCache(cacheBytes), this);
-        vertx.setPeriodic(TICK_MS, timer -> onTick());
+        tickTimer = vertx.setPeriodic(TICK_MS, timer -> onTick());
         onTick();
+    }
+
+    /** Ends the ticks before Vert.x closes its threads: a tick that found another one closed would count as a bug. */
+    Future<Void> end() {
+        return Contexts.on(context, () -> {
+            vertx.cancelTimer(tickTimer);
+            return Future.succeededFuture();
+        });
     }
 
     /** Passes an input to the replication machines of this loop. */
@@ -169,11 +179,7 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
     }
 
     int sum(ToIntFunction<Replication> figure) {
-        int sum = 0;
-        for (Replication machine : machines()) {
-            sum += figure.applyAsInt(machine);
-        }
-        return sum;
+        return machines().stream().mapToInt(figure).sum();
     }
 
     boolean isSteady() {

@@ -331,6 +331,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
                 .eventually(() -> Contexts.on(loops.getFirst().context(), links::close))
                 .eventually(() -> Contexts.on(contexts.control(), belonging::close))
                 .eventually(() -> Contexts.on(contexts.control(), control::close))
+                .eventually(() -> Future.join(loops.stream().map(Loop::end).toList()))
                 .eventually(() -> stopping.closed(homeScan, storage));
     }
 
