@@ -36,6 +36,7 @@ class SeedsSimTest {
             PAUSE, 540, a home took over again while it still read for the take-over before
             PAUSE, 595, the same
             CLOCK, 863, the same
+            SWARM, 7383, an increment left on a former home had a later timestamp than those of the next one
             SWARM, 16600, a home without backers stored an increment that later replaced acknowledged ones
             PARTITION, 270, two homes that both reached a third node gave one number to two increments
             PARTITION, 483, the same

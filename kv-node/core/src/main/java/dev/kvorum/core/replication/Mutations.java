@@ -73,13 +73,14 @@ final class Mutations {
         if (!holds(write.operation.condition(), write.base, current, nowMs)) {
             return CONDITION_FAILED;
         }
-        long hlc = here.nextHlc(Math.max(shownHlc, write.base.highestHlc()));
+        Stamps stamps = Stamps.of(here, write);
+        long hlc = stamps.now();
         return switch (write.operation) {
             case Operation.Put put -> put(write, put, current, hlc);
             case Operation.Delete ignored ->
                 written(write, Sibling.tombstone(nextDot(write), hlc, NOTHING), write.request.context());
-            case Operation.Expire expire -> expire(write, expire, current, hlc);
-            case Operation.Modify modify -> modify(write, modify, current, hlc);
+            case Operation.Expire expire -> expire(write, expire, current, stamps);
+            case Operation.Modify modify -> modify(write, modify, current, stamps.derived());
         };
     }
 
@@ -94,7 +95,8 @@ final class Mutations {
      * Changes the expiry of the newest value, and replaces only that value. If the new expiry has passed already, the
      * key is deleted.
      */
-    private Result expire(WriteOperation write, Operation.Expire expire, @Nullable Sibling current, long hlc) {
+    private Result expire(WriteOperation write, Operation.Expire expire, @Nullable Sibling current, Stamps stamps) {
+        long hlc = stamps.now();
         if (current == null) {
             return CONDITION_FAILED;
         }
@@ -106,7 +108,8 @@ final class Mutations {
         if (expiresAtMs != 0 && expiresAtMs <= Hlc.millis(hlc)) {
             return written(write, Sibling.tombstone(dot, hlc, NOTHING), withRead(write, current));
         }
-        var fresh = new Sibling(dot, current.kind(), current.contentType(), expiresAtMs, hlc, NOTHING, current.value());
+        var fresh = new Sibling(
+                dot, current.kind(), current.contentType(), expiresAtMs, stamps.derived(), NOTHING, current.value());
         return written(write, fresh, Version.EMPTY.withDot(current.dot()));
     }
 

@@ -27,6 +27,7 @@ final class TakeOverReads {
                 && !here.table().keepsLastWrite(write.key());
         boolean knowsNewest =
                 here.homes.isSelf(write.shard) && here.votes() && settled.contains(write.key(), write.takeOver);
+        write.askedAtMs = knowsNewest ? 0 : here.nowHlcMs(0);
         if (saysWhatItOverwrites || knowsNewest || here.config.has(ReplicationFlaw.NO_TAKE_OVER_READ)) {
             return 0;
         }

@@ -50,6 +50,9 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     ClientReply.@Nullable Written reply;
     long takeOver;
 
+    /** The cluster's time before the home asked other replicas for the key; 0 if it knows the key without asking. */
+    long askedAtMs;
+
     /** The claim under which this node accepted the write as the home. */
     @Nullable
     Claim tenure;

@@ -44,6 +44,9 @@ public final class Claims {
     /** Claims that not all replicas back yet, by shard. */
     private final TreeMap<Integer, Claim> open = new TreeMap<>();
 
+    /** For each shard that this node has just taken over: from when on no former home writes any more. */
+    private final TreeMap<Integer, Long> undisputedMs = new TreeMap<>();
+
     private boolean begun;
 
     public Claims(Surroundings here, Links links, Lane lane) {
@@ -98,6 +101,20 @@ public final class Claims {
 
     public void onTick() {
         goOn();
+        if (!undisputedMs.isEmpty()) {
+            List.copyOf(undisputedMs.keySet()).forEach(this::readAgainIfUndisputed);
+        }
+    }
+
+    /**
+     * Increments keep the time at which their key was last read from other replicas. After one more read, they are later
+     * than all that the former home stored before it noticed that it was left.
+     */
+    private void readAgainIfUndisputed(int shard) {
+        if (here.nowMs() >= undisputedMs.getOrDefault(shard, 0L)) {
+            undisputedMs.remove(shard);
+            here.homes.takeOverAgain(shard);
+        }
     }
 
     private void goOn() {
@@ -134,6 +151,7 @@ public final class Claims {
             claim.isAlone = !isBacked;
             claim.dependentFromMs = backing.formerStoppedMs(claim.shard);
             here.homes.beginTenure(claim);
+            undisputedMs.put(claim.shard, here.nowMs() + MOST_WAIT_MS);
             here.trace(Event.TOOK_OVER, claim.shard);
             begun = true;
         }

@@ -146,6 +146,10 @@ public final class Surroundings implements ShardOutlook {
         return lastHlc;
     }
 
+    public boolean isOwn(Dot dot) {
+        return dot.actor() == actor;
+    }
+
     public Dot nextDot() {
         return new Dot(actor, ++sequence);
     }

@@ -59,11 +59,13 @@ public final class KvObject {
      * came back. Clients would see the deleted key again.
      */
     public @Nullable Sibling newest(long nowMs) {
-        if (siblings.length == 0) {
-            return null;
-        }
-        Sibling newest = latest(siblings[0], siblings);
-        return newest.isLive(nowMs) ? newest : null;
+        Sibling newest = latest();
+        return newest != null && newest.isLive(nowMs) ? newest : null;
+    }
+
+    /** The sibling with the highest (timestamp, dot), live or not; null without any. */
+    public @Nullable Sibling latest() {
+        return siblings.length == 0 ? null : latest(siblings[0], siblings);
     }
 
     /** The size of all values together in bytes, without their metadata. */

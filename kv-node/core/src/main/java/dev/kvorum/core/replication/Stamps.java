@@ -1,0 +1,34 @@
+package dev.kvorum.core.replication;
+
+import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.version.Hlc;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
+
+/**
+ * The timestamps from which a write takes its own. Clients without contexts are shown the sibling with the highest.
+ *
+ * <p>A home that is cut off may store increments that nobody acknowledges. If these counted as newer than those of the
+ * next home, the counter would go back when the two nodes meet again. So a write that carries the present value on gets
+ * the lowest timestamp that it can have, and the next home leaps over a whole run of them, whatever its clock says.
+ *
+ * @param now for a write that replaces the value: the time of the cluster's clock
+ * @param derived for an increment, an append or a new expiry: the timestamp after that of the present value. If the
+ *     home has just read other replicas, it is at least the time at which it asked them
+ */
+record Stamps(long now, long derived) {
+    /** More writes than a lane has in progress. As a time, it is a quarter of a millisecond. */
+    private static final int LEAP = 1 << 14;
+
+    static Stamps of(Surroundings here, WriteOperation write) {
+        long after = Math.max(write.request.contextHlc(), lastOf(write.base, here));
+        long now = here.nextHlc(after);
+        boolean isExclusive = 2 * write.levels().write() > here.ring().factor();
+        return new Stamps(now, isExclusive ? Hlc.next(write.askedAtMs, after) : now);
+    }
+
+    private static long lastOf(KvObject object, Surroundings here) {
+        Sibling last = object.latest();
+        return last == null ? 0 : last.hlc() + (here.isOwn(last.dot()) ? 0 : LEAP);
+    }
+}
