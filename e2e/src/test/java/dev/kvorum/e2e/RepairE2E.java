@@ -27,6 +27,10 @@ class RepairE2E {
 
     private static final int KEYS = 20_000;
     private static final int CLIENTS = 8;
+
+/** Eight lanes compare with two nodes, and a difference shows when it was seen twice. */
+private static final int TWO_ROUNDS = 32;
+
     private static final Duration AWAY = Duration.ofMinutes(2);
     private static final Duration EQUAL_LIMIT = Duration.ofSeconds(30);
     private static final Duration READY_LIMIT = Duration.ofSeconds(90);
@@ -38,7 +42,7 @@ class RepairE2E {
         void run(int key) throws Exception;
     }
 
-    /** The other nodes are killed before it returns, so that they have no hints for it. */
+    /** The other nodes are killed before it returns, so that only what is on their disks can help it. */
     @Test
     @Needs({Ability.ZONE_AWAY, Ability.KILL_NODE})
     void nodeAwayForTwoMinutesOfWritesAndDeletesIsEqualWithoutARead() throws Exception {
@@ -87,12 +91,13 @@ class RepairE2E {
             Awaitility.await().atMost(READY_LIMIT).until(() -> admin.isReady(node));
             Awaitility.await()
                     .atMost(EQUAL_LIMIT)
+.during(Duration.ofSeconds(3))
                     .until(
                             () -> admin.get(node, "/admin/v1/repair").body(),
-                            shown -> shown.path("repairedKeys").asLong() >= KEYS
+                            shown -> shown.path("comparisons").asLong() >= TWO_ROUNDS
                                     && shown.path("differingSlots").asInt() == 0);
         }
-        System.out.println("equal " + (System.currentTimeMillis() - ground.startedMs(node)) + " ms after its start");
+        System.out.println("equal for three seconds " + (System.currentTimeMillis() - ground.startedMs(node)) + " ms after its start");
     }
 
     /** A read of one replica shows what the node holds, and repairs nothing. */

@@ -58,6 +58,12 @@ record Bug(Flaws flaws, GroupFlaws group, @Nullable AuthorityFlaw authority) {
     private static final EnumSet<ReplicationFlaw> OF_TREES =
             EnumSet.range(ReplicationFlaw.TREE_KEEPS_FORMER, ReplicationFlaw.FETCH_SKIPS_TOMBSTONES);
 
+    private static final EnumSet<ReplicationFlaw> OF_REMOVAL =
+            EnumSet.range(ReplicationFlaw.REMOVED_UNCONFIRMED, ReplicationFlaw.HORIZON_NOT_COPIED);
+
+    private static final EnumSet<ReplicationFlaw> OF_HINTS =
+            EnumSet.range(ReplicationFlaw.HINT_DELETED_WHEN_SENT, ReplicationFlaw.SLOPPY_UNSAID);
+
     static final Bug NONE = new Bug(Flaws.NONE, GroupFlaws.NONE, null);
 
     /** Every bug that the simulator can plant. */
@@ -84,12 +90,18 @@ record Bug(Flaws flaws, GroupFlaws group, @Nullable AuthorityFlaw authority) {
         return planted;
     }
 
-    /** Bugs of anti-entropy are looked for without hints, all others without anti-entropy, which would hide them. */
+    /** Bugs are looked for with as little healing as they need, because more would hide them. */
     static Healing healing(Flaws flaws, Dice dice) {
         if (flaws.equals(Flaws.NONE)) {
-            return dice.pick(List.of(Healing.values()));
+            return Healing.any(dice);
         }
-        return OF_TREES.contains(flaws.replication()) ? Healing.ANTI_ENTROPY : Healing.HINTS;
+        if (OF_REMOVAL.contains(flaws.replication())) {
+            return Healing.all(dice);
+        }
+        if (OF_HINTS.contains(flaws.replication())) {
+            return Healing.hintsAlone(dice);
+        }
+        return OF_TREES.contains(flaws.replication()) ? Healing.antiEntropyAlone(dice) : Healing.LEAST;
     }
 
     Verdict run(long seed, Scenario scenario, Trail trail) {
@@ -101,8 +113,20 @@ record Bug(Flaws flaws, GroupFlaws group, @Nullable AuthorityFlaw authority) {
             case CONSENSUS -> GroupRun.consensus(seed, group, trail);
             case ADVERSARY -> GroupRun.adversary(seed, group, trail);
             case AUTHORITY -> new AuthorityRun(seed, authority, trail);
-            case CALM, CRASH, RESTART, COLD, PARTITION, PAUSE, DISK, CLOCK, FENCING, SWARM, ROWS, MOVES ->
-                new SeedRun(seed, scenario, flaws, trail);
+            case CALM,
+                    CRASH,
+                    RESTART,
+                    COLD,
+                    PARTITION,
+                    PAUSE,
+                    DISK,
+                    CLOCK,
+                    FENCING,
+                    SWARM,
+                    ROWS,
+                    MOVES,
+                    REPAIR,
+                    HINTS -> new SeedRun(seed, scenario, flaws, trail);
         };
     }
 
@@ -122,6 +146,9 @@ record Bug(Flaws flaws, GroupFlaws group, @Nullable AuthorityFlaw authority) {
         }
         if (flaws.replication() != null && OF_PARTITIONS.contains(flaws.replication())) {
             return Scenario.PARTITION;
+        }
+        if (OF_HINTS.contains(flaws.replication()) || OF_REMOVAL.contains(flaws.replication())) {
+            return flaws.replication() == ReplicationFlaw.HORIZON_NOT_COPIED ? Scenario.REPAIR : Scenario.HINTS;
         }
         boolean isOfRows = flaws.replication() == null
                 ? flaws.shell() == ShellFlaw.NEW_VOLUME_UNDER_OLD_ROWS

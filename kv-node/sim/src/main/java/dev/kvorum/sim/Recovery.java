@@ -8,17 +8,14 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.check.DotChecker;
-import dev.kvorum.sim.check.Violation;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.load.Clients;
 import dev.kvorum.sim.swarm.Chaos;
 import dev.kvorum.sim.world.Decided;
 import dev.kvorum.sim.world.Dice;
-import dev.kvorum.sim.world.Disk;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -66,41 +63,16 @@ final class Recovery {
         until("all live nodes hold the same nodes for alive", MEMBERS_STEP_US, this::membersAgree);
         chaos.tellRing();
         until("all replicas are rebuilt (rows)", this::areComplete);
-        if (world.healing().compares()) {
-            awaitAntiEntropy();
-        }
+        var unread = new Convergence(world, clients.keys(), key -> voters(shardOf(key)), patience);
+        unread.awaitEqual(dice);
         readAll();
         until("nothing is in flight or pending in any machine", this::isQuiet);
         until("all replicas vote, and hold the newest entry of their shard (I12)", this::areCurrent);
         requireSettledRows();
-    }
-
-    /** Nobody reads meanwhile, because a read would repair its key. Sometimes a hash is made wrong first. */
-    private void awaitAntiEntropy() {
-        if (dice.chance(50)) {
-            dice.pick(world.nodes())
-                    .disk()
-                    .visible()
-                    .spoil(dice.pick(clients.keys()).slot());
+        if (world.nodes().stream().allMatch(Node::answers)) {
+            world.nodes().forEach(node -> node.rows().adopt(chaos.newest()));
+            unread.awaitCleanDisks(checker);
         }
-        for (Key key : clients.keys()) {
-            until("anti-entropy has made the replicas of " + key + " equal", MEMBERS_STEP_US, () -> areEqual(key));
-        }
-        for (Node node : world.nodes()) {
-            if (node.disk().visible().wrongChanges() > 0) {
-                throw new Violation("tree: a write of " + node + " changed the hash tree wrongly");
-            }
-        }
-    }
-
-    private boolean areEqual(Key key) {
-        List<Node> voters = voters(shardOf(key));
-        return voters.stream().map(Node::disk).allMatch(disk -> {
-            Disk first = voters.getFirst().disk();
-            return Arrays.equals(disk.contents().get(key), first.contents().get(key))
-                    && disk.visible().tree().leaf(key.slot())
-                            == first.visible().tree().leaf(key.slot());
-        });
     }
 
     private void readAll() {

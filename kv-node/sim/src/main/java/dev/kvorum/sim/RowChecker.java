@@ -9,6 +9,7 @@ import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
@@ -154,7 +155,8 @@ final class RowChecker {
      * because repairs send objects, too. One of them must have enough acknowledgements.
      */
     void onReply(Node node, ClientReply reply) {
-        if (!(reply instanceof ClientReply.Written written)) {
+        if (!(reply instanceof ClientReply.Written written)
+                || written.achieved().repair() == Achieved.Repair.HINTED) {
             return;
         }
         List<Sent> writes = sentOf.get(new State(node.index(), written.digest()));

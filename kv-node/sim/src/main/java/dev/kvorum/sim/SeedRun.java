@@ -1,6 +1,7 @@
 package dev.kvorum.sim;
 
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationMessage.HandOver;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
@@ -32,6 +33,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private final DotChecker checker;
     private final FenceChecker fences = new FenceChecker();
     private final RowChecker rows = new RowChecker();
+    private final UpkeepChecker upkeep = new UpkeepChecker();
     private final boolean nothingFails;
     private final Clients clients;
     private final Chaos chaos;
@@ -41,7 +43,8 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         Luck luck = Luck.of(seed);
         this.trail = trail;
         nothingFails = scenario == Scenario.MOVES;
-        settings = Draw.of(scenario, flaws, luck.settings());
+        boolean rebuilds = scenario == Scenario.SWARM && seed % 4 == 2;
+        settings = Draw.of(rebuilds ? Scenario.REPAIR : scenario, flaws, luck.settings());
         world = new World(settings.world(), Bug.healing(flaws, luck.settings()), luck, trail, this);
         checker = new DotChecker(settings.world().factor(), this);
         clients = new Clients(world, settings.load(), luck.load(), checker);
@@ -83,6 +86,29 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         if (checker.onStored(key, object, homeSinceUs, write)) {
             rows.onIssued(node, key);
         }
+    }
+
+    @Override
+    public void onRemove(Node node, Key key, KvObject object) {
+        long shownMs = world.nodes().stream()
+                .mapToLong(any -> any.clock().latestMs(world.schedule().nowMs()))
+                .max()
+                .orElseThrow();
+        checker.onRemoved(key, object, shownMs);
+    }
+
+    @Override
+    public long horizonMs(Key key) {
+        int shard = world.founding().shardOf(key.slot());
+        return world.nodes().stream()
+                .mapToLong(node -> node.disk().horizons().ms(shard))
+                .max()
+                .orElse(0);
+    }
+
+    @Override
+    public boolean isSloppy(Key key) {
+        return world.healing().sloppy() && key.bucket() == 0;
     }
 
     @Override
@@ -128,7 +154,8 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     }
 
     @Override
-    public void onReceived(Node node, int from, ReplicationMessage message) {
+    public void onReceived(Node node, int from, ReplicationMessage received) {
+        ReplicationMessage message = received instanceof HandOver hint ? hint.write() : received;
         fences.onReceived(node, from, message);
         rows.onReceived(node, from, message);
         if (trail.tells() && !isProbe(message)) {
@@ -140,6 +167,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     public void onSent(Node node, int to, ReplicationMessage message) {
         fences.onSent(node, to, message);
         rows.onSent(node, to, message);
+        upkeep.onSent(node, to, message);
     }
 
     private static boolean isProbe(ReplicationMessage message) {

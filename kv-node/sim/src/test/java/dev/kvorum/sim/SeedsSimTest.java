@@ -37,6 +37,11 @@ class SeedsSimTest {
             PAUSE, 595, the same
             CLOCK, 863, the same
             SWARM, 7383, an increment left on a former home had a later timestamp than those of the next one
+            SWARM, 5538, replicas acknowledged an increment that its home had failed to store and had made anew
+            SWARM, 17642, nodes that merged did not rebuild and waited for each other to become complete
+            SWARM, 4194, the judge wanted a context covered whose only copy was lost before the horizon
+            SWARM, 10694, the judge took a value that had expired before the horizon for one that was back
+            SWARM, 19426, the judge went by a W that fell after an unacknowledged value was lost
             SWARM, 16600, a home without backers stored an increment that later replaced acknowledged ones
             PARTITION, 270, two homes that both reached a third node gave one number to two increments
             PARTITION, 483, the same

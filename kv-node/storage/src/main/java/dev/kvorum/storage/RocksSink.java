@@ -58,6 +58,10 @@ final class RocksSink implements CommitSink, AutoCloseable {
                     batch.put(store.family(Family.DATA), key, value);
                     tree.add(StoredKey.slot(key), hashChange);
                 }
+                case Change.DeleteObject(byte[] key, long hashChange) -> {
+                    batch.delete(store.family(Family.DATA), key);
+                    tree.add(StoredKey.slot(key), hashChange);
+                }
                 case Change.Delete(Family family, byte[] key) -> batch.delete(store.family(family), key);
                 case Change.DeleteRange(Family family, byte[] from, byte[] to) ->
                     batch.deleteRange(store.family(family), from, to);

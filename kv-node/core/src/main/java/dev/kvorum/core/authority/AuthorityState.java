@@ -2,12 +2,14 @@ package dev.kvorum.core.authority;
 
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.Row;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -118,9 +120,9 @@ public record AuthorityState(
                 && shards.stream().anyMatch(shard -> shard.incomplete().contains(node));
     }
 
-    /** Whether replicas compare their data. A node of an older build would close its link at the first such message. */
-    public boolean compares() {
-        return featureLevel >= FeatureLevels.ANTI_ENTROPY;
+    /** The data protocols that all nodes know. */
+    public EnumSet<Feature> features() {
+        return Feature.upTo(featureLevel);
     }
 
     /** The shards of which some replica may still act by an earlier entry. */

@@ -2,6 +2,7 @@ package dev.kvorum.core.authority;
 
 import dev.kvorum.core.authority.Answer.Refused;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import java.util.List;
 
 /**
@@ -64,6 +65,12 @@ final class Buckets {
             settings.requireWithin(factor);
         } catch (IllegalArgumentException unfit) {
             return refuse(RefusalCode.BAD_REQUEST, String.valueOf(unfit.getMessage()));
+        }
+        if (settings.sloppy() && draft.featureLevel < Feature.FALLBACKS.level()) {
+            return refuse(
+                    RefusalCode.BAD_REQUEST,
+                    "sloppy of bucket " + settings.name() + " needs feature level " + Feature.FALLBACKS.level()
+                            + ", which begins an hour after all nodes were updated; ask again then");
         }
         if (number == draft.buckets.size()) {
             draft.buckets.add(settings);

@@ -12,13 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class FeatureLevels {
 
     /** The highest level that this build knows. */
-    static final int KNOWN = 3;
+    static final int KNOWN = 4;
 
     /** The level from which on nodes know {@link Command.Rebuilt}. */
     static final int REBUILDS = 2;
-
-    /** The level from which on nodes know the messages by which replicas compare their data. */
-    static final int ANTI_ENTROPY = 3;
 
     static final int WAY_BACK_MS = 3_600_000;
 

@@ -1,8 +1,15 @@
 package dev.kvorum.core.handoff;
 
-import dev.kvorum.core.lane.ReplicationEffect.Event;
-import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
-import dev.kvorum.core.request.Durability;
+import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationFlaw;
+import dev.kvorum.core.lane.ReplicationInput.NotesFailed;
+import dev.kvorum.core.lane.ReplicationInput.NotesRead;
+import dev.kvorum.core.lane.ReplicationInput.OfNotes;
+import dev.kvorum.core.lane.ReplicationMessage.HintKept;
+import dev.kvorum.core.lane.ReplicationMessage.KeepHint;
+import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.LocalObjects;
@@ -10,150 +17,207 @@ import dev.kvorum.core.shard.LocalObjects.Look;
 import dev.kvorum.core.shard.LongMap;
 import dev.kvorum.core.shard.Surroundings;
 import dev.kvorum.core.version.KvObject;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Hinted handoff: remembers the keys whose last write some replica has not acknowledged, and sends that replica the
- * present objects when it can be reached again. So a node that was away has them without a read.
- *
- * <p>Only the keys are kept, in memory, because this node has the objects on its disk. Their number is bounded. What is
- * forgotten, or lost with this process, is found by anti-entropy.
+ * Hinted handoff: keeps on the disk the writes that a replica has missed, until its {@link Mailbox} has handed them over.
+ * As a fallback, this node keeps whole objects. As the home, it notes the keys of writes that neither the replica nor a
+ * fallback has acknowledged. Hints are bounded in bytes and age; anti-entropy finds what was dropped.
  */
 public final class Hints {
-
-    /** How long a replica may take to acknowledge a write before it counts as missing there. */
+    /** How long a replica or its fallback may take to acknowledge a write before it counts as missing there. */
     public static final int PATIENCE_MS = 1_000;
 
-    /** Few, because a node that has just come back has clients to serve, too. */
-    private static final int MOST_SENT_PER_TICK = 4;
-
-    /** A write that some replicas have not acknowledged yet. */
-    private static final class Late {
-        final long id;
-        final Key key;
-        final List<NodeId> missing;
-        final long untilMs;
-
-        Late(long id, Key key, List<NodeId> missing, long untilMs) {
-            this.id = id;
-            this.key = key;
-            this.missing = missing;
-            this.untilMs = untilMs;
-        }
-    }
+    /** A hint on its way to the disk. If another node asked for it, that one waits for an answer with this id. */
+    private record Writing(Hint hint, NodeId asker, long askerId) {}
 
     private final Surroundings here;
     private final LocalObjects objects;
-    private final LongMap<Late> late = new LongMap<>();
-    private final ArrayDeque<Late> inOrder = new ArrayDeque<>();
-    private final TreeMap<NodeId, LinkedHashSet<Key>> keys = new TreeMap<>();
-    private int count;
+    private final Lane lane;
+    private final LateWrites late = new LateWrites();
+    private final TreeMap<NodeId, Mailbox> mailboxes = new TreeMap<>();
+    private final LongMap<Writing> writing = new LongMap<>();
 
-    public Hints(Surroundings here, LocalObjects objects) {
+    /** The hints of earlier processes that are not counted yet; null when all are. */
+    private Note.@Nullable Range uncounted;
+
+    private long countingId;
+    private volatile int count;
+    private volatile long bytes;
+
+    public Hints(Surroundings here, LocalObjects objects, Lane lane) {
         this.here = here;
         this.objects = objects;
+        this.lane = lane;
+        this.uncounted = here.config.has(ReplicationFlaw.HINTS_FORGOTTEN) ? null : Hint.rangeOf(lane);
     }
 
-    /** How many keys wait for a replica that lacks them. */
+    /** How many hints there were at the last tick. For any thread. */
     public int size() {
         return count;
     }
 
-    /** Called when the clients of a write have their answers. Waits a little longer for the other replicas. */
-    public void onAnswered(long id, Key key, List<NodeId> acked) {
+    /** How large they were. For any thread. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Whether no hint for a write of this node would be lost if the process ended now. */
+    public boolean areDurable() {
+        return late.isEmpty() && !writing.anyUpTo(Long.MAX_VALUE, one -> one.asker.equals(here.self));
+    }
+
+    /** Called when the clients of a write have their answers. Waits a little longer for those who may still answer. */
+    public void onAnswered(long id, Key key, List<NodeId> served) {
+        int shard = here.shardOf(key);
         List<NodeId> missing = new ArrayList<>(2);
-        for (NodeId replica : here.entry(here.shardOf(key)).replicas()) {
-            if (!replica.equals(here.self) && !acked.contains(replica)) {
+        for (NodeId replica : here.entry(shard).replicas()) {
+            if (replica.equals(here.self) || served.contains(replica)) {
+                continue;
+            }
+            if (here.view().isOpen(replica)
+                    || !here.table().fallbacks(shard, replica).isEmpty()) {
                 missing.add(replica);
+            } else {
+                note(replica, key);
             }
         }
-        await(id, key, missing);
-    }
-
-    private void await(long id, Key key, List<NodeId> missing) {
         if (!missing.isEmpty()) {
-            Late added = new Late(id, key, missing, here.nowMs() + PATIENCE_MS);
-            late.put(id, added);
-            inOrder.add(added);
+            late.await(id, key, missing, here.nowMs() + PATIENCE_MS);
         }
     }
 
-    public void onAck(NodeId from, long id) {
-        Late acknowledged = late.get(id);
-        if (acknowledged != null) {
-            acknowledged.missing.remove(from);
-            if (acknowledged.missing.isEmpty()) {
-                late.remove(id);
-            }
+    private void note(NodeId replica, Key key) {
+        if (mailbox(replica).needsHint(key)) {
+            keep(new Writing(new Hint(replica, here.wallMs(), here.session(), key, KvObject.ABSENT), here.self, 0));
         }
+    }
+
+    /** If the hint cannot be kept, the home gets no answer, and notes the key itself. */
+    public void onKeepHint(NodeId home, KeepHint asked) {
+        if (here.serves()) {
+            keep(new Writing(
+                    new Hint(asked.replica(), here.wallMs(), here.session(), asked.key(), asked.object()),
+                    home,
+                    asked.id()));
+        }
+        if (here.config.has(ReplicationFlaw.HINT_KEPT_BEFORE_STORED)) {
+            here.send(home, new HintKept(asked.id(), asked.replica()));
+        }
+    }
+
+    private void keep(Writing wanted) {
+        long id = here.nextId();
+        Note note = wanted.hint.toNote(lane, id);
+        Mailbox mailbox = mailbox(wanted.hint.replica());
+        if (here.isDiskFull()
+                || sumBytes() + note.sizeBytes() > here.config.repair().hintBytes() / lane.lanes()) {
+            mailbox.onDropped(wanted.hint.key());
+            return;
+        }
+        mailbox.onWriting(note);
+        writing.put(id, wanted);
+        here.emit(new ReplicationEffect.WriteNotes(id, List.of(note)));
+    }
+
+    private long sumBytes() {
+        long sum = 0;
+        for (Mailbox mailbox : mailboxes.values()) {
+            sum += mailbox.bytes;
+        }
+        return sum;
+    }
+
+    private Mailbox mailbox(NodeId replica) {
+        return mailboxes.computeIfAbsent(replica, first -> new Mailbox(here, objects, lane, replica));
+    }
+
+    public void onRingChanged() {
+        mailboxes.values().forEach(Mailbox::onRingChanged);
     }
 
     public void onTick() {
-        for (Late next = inOrder.peek(); next != null && next.untilMs <= here.nowMs(); next = inOrder.peek()) {
-            inOrder.remove();
-            late.remove(next.id);
-            for (NodeId replica : next.missing) {
-                remember(replica, next.key);
+        late.onTick(here.nowMs(), this::note);
+        if (!here.hasRing() || !here.serves()) {
+            return;
+        }
+        if (uncounted != null) {
+            countOn(uncounted);
+        } else if (!mailboxes.isEmpty()) {
+            mailboxes.values().forEach(Mailbox::onTick);
+            mailboxes.values().removeIf(Mailbox::isEmpty);
+            count = mailboxes.values().stream()
+                    .mapToInt(mailbox -> mailbox.count)
+                    .sum();
+            bytes = sumBytes();
+        }
+    }
+
+    private void countOn(Note.Range range) {
+        if (countingId == 0) {
+            countingId = here.nextId();
+            here.emit(new ReplicationEffect.ReadNotes(countingId, range));
+        }
+    }
+
+    public void onNotes(OfNotes answer) {
+        Writing written = writing.remove(answer.id());
+        if (written != null) {
+            onWritten(written, answer);
+        } else if (answer.id() == countingId) {
+            countingId = 0;
+            if (answer instanceof NotesRead read) {
+                count(read.notes());
+            }
+        } else {
+            mailboxes.values().forEach(mailbox -> mailbox.onNotes(answer));
+        }
+    }
+
+    private void onWritten(Writing written, OfNotes answer) {
+        Mailbox mailbox = mailbox(written.hint.replica());
+        mailbox.onWriteEnded();
+        if (answer instanceof NotesFailed) {
+            mailbox.onDropped(written.hint.key());
+        } else if (!written.asker.equals(here.self)) {
+            here.send(written.asker, new HintKept(written.askerId, written.hint.replica()));
+        }
+    }
+
+    private void count(List<Note> page) {
+        uncounted = page.isEmpty() ? null : Hint.rangeOf(lane).after(page.getLast());
+        for (Note note : page) {
+            Hint hint = Hint.of(note);
+            if (hint.session() != here.session()) {
+                mailbox(hint.replica()).onFound(note);
             }
         }
-        if (count > 0 && here.serves()) {
-            keys.forEach(this::handOver);
+    }
+
+    public void onHintKept(HintKept kept) {
+        late.onServed(kept.replica(), kept.id());
+    }
+
+    public void onAck(NodeId from, long id) {
+        late.onServed(from, id);
+        if (mailboxes.get(from) instanceof Mailbox mailbox) {
+            mailbox.onAck(id);
         }
     }
 
-    /** Forgets what was kept for nodes that are no replicas any more. Otherwise a lost node would use up the space. */
-    public void onRingChanged() {
-        keys.forEach((replica, lacking) -> lacking.removeIf(key -> !isReplica(replica, key)));
-        keys.values().removeIf(Set::isEmpty);
-        count = keys.values().stream().mapToInt(Set::size).sum();
-    }
-
-    private boolean isReplica(NodeId node, Key key) {
-        return here.entry(here.shardOf(key)).isReplica(node);
-    }
-
-    private void remember(NodeId replica, Key key) {
-        if (!isReplica(replica, key)) {
-            return;
-        }
-        if (count >= here.config.hintedKeys()) {
-            here.trace(Event.HINT_DROPPED, here.shardOf(key));
-        } else if (keys.computeIfAbsent(replica, first -> new LinkedHashSet<>()).add(key)) {
-            count++;
-        }
-    }
-
-    private void handOver(NodeId replica, Set<Key> lacking) {
-        if (!here.view().isLive(replica)) {
-            return;
-        }
-        Iterator<Key> next = lacking.iterator();
-        for (int sent = 0; sent < MOST_SENT_PER_TICK && next.hasNext(); sent++) {
-            Key key = next.next();
-            next.remove();
-            count--;
-            objects.look(new Look.ForHint(replica, key));
+    public void onRefused(NodeId from, Refused refused) {
+        if (mailboxes.get(from) instanceof Mailbox mailbox) {
+            mailbox.onRefused(refused);
         }
     }
 
     /** The present object of a key that the replica lacks is there, and durable. */
-    public void onSeen(Look.ForHint hint, KvObject object) {
-        int shard = here.shardOf(hint.key());
-        if (here.serves() && isReplica(hint.replica(), hint.key())) {
-            long id = here.nextId();
-            here.trace(Event.HINT_SENT, shard);
-            here.send(
-                    hint.replica(),
-                    new WriteReplica(id, here.entry(shard).epoch(), hint.key(), object, Durability.FSYNC, PATIENCE_MS));
-            List<NodeId> missing = new ArrayList<>(1);
-            missing.add(hint.replica());
-            await(id, hint.key(), missing);
+    public void onSeen(Look.ForHint look, KvObject object) {
+        if (mailboxes.get(look.replica()) instanceof Mailbox mailbox) {
+            mailbox.onSeen(look, object);
         }
     }
 }

@@ -30,6 +30,9 @@ final class RepairCodec {
     private static final int FETCH_REQUEST = 17;
     private static final int FETCH_ANSWER = 18;
 
+    /** Builds that remove nothing do not know this kind. They cannot be in a cluster that has a horizon. */
+    private static final int FETCH_ANSWER_WITH_HORIZON = 19;
+
     /** The fewest bytes that a stored object takes on the wire: bucket, key length, key, object length. */
     private static final int LEAST_STORED_BYTES = 4;
 
@@ -62,10 +65,17 @@ final class RepairCodec {
                 writeKey(request.through(), out);
                 writeHashes(request.held(), out);
             }
-            case FetchAnswer answer -> {
-                writeObjects(answer.objects(), out.putByte(FETCH_ANSWER).putLong(answer.id()));
-                writeKey(answer.through(), out);
-            }
+            case FetchAnswer answer -> writeAnswer(answer, out);
+        }
+    }
+
+    private static void writeAnswer(FetchAnswer answer, WireWriter out) {
+        out.putByte(answer.horizonMs() == 0 ? FETCH_ANSWER : FETCH_ANSWER_WITH_HORIZON)
+                .putLong(answer.id());
+        writeObjects(answer.objects(), out);
+        writeKey(answer.through(), out);
+        if (answer.horizonMs() != 0) {
+            out.putVar(answer.horizonMs());
         }
     }
 
@@ -81,7 +91,8 @@ final class RepairCodec {
             case HASH_ANSWER -> new HashAnswer(id, readHashes(in));
             case FETCH_REQUEST ->
                 new FetchRequest(id, in.getVar(), SlotRange.read(in), readKey(in), readKey(in), readHashes(in));
-            case FETCH_ANSWER -> new FetchAnswer(id, readObjects(in), readKey(in));
+            case FETCH_ANSWER -> new FetchAnswer(id, readObjects(in), readKey(in), 0);
+            case FETCH_ANSWER_WITH_HORIZON -> new FetchAnswer(id, readObjects(in), readKey(in), in.getVar());
             default -> throw new MalformedException("message kind " + kind);
         };
     }
@@ -118,7 +129,7 @@ final class RepairCodec {
         return readList(in, LEAST_STORED_BYTES, () -> new StoredObject(Key.read(in), KvObject.decode(in.getBytes())));
     }
 
-    private static <T> List<T> readList(WireReader in, int leastBytesEach, Supplier<T> next) {
+    static <T> List<T> readList(WireReader in, int leastBytesEach, Supplier<T> next) {
         int count = in.getCount(leastBytesEach);
         List<T> list = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {

@@ -1,6 +1,5 @@
 package dev.kvorum.core.lane;
 
-import dev.kvorum.core.lane.ReplicationMessage.Comparing;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.lane.ReplicationMessage.Detour;
 import dev.kvorum.core.lane.ReplicationMessage.Forward;
@@ -13,6 +12,7 @@ import dev.kvorum.core.lane.ReplicationMessage.ProbeAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
+import dev.kvorum.core.lane.ReplicationMessage.Upkeep;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Yield;
@@ -40,7 +40,7 @@ public final class ReplicationCodec {
     private static final int READ_REPLICA = 5;
     private static final int READ_ANSWER = 6;
     private static final int REFUSED = 7;
-    // 8, 9 and 15 to 18 are in RepairCodec.
+    // 8, 9 and 15 to 19 are in RepairCodec, those from 20 on in UpkeepCodec.
     private static final int PROBE = 10;
     private static final int PROBE_ANSWER = 11;
     private static final int NOT_HOME = 12;
@@ -87,11 +87,11 @@ public final class ReplicationCodec {
                 writeState(begin(PROBE_ANSWER, message, out), answer.standing(), answer.pace(), answer.wallMs());
             case PageRequest request -> RepairCodec.write(request, out);
             case PageAnswer page -> RepairCodec.write(page, out);
-            case Comparing comparing -> RepairCodec.write(comparing, out);
+            case Upkeep upkeep -> UpkeepCodec.write(upkeep, out);
         }
     }
 
-    private static void writeReplica(WriteReplica write, WireWriter out) {
+    static void writeReplica(WriteReplica write, WireWriter out) {
         out.putVar(write.epoch());
         write.key().write(out);
         out.putEnum(write.durability())
@@ -133,7 +133,7 @@ public final class ReplicationCodec {
             case PROBE -> new Probe(id, in.getEnum(Standing.values()), in.getEnum(Pace.values()), in.getLong());
             case PROBE_ANSWER ->
                 new ProbeAnswer(id, in.getEnum(Standing.values()), in.getEnum(Pace.values()), in.getLong());
-            default -> RepairCodec.read(kind, id, in);
+            default -> UpkeepCodec.read(kind, id, in);
         };
     }
 
@@ -150,7 +150,7 @@ public final class ReplicationCodec {
         return new Forward(id, session, number, detour, RequestCodec.readRequest(in));
     }
 
-    private static WriteReplica readWriteReplica(long id, WireReader in) {
+    static WriteReplica readWriteReplica(long id, WireReader in) {
         long epoch = in.getVar();
         Key key = Key.read(in);
         Durability durability = in.getEnum(Durability.values());

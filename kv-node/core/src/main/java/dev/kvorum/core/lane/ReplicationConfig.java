@@ -12,8 +12,6 @@ import java.util.EnumSet;
  * @param settledKeys how many keys a home remembers as read since it took over, a power of two; a forgotten key is read
  *     again
  * @param maxOperations requests in progress per machine before further ones are refused as overloaded
- * @param hintedKeys the most keys that a machine remembers for replicas that missed their last write
- * @param repairBytesPerSecond the most that all machines of a node together copy, compare and check
  * @param flaws planted bugs; always empty except when the simulator checks that it finds them
  */
 public record ReplicationConfig(
@@ -21,12 +19,11 @@ public record ReplicationConfig(
         int holdMs,
         int settledKeys,
         int maxOperations,
-        int hintedKeys,
-        long repairBytesPerSecond,
+        RepairLimits repair,
         EnumSet<ReplicationFlaw> flaws) {
 
     public ReplicationConfig {
-        if (hedgeAfterMs < 1 || holdMs < 0 || maxOperations < 1 || hintedKeys < 0 || repairBytesPerSecond < 1) {
+        if (hedgeAfterMs < 1 || holdMs < 0 || maxOperations < 1) {
             throw new IllegalArgumentException("replication limits must be positive");
         }
         if (Integer.bitCount(settledKeys) != 1) {
@@ -36,11 +33,12 @@ public record ReplicationConfig(
 
     /** The limits for production. */
     public static ReplicationConfig standard() {
-        return new ReplicationConfig(50, 200, 1 << 17, 8_192, 8_192, 100L << 20, EnumSet.noneOf(ReplicationFlaw.class));
+        return new ReplicationConfig(
+                50, 200, 1 << 17, 8_192, RepairLimits.STANDARD, EnumSet.noneOf(ReplicationFlaw.class));
     }
 
-    public ReplicationConfig withRepairBytesPerSecond(long limit) {
-        return new ReplicationConfig(hedgeAfterMs, holdMs, settledKeys, maxOperations, hintedKeys, limit, flaws);
+    public ReplicationConfig with(RepairLimits limits) {
+        return new ReplicationConfig(hedgeAfterMs, holdMs, settledKeys, maxOperations, limits, flaws);
     }
 
     public boolean has(ReplicationFlaw flaw) {

@@ -24,6 +24,7 @@ public sealed interface ReplicationEffect {
      * Write this object to the disk under the key. Objects must be written in the order in which they are emitted, so
      * once a later one is durable, all earlier ones are too.
      *
+     * @param object {@link KvObject#ABSENT} to remove the key from the disk
      * @param hashChange to apply to the key's slot in the store's {@link HashTree}, atomically with the object
      */
     record Store(long storeId, Key key, KvObject object, Durability durability, long hashChange)
@@ -52,6 +53,12 @@ public sealed interface ReplicationEffect {
      * machine does not ask for the same slots again before it has the answer.
      */
     record Rehash(long id, SlotRange slots) implements ReplicationEffect {}
+
+    /** Write or delete these notes, and sync them and all earlier writes. */
+    record WriteNotes(long id, List<Note> notes) implements ReplicationEffect {}
+
+    /** Read a page of the notes in this range. */
+    record ReadNotes(long id, Note.Range range) implements ReplicationEffect {}
 
     /**
      * Another node has a newer entry of this shard, so this node's ring is outdated. The shell may fetch the newer ring
@@ -107,9 +114,11 @@ public sealed interface ReplicationEffect {
         PAGE_MERGED,
         /** A replica was sent the present object of a key because it had not acknowledged the last write. */
         HINT_SENT,
-        /** Too many keys wait for replicas that are away, so one was forgotten. */
+        /** A hint was given up, for lack of space or because it was too old. */
         HINT_DROPPED,
         /** Anti-entropy found a write on another replica that this node lacked. */
-        KEY_FETCHED
+        KEY_FETCHED,
+        /** A deleted or expired key was removed from the disk. */
+        KEY_REMOVED
     }
 }

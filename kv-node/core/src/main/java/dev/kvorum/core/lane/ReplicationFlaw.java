@@ -97,5 +97,33 @@ public enum ReplicationFlaw {
     TREE_ALWAYS_TRUSTED,
 
     /** A replica that is asked for differing objects leaves out those of deleted keys. */
-    FETCH_SKIPS_TOMBSTONES
+    FETCH_SKIPS_TOMBSTONES,
+    /** A tombstone is removed although some replica has not confirmed that it holds it. */
+    REMOVED_UNCONFIRMED,
+    /** Keys are removed before the replicas have caught up and raised the horizon. */
+    REMOVED_WITHOUT_FENCE,
+    /** A key is removed although it was written again after the replicas confirmed its tombstone. */
+    REMOVED_THOUGH_REWRITTEN,
+    /** Keys that die after a shard was swept are never removed. */
+    SWEPT_ONLY_ONCE,
+    /** A replica takes old values from hints and late messages although their tombstones may be removed. */
+    HORIZON_IGNORED,
+    /** A process that starts does not read the horizons of its shards. */
+    HORIZON_FORGOTTEN,
+    /** A read waits for a replica that covers a context whose writes are removed. */
+    REMOVED_CONTEXT_AWAITED,
+    /** A rebuilt replica does not learn the horizon of its shard. */
+    HORIZON_NOT_COPIED,
+    /** A hint is deleted when it was sent, and not when it was acknowledged. */
+    HINT_DELETED_WHEN_SENT,
+    /** A process that starts does not look for the hints on its disk. */
+    HINTS_FORGOTTEN,
+    /** A fallback reports a hint as kept before it is on the disk. */
+    HINT_KEPT_BEFORE_STORED,
+    /** A key gets no new hint, although its earlier one is handed over already. */
+    HINT_NOTED_ONCE,
+    /** Hints count towards W in a bucket that is not sloppy. */
+    HINTS_ALWAYS_COUNT,
+    /** The answer to a write does not say that hints were counted. */
+    SLOPPY_UNSAID
 }

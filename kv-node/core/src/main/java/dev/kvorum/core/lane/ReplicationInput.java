@@ -2,12 +2,14 @@ package dev.kvorum.core.lane;
 
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.version.KvObject;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -67,6 +69,19 @@ public sealed interface ReplicationInput {
     /** The {@link ReplicationEffect.Rehash} with this id is done. */
     record Rehashed(long id, long readBytes) implements ReplicationInput {}
 
+    /** The store's answer to {@link ReplicationEffect.WriteNotes} or {@link ReplicationEffect.ReadNotes}. */
+    sealed interface OfNotes extends ReplicationInput {
+        long id();
+    }
+
+    record NotesWritten(long id) implements OfNotes {}
+
+    /** @param notes the first of the range, in order; none only if the range is empty */
+    record NotesRead(long id, List<Note> notes) implements OfNotes {}
+
+    /** The notes could not be read, or may not have been written. */
+    record NotesFailed(long id) implements OfNotes {}
+
     /** The store's hash tree is to be computed anew from the objects: it is unknown, or a person does not trust it. */
     record CheckAsked() implements ReplicationInput {}
 
@@ -79,10 +94,14 @@ public sealed interface ReplicationInput {
      *     to; the list never shrinks
      * @param rows of all shards, by number
      * @param unsettled shards of which some replica may still act by an earlier entry
-     * @param compares whether all nodes know the messages of anti-entropy
+     * @param features the protocols that all nodes know
      */
     record RingChanged(
-            Ring ring, List<BucketSettings> buckets, List<Row> rows, SortedSet<Integer> unsettled, boolean compares)
+            Ring ring,
+            List<BucketSettings> buckets,
+            List<Row> rows,
+            SortedSet<Integer> unsettled,
+            EnumSet<Feature> features)
             implements ReplicationInput {
         public RingChanged {
             buckets = List.copyOf(buckets);
@@ -92,7 +111,12 @@ public sealed interface ReplicationInput {
 
         /** A ring of which all replicas are complete. */
         public RingChanged(Ring ring, List<BucketSettings> buckets) {
-            this(ring, buckets, ring.entries().stream().map(Row::whole).toList(), new TreeSet<>(), true);
+            this(
+                    ring,
+                    buckets,
+                    ring.entries().stream().map(Row::whole).toList(),
+                    new TreeSet<>(),
+                    EnumSet.allOf(Feature.class));
         }
     }
 

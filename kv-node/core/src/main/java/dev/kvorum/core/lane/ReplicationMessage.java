@@ -45,7 +45,7 @@ public sealed interface ReplicationMessage {
             case ProbeAnswer ignored -> this;
             case PageRequest ignored -> this;
             case PageAnswer ignored -> this;
-            case Comparing ignored -> this;
+            case Upkeep ignored -> this;
         };
     }
 
@@ -151,7 +151,11 @@ public sealed interface ReplicationMessage {
             /** The merged object would exceed its size limit. */
             TOO_LARGE,
             /** Too many messages already wait at the replica for a newer ring. */
-            OVERLOADED
+            OVERLOADED,
+            /** The object has a value that may have been deleted by a tombstone which is removed already. */
+            BEFORE_HORIZON,
+            /** The replica's clock has not reached the time before which keys are to be removed. */
+            CLOCK_BEHIND
         }
     }
 
@@ -175,8 +179,51 @@ public sealed interface ReplicationMessage {
     /** Answer to {@link PageRequest}: objects in store order. */
     record PageAnswer(long id, int shard, List<StoredObject> objects, End end) implements ReplicationMessage {}
 
-    /** The messages of anti-entropy. Only sent when the cluster's feature level says that all nodes know them. */
-    sealed interface Comparing extends ReplicationMessage {}
+    /** Messages that are only sent when all nodes know their {@link dev.kvorum.core.ring.Feature}. */
+    sealed interface Upkeep extends ReplicationMessage {}
+
+    /** The messages of hinted handoff. */
+    sealed interface Handing extends Upkeep {}
+
+    /** Asks a fallback to keep this object for a replica that is away. */
+    record KeepHint(long id, NodeId replica, Key key, KvObject object) implements Handing {}
+
+    /** Answer to {@link KeepHint}: the hint is on the disk. */
+    record HintKept(long id, NodeId replica) implements Handing {}
+
+    /** A fallback's hint for the receiver. It may be hours old, so only a complete replica takes it. */
+    record HandOver(WriteReplica write) implements Handing {
+        @Override
+        public long id() {
+            return write.id();
+        }
+    }
+
+    /** The sender has given up hints of this shard, so the receiver should compare it at once. */
+    record HintsDropped(long id, int shard) implements Handing {}
+
+    /** The messages by which the replicas of a shard remove deleted and expired keys. */
+    sealed interface Sweeping extends Upkeep {}
+
+    /** Asks a replica for one step of removing these objects, which were dead before {@code horizonMs}. */
+    record SweepStep(long id, long epoch, int shard, Stage stage, long horizonMs, List<DeadKey> keys)
+            implements Sweeping {
+        /** All replicas finish one stage before any begins the next. */
+        public enum Stage {
+            CONFIRM,
+            FENCE,
+            REMOVE
+        }
+    }
+
+    /** Answer to {@link SweepStep}, with those of its objects that the replica held in exactly that state. */
+    record SweepDone(long id, List<DeadKey> held) implements Sweeping {}
+
+    /** A deleted or expired key, and the digest of its object. */
+    record DeadKey(Key key, long digest) {}
+
+    /** The messages of anti-entropy. */
+    sealed interface Comparing extends Upkeep {}
 
     /** Asks for the hashes of these ranges in the receiver's {@link HashTree}. */
     record HashRequest(long id, List<SlotRange> ranges) implements Comparing {}
@@ -204,9 +251,10 @@ public sealed interface ReplicationMessage {
      *
      * @param through the last key that was compared, which is earlier than asked if the part is longer than a page
      *     here; null if the comparison reached the end of the slots
+     * @param horizonMs the sender may have removed keys of the shard that were dead before this time; 0 if it has not
      */
     record FetchAnswer(
-            long id, List<StoredObject> objects, @Nullable Key through) implements Comparing {}
+            long id, List<StoredObject> objects, @Nullable Key through, long horizonMs) implements Comparing {}
 
     /** Whether further pages of the shard follow. */
     enum End {

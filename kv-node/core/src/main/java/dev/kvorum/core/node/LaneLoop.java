@@ -166,6 +166,7 @@ public final class LaneLoop {
             case ScanFailed(long scanId) -> step(laneOf(scanId), input);
             case HashesRead read -> step(laneOf(read.id()), input);
             case Rehashed done -> step(laneOf(done.id()), input);
+            case ReplicationInput.OfNotes answer -> step(laneOf(answer.id()), input);
             case CheckAsked ignored -> stepAll(input);
             case Tick ignored -> stepAll(input);
             case RingChanged ignored -> stepAll(input);

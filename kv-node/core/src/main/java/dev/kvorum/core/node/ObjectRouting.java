@@ -1,11 +1,13 @@
 package dev.kvorum.core.node;
 
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.shard.AfterStore;
 import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.LocalObjects.AfterStore;
 import dev.kvorum.core.shard.LocalObjects.ClientWrite;
 import dev.kvorum.core.shard.LocalObjects.Look;
 import dev.kvorum.core.shard.LocalObjects.Merge;
 import dev.kvorum.core.shard.LocalObjects.Modification;
+import dev.kvorum.core.shard.LocalObjects.Sweeper;
 import dev.kvorum.core.version.KvObject;
 
 /** Passes the results of look-ups and stores on to those parts of the machine that asked for them. */
@@ -21,6 +23,7 @@ final class ObjectRouting implements LocalObjects.Listener {
     public void onTurn(Modification modification, KvObject object) {
         switch (modification) {
             case ClientWrite write -> machine.coordinator.onTurn(write, object);
+            case Sweeper sweeper -> machine.removal.steps.onTurn(sweeper, object);
             case Merge merge -> machine.replica.onTurn(merge, object);
         }
     }
@@ -29,6 +32,7 @@ final class ObjectRouting implements LocalObjects.Listener {
     public void onTurnFailed(Modification modification) {
         switch (modification) {
             case ClientWrite write -> machine.coordinator.onTurnFailed(write);
+            case Sweeper sweeper -> machine.removal.steps.onTurnFailed(sweeper);
             case Merge merge -> {
                 machine.replica.onTurnFailed(merge);
                 onNotDurable(merge.after());
@@ -51,9 +55,14 @@ final class ObjectRouting implements LocalObjects.Listener {
         switch (look) {
             case Look.ForGather gather -> machine.coordinator.onLookFailed(gather);
             case Look.ForPeer peer -> machine.replica.onLookFailed(peer);
-            case Look.ForHint ignored -> {} // Anti-entropy repairs the key.
+            case Look.ForHint ignored -> {} // The hint stays for the next pass.
             case Look.ForCondition condition -> machine.coordinator.onLookFailed(condition);
         }
+    }
+
+    @Override
+    public void onStoring(Key key, KvObject object) {
+        machine.removal.onStoring(key, object);
     }
 
     @Override
@@ -64,6 +73,7 @@ final class ObjectRouting implements LocalObjects.Listener {
             case AfterStore.CountRepair(long operationId) -> machine.coordinator.onRepairDurable(operationId);
             case AfterStore.CountPage(long pullId) -> machine.pulls.onObjectMerged(pullId);
             case AfterStore.CountFetched(long fetchId) -> machine.repair.onFetchedMerged(fetchId);
+            case AfterStore.CountSwept(long stepId) -> machine.removal.steps.onDurable(stepId);
         }
     }
 
@@ -74,7 +84,8 @@ final class ObjectRouting implements LocalObjects.Listener {
             case AfterStore.CountRepair(long operationId) -> machine.coordinator.onRepairNotDurable(operationId);
             case AfterStore.CountPage(long pullId) -> machine.pulls.onFailed(pullId);
             case AfterStore.CountFetched(long fetchId) -> machine.repair.onFailed(fetchId);
-            case AfterStore.CountSelf ignored -> {}
+            case AfterStore.CountSwept(long stepId) -> machine.removal.steps.onFailed(stepId);
+            case AfterStore.CountSelf(long operationId) -> machine.coordinator.onWriteNotDurable(operationId);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.kvorum.core.node;
 
 import dev.kvorum.core.handoff.Hints;
 import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationFlaw;
@@ -15,6 +16,7 @@ import dev.kvorum.core.lane.ReplicationInput.LinkOpened;
 import dev.kvorum.core.lane.ReplicationInput.LoadFailed;
 import dev.kvorum.core.lane.ReplicationInput.Loaded;
 import dev.kvorum.core.lane.ReplicationInput.MembersChanged;
+import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.lane.ReplicationInput.Received;
 import dev.kvorum.core.lane.ReplicationInput.Rehashed;
 import dev.kvorum.core.lane.ReplicationInput.RingChanged;
@@ -27,32 +29,16 @@ import dev.kvorum.core.lane.ReplicationInput.Submit;
 import dev.kvorum.core.lane.ReplicationInput.Tick;
 import dev.kvorum.core.lane.ReplicationInput.WasAway;
 import dev.kvorum.core.lane.ReplicationMessage;
-import dev.kvorum.core.lane.ReplicationMessage.Comparing;
-import dev.kvorum.core.lane.ReplicationMessage.Forward;
-import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
-import dev.kvorum.core.lane.ReplicationMessage.NotHome;
-import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
-import dev.kvorum.core.lane.ReplicationMessage.PageRequest;
-import dev.kvorum.core.lane.ReplicationMessage.Probe;
-import dev.kvorum.core.lane.ReplicationMessage.ProbeAnswer;
-import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
-import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
-import dev.kvorum.core.lane.ReplicationMessage.Refused;
-import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
-import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
-import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
-import dev.kvorum.core.lane.ReplicationMessage.Yield;
-import dev.kvorum.core.lane.ReplicationMessage.Yielded;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.removal.Obstacle;
+import dev.kvorum.core.removal.Removal;
 import dev.kvorum.core.repair.Pulls;
 import dev.kvorum.core.repair.Repair;
 import dev.kvorum.core.repair.RepairProgress;
 import dev.kvorum.core.replication.Coordinator;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.ring.ShardEntry;
-import dev.kvorum.core.shard.Claim;
 import dev.kvorum.core.shard.Claims;
 import dev.kvorum.core.shard.Links;
 import dev.kvorum.core.shard.LiveView;
@@ -77,17 +63,19 @@ import java.util.random.RandomGenerator;
  */
 public final class Replication implements Machine<ReplicationInput, ReplicationEffect> {
 
-    private final Surroundings here;
+    final Surroundings here;
     private final LocalObjects objects;
 
-    private final Links links;
-    private final Claims claims;
+    final Links links;
+    final Claims claims;
     final Coordinator coordinator;
     final Replica replica;
     final Repair repair;
     final Pulls pulls;
     private final Settling settling;
     final Hints hints;
+    final Removal removal;
+    private final MessageRouting messages;
 
     /** @param random generates actor ids, which must be unique, so two processes must never share a seed */
     public Replication(NodeId self, ReplicationConfig config, Lane lane, RandomGenerator random) {
@@ -97,11 +85,20 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         links = new Links(here);
         claims = new Claims(here, links, lane);
         replica = new Replica(here, objects);
-        hints = new Hints(here, objects);
+        hints = new Hints(here, objects, lane);
         coordinator = new Coordinator(here, objects, replica, hints::onAnswered);
         repair = new Repair(here, objects, replica, lane);
         pulls = repair.pulls();
         settling = new Settling(here, coordinator, objects, replica);
+        removal = new Removal(here, objects, settling, repair, lane);
+        messages = new MessageRouting(this);
+    }
+
+    /** Takes all notes of the kind {@link Note#HORIZON} that are on the disk. Must be called before the first step. */
+    public void restore(List<Note> horizons) {
+        if (!here.config.has(ReplicationFlaw.HORIZON_FORGOTTEN)) {
+            horizons.forEach(here.horizons::restore);
+        }
     }
 
     /** The number of client requests that are not answered yet. */
@@ -114,9 +111,14 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         return objects.pendingStores();
     }
 
-    /** The number of keys whose last write some replica lacks, and will be sent when it can be reached. */
-    public int hints() {
-        return hints.size();
+    /** The writes that this node keeps for replicas that lack them. */
+    public Hints hints() {
+        return hints;
+    }
+
+    /** Why shards are not swept for deleted keys, one entry a shard. Can be called from any thread. */
+    public List<Obstacle> removalObstacles() {
+        return removal.obstacles();
     }
 
     /** Can be called from any thread. */
@@ -149,7 +151,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     private void take(ReplicationInput input) {
         switch (input) {
             case Submit(long requestId, ClientRequest request) -> onSubmit(requestId, request);
-            case Received(NodeId from, ReplicationMessage message) -> onMessage(from, message);
+            case Received(NodeId from, ReplicationMessage message) -> messages.onMessage(from, message);
             case Stored(long storeId) -> objects.onStored(storeId);
             case Loaded(long loadId, KvObject object) -> objects.onLoaded(loadId, object);
             case Tick(long wallMs) -> onTick(wallMs);
@@ -159,6 +161,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             case ScanFailed(long scanId) -> onScanFailed(scanId);
             case HashesRead read -> repair.onHashesRead(read);
             case Rehashed done -> repair.onRehashed(done);
+            case OfNotes answer -> onNotes(answer);
             case CheckAsked() -> repair.onCheckAsked();
             case RingChanged change -> onRingChanged(change);
             case MembersChanged(SortedSet<NodeId> alive) -> links.onAlive(alive);
@@ -172,101 +175,26 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     }
 
     private void onSubmit(long requestId, ClientRequest request) {
-        repair.onClientWork();
+        here.throttle.onClientWork(here.nowMs());
         coordinator.onSubmit(requestId, request);
     }
 
     private void onScanned(Scanned page) {
         replica.onScanned(page);
         repair.onScanned(page);
+        removal.onScanned(page);
     }
 
     private void onScanFailed(long scanId) {
         replica.onScanFailed(scanId);
         repair.onFailed(scanId);
+        removal.onScanFailed(scanId);
     }
 
-    // ---- messages
-
-    private void onMessage(NodeId from, ReplicationMessage message) {
-        links.onHeard(from);
-        if (message instanceof WriteReplica || message instanceof ReadReplica || message instanceof Forward) {
-            repair.onClientWork();
-        }
-        takeMessage(from, message);
-    }
-
-    private void takeMessage(NodeId from, ReplicationMessage message) {
-        if (!here.hasRing()) {
-            refuseUnready(from, message);
-            return;
-        }
-        switch (message) {
-            case WriteReplica write -> replica.onWrite(from, write);
-            case WriteAck ack -> onAck(from, ack);
-            case ReadReplica read -> replica.onRead(from, read);
-            case ReadAnswer answer -> coordinator.onReadAnswer(from, answer);
-            case Forward forward -> coordinator.onForward(from, forward);
-            case Forwarded forwarded -> coordinator.onForwarded(from, forwarded);
-            case Refused refused -> onRefused(from, refused);
-            case NotHome elsewhere -> onNotHome(from, elsewhere);
-            case Yield question -> claims.onYield(from, question);
-            case Yielded answer -> onYielded(from, answer);
-            case Probe probe -> links.onProbe(from, probe);
-            case ProbeAnswer answer -> links.onProbeAnswer(from, answer);
-            case PageRequest request -> replica.onPageRequest(from, request);
-            case PageAnswer page -> pulls.onPage(from, page);
-            case Comparing comparing -> repair.onMessage(from, comparing);
-        }
-    }
-
-    /** Refuses requests that arrive before the ring, so that their senders do not wait until the deadline. */
-    private void refuseUnready(NodeId from, ReplicationMessage message) {
-        switch (message) {
-            case WriteReplica ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
-            case ReadReplica ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
-            case Forward forward -> coordinator.onForward(from, forward);
-            case PageRequest ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
-            case Probe probe -> links.onProbe(from, probe);
-            case ProbeAnswer answer -> links.onProbeAnswer(from, answer);
-            case WriteAck ignored -> {}
-            case ReadAnswer ignored -> {}
-            case Forwarded ignored -> {}
-            case Refused ignored -> {}
-            case NotHome ignored -> {}
-            case Yield ignored -> {}
-            case Yielded ignored -> {}
-            case PageAnswer ignored -> {}
-            case Comparing ignored -> {}
-        }
-    }
-
-    private void onNotHome(NodeId from, NotHome answer) {
-        coordinator.onNotHome(from, answer);
-        claims.onNotHome(from, answer);
-    }
-
-    private void onYielded(NodeId from, Yielded answer) {
-        Claim backed = claims.onYielded(from, answer);
-        if (backed != null) {
-            coordinator.onBacked(backed, from);
-        }
-    }
-
-    private void onAck(NodeId from, WriteAck ack) {
-        hints.onAck(from, ack.id());
-        coordinator.onAck(from, ack);
-    }
-
-    private void onRefused(NodeId from, Refused refused) {
-        repair.onFailed(refused.id());
-        ShardEntry newer = refused.newer();
-        if (newer != null) {
-            here.emit(new ReplicationEffect.RingBehind(from, newer.shard(), newer.epoch()));
-            return;
-        }
-        coordinator.onRefused(from, refused);
-        pulls.onFailed(refused.id());
+    private void onNotes(OfNotes answer) {
+        hints.onNotes(answer);
+        repair.onNotes(answer);
+        removal.onNotes(answer);
     }
 
     // ---- changes of time, ring, view and standing
@@ -280,6 +208,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         settling.look();
         hints.onTick();
         repair.onTick();
+        removal.onTick();
         for (var timer = here.timers.due(here.nowMs()); timer != null; timer = here.timers.due(here.nowMs())) {
             onDue(timer.cause(), timer.operationId());
         }
@@ -309,19 +238,21 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         here.becomeTable(table);
         links.onRingChanged();
         hints.onRingChanged();
+
         claims.onChanged();
         changed.forEach(this::onEntryChanged);
         if (former != null && table.hasWeakerWrites(former)) {
             pulls.onWeakerWrites();
         }
         settling.begin(changed);
-        replica.onRingChanged(this::takeMessage);
+        replica.onRingChanged(messages::takeMessage);
         pulls.reconsider();
     }
 
     private void onEntryChanged(int shard) {
         coordinator.onEntryChanged(shard);
         repair.onEntryChanged(shard);
+        removal.onEntryChanged(shard);
     }
 
     private void reconsiderView() {

@@ -15,6 +15,6 @@ public final class Rows {
      * @param ring the ring of this state; the caller creates it only once for each epoch
      */
     public static RingChanged of(Ring ring, AuthorityState state) {
-        return new RingChanged(ring, state.buckets(), state.rows(), state.unsettled(), state.compares());
+        return new RingChanged(ring, state.buckets(), state.rows(), state.unsettled(), state.features());
     }
 }

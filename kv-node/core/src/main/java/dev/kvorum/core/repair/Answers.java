@@ -76,7 +76,7 @@ final class Answers {
                 .filter(stored -> isUpTo(stored.key(), through) && !held.contains(stored.hash()))
                 .filter(stored -> !onlyLive || stored.object().newest(here.wallMs()) != null)
                 .toList();
-        return new FetchAnswer(request.id(), differing, through);
+        return new FetchAnswer(request.id(), differing, through, here.horizons.ms(shardOf(request)));
     }
 
     private static boolean isUpTo(Key key, @Nullable Key last) {

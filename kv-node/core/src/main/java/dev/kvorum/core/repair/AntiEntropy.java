@@ -6,6 +6,7 @@ import dev.kvorum.core.lane.ReplicationInput.HashesRead;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.HashAnswer;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.LocalObjects;
@@ -30,22 +31,28 @@ final class AntiEntropy {
     private final Surroundings here;
     private final LocalObjects objects;
     private final Lane lane;
-    private final Throttle throttle;
+
     private final Rehashes rehashes;
 
     /** The nodes that this round has yet to take, each with the shards that it shares with this node. */
     private final TreeMap<NodeId, List<SlotRange>> round = new TreeMap<>();
 
     private final TreeMap<NodeId, Differences> differences = new TreeMap<>();
+    /** Shards that are compared before all others, each with the replicas that are still to be fetched from. */
+    private final TreeMap<Integer, List<NodeId>> urgent = new TreeMap<>();
+
+    /** The list in {@link #urgent} for which the present exchange runs; null if it belongs to a round. */
+    private @Nullable List<NodeId> hurried;
+
     private @Nullable Exchange exchange;
     private long nextRoundMs = Long.MIN_VALUE;
     private long comparisons;
 
-    AntiEntropy(Surroundings here, LocalObjects objects, Lane lane, Throttle throttle, Rehashes rehashes) {
+    AntiEntropy(Surroundings here, LocalObjects objects, Lane lane, Rehashes rehashes) {
         this.here = here;
         this.objects = objects;
         this.lane = lane;
-        this.throttle = throttle;
+
         this.rehashes = rehashes;
     }
 
@@ -63,7 +70,12 @@ final class AntiEntropy {
             beginNext();
             return;
         }
-        nextRoundMs = here.nowMs() + BETWEEN_ROUNDS_MS;
+        if (hurried == null) {
+            nextRoundMs = here.nowMs() + BETWEEN_ROUNDS_MS;
+        } else if (exchange.isDone()) {
+            hurried.remove(exchange.peer);
+            urgent.values().removeIf(List::isEmpty);
+        }
         if (exchange.isDone() || exchange.isOverdue() || !mayCompare(exchange.peer)) {
             exchange = null;
         } else if (exchange instanceof Fetch fetch) {
@@ -71,15 +83,56 @@ final class AntiEntropy {
         }
     }
 
+    /** Fetches all that the other replicas of the shard hold by now, without waiting whether a difference lasts. */
+    void catchUp(int shard) {
+        List<NodeId> peers = new ArrayList<>(here.table().row(shard).complete());
+        if (peers.remove(here.self) && !peers.isEmpty()) {
+            urgent.put(shard, peers);
+        }
+    }
+
+    boolean isCatchingUp(int shard) {
+        return urgent.containsKey(shard);
+    }
+
+    void forgetAnswers(int shard) {
+        if (exchange instanceof Fetch fetch) {
+            fetch.askAgain(shard);
+        }
+    }
+
+    private boolean beginUrgent() {
+        for (var shard : urgent.entrySet()) {
+            for (NodeId peer : shard.getValue()) {
+                if (mayCompare(peer) && !here.isDiskFull()) {
+                    hurried = shard.getValue();
+                    descend(peer, List.of(SlotRange.of(here.ring(), shard.getKey())));
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private void descend(NodeId peer, List<SlotRange> ranges) {
+        Descent descent = new Descent(here, peer);
+        exchange = descent;
+        descent.compare(ranges);
+    }
+
+    /** A round that is due takes turns with urgent shards, so that neither can keep the other waiting for ever. */
     private void beginNext() {
+        boolean isRoundsTurn = hurried != null && (!round.isEmpty() || here.nowMs() >= nextRoundMs);
+        hurried = null;
+        if (!isRoundsTurn && beginUrgent()) {
+            return;
+        }
         if (round.isEmpty() && here.nowMs() >= nextRoundMs) {
             planRound();
         }
         var next = round.pollFirstEntry();
         if (next != null) {
-            Descent descent = new Descent(here, next.getKey());
-            exchange = descent;
-            descent.compare(next.getValue());
+            descend(next.getKey(), next.getValue());
         }
     }
 
@@ -106,11 +159,14 @@ final class AntiEntropy {
 
     /** A node that does not vote is starting, stopping, fenced, or copying its shards anyway. */
     private boolean mayCompare(NodeId peer) {
-        return here.table().compares() && here.votes() && here.view().isVoting(peer);
+        return here.table().has(Feature.ANTI_ENTROPY)
+                && here.votes()
+                && here.view().isVoting(peer);
     }
 
     /** The round was planned for the former replicas, so it is given up. */
-    void onEntryChanged() {
+    void onEntryChanged(int shard) {
+        urgent.remove(shard);
         round.clear();
         exchange = null;
     }
@@ -131,6 +187,12 @@ final class AntiEntropy {
     }
 
     private void onCompared(Descent descent) {
+        if (hurried != null) {
+            BitSet slots = new BitSet();
+            descent.found.keySet().forEach(slots::set);
+            exchange = new Fetch(here, descent.peer, objects, new Fetch.Work(slots, slot -> {}));
+            return;
+        }
         comparisons++;
         Differences known = differences.computeIfAbsent(descent.peer, first -> new Differences());
         known.onCompared(descent.found, here.nowMs());
@@ -138,7 +200,7 @@ final class AntiEntropy {
             known.doubt(here.nowMs(), slot -> rehashes.add(SlotRange.ofSlot(slot)));
         }
         var work = new Fetch.Work(known.due(here.nowMs()), slot -> known.onFetched(slot, here.nowMs()));
-        exchange = here.isDiskFull() ? null : new Fetch(here, descent.peer, objects, throttle, work);
+        exchange = here.isDiskFull() ? null : new Fetch(here, descent.peer, objects, work);
     }
 
     void onScanned(Scanned page) {

@@ -1,31 +1,43 @@
 package dev.kvorum.core.repair;
 
+import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationFlaw;
-import dev.kvorum.core.lane.ReplicationMessage.End;
+import dev.kvorum.core.lane.ReplicationInput.Scanned;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.FetchRequest;
 import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.PageRequest;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.request.Durability;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.shard.AfterStore;
 import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.LocalObjects.AfterStore;
 import dev.kvorum.core.shard.LocalObjects.Merge;
 import dev.kvorum.core.shard.LongMap;
 import dev.kvorum.core.shard.Surroundings;
 import dev.kvorum.core.shard.Timers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Copies whole shards from other replicas, page by page, and merges them into this node's data. Each shard is copied
  * from as many complete replicas as together hold every acknowledged write. A replica can be copied from even if it is
  * merging itself: only what it holds on its disk counts.
+ *
+ * <p>With each question this node sends the hashes of what it has, and gets only the other objects. So the second replica
+ * sends next to nothing, and a copy that a crash has interrupted costs only reading until it reaches new keys.
  */
 final class Copies {
 
@@ -41,7 +53,10 @@ final class Copies {
         @Nullable
         Key after;
 
-        End end = End.MORE;
+        /** What the source was asked and has not answered yet. */
+        @Nullable
+        ReplicationMessage question;
+
         int unmerged;
         int page;
         int pageAtLastRetry = -1;
@@ -61,7 +76,7 @@ final class Copies {
 
     private final Surroundings here;
     private final LocalObjects objects;
-    private final Throttle throttle;
+
     private final IntConsumer copied;
     private final LongMap<Stream> streams = new LongMap<>();
 
@@ -78,8 +93,8 @@ final class Copies {
     private long lastTickMs;
 
     /** @param copied is told each shard that was merged from enough replicas */
-    Copies(Surroundings here, LocalObjects objects, Throttle throttle, IntConsumer copied) {
-        this.throttle = throttle;
+    Copies(Surroundings here, LocalObjects objects, IntConsumer copied) {
+
         this.here = here;
         this.objects = objects;
         this.copied = copied;
@@ -89,8 +104,8 @@ final class Copies {
         return new RepairProgress.Copying(shardsDone, missing.size(), keys, bytes, elapsedMs);
     }
 
-    boolean isEmpty() {
-        return missing.isEmpty();
+    boolean hasAny(Predicate<Integer> shard) {
+        return missing.keySet().stream().anyMatch(shard);
     }
 
     boolean has(int shard) {
@@ -174,30 +189,78 @@ final class Copies {
         if (here.standing() == Standing.MERGING) {
             return true;
         }
-        return throttle.isOpen(here.nowMs())
-                && (!throttle.hasClients(here.nowMs())
+        return here.throttle.isOpen(here.nowMs())
+                && (!here.throttle.hasClients(here.nowMs())
                         || streams.inOrder().stream().allMatch(stream -> stream.rests));
     }
 
     private void askNextPage(Stream stream) {
-        here.send(
-                stream.source,
-                new PageRequest(stream.id, here.entry(stream.shard).epoch(), stream.shard, stream.after));
+        if (here.table().has(Feature.ANTI_ENTROPY)) {
+
+            here.emit(new ReplicationEffect.Scan(stream.id, SlotRange.of(here.ring(), stream.shard), stream.after));
+        } else {
+            ask(stream, new PageRequest(stream.id, here.entry(stream.shard).epoch(), stream.shard, stream.after));
+        }
     }
 
+    void onOwnPage(Scanned page) {
+        Stream stream = streams.get(page.scanId());
+        if (stream != null) {
+
+            stream.pageBytes = StoredObject.sizeBytes(page.objects());
+            List<Long> held = page.objects().stream().map(StoredObject::hash).toList();
+            SlotRange slots = SlotRange.of(here.ring(), stream.shard);
+            ask(
+                    stream,
+                    new FetchRequest(
+                            stream.id, here.entry(stream.shard).epoch(), slots, stream.after, page.cursor(), held));
+        }
+    }
+
+    private void ask(Stream stream, ReplicationMessage question) {
+        stream.question = question;
+        here.send(stream.source, question);
+    }
+
+    /** Takes a page from a node that may not know anti-entropy. */
     void onPage(NodeId from, PageAnswer page) {
+        Key through = new Scanned(page.id(), page.objects(), page.end()).cursor();
+        onAnswer(from, new FetchAnswer(page.id(), page.objects(), through, 0));
+    }
+
+    void onAnswer(NodeId from, FetchAnswer page) {
         Stream stream = streams.get(page.id());
-        if (stream == null || !from.equals(stream.source) || isUnexpected(page, stream)) {
+        if (stream == null
+                || !from.equals(stream.source)
+                || stream.question == null
+                || isRepeated(page, stream.after)) {
             return;
         }
         count(stream, page);
-        stream.end = page.objects().isEmpty() ? End.LAST : page.end();
+        stream.question = null;
+        stream.after = page.through();
         stream.unmerged = page.objects().size();
+        if (page.through() == null
+                && !here.isComplete(stream.shard)
+                && here.table().has(Feature.ANTI_ENTROPY)) {
+            keepHorizon(stream, page.horizonMs());
+        }
         if (stream.unmerged == 0) {
             onPageMerged(stream);
-            return;
+        } else {
+            merge(stream, page);
         }
-        stream.after = page.objects().getLast().key();
+    }
+
+    /** Also a horizon of 0 is written. Its sync makes those objects durable that were not sent because this node had them. */
+    private void keepHorizon(Stream stream, long horizonMs) {
+        stream.unmerged++;
+        Note note =
+                here.horizons.raise(stream.shard, here.config.has(ReplicationFlaw.HORIZON_NOT_COPIED) ? 0 : horizonMs);
+        here.emit(new ReplicationEffect.WriteNotes(stream.id, List.of(note)));
+    }
+
+    private void merge(Stream stream, FetchAnswer page) {
         for (StoredObject stored : page.objects()) {
             objects.modify(new Merge(
                     stored.key(),
@@ -208,23 +271,18 @@ final class Copies {
         }
     }
 
-    private void count(Stream stream, PageAnswer page) {
+    private void count(Stream stream, FetchAnswer page) {
         stream.page++;
         stream.silentRetries = 0;
-        stream.pageBytes = StoredObject.sizeBytes(page.objects());
+        long received = StoredObject.sizeBytes(page.objects());
+        stream.pageBytes = Math.max(stream.pageBytes, received);
         keys += page.objects().size();
-        bytes += stream.pageBytes;
-    }
-
-    private static boolean isUnexpected(PageAnswer page, Stream stream) {
-        return stream.rests || stream.unmerged > 0 || page.shard() != stream.shard || isRepeated(page, stream.after);
+        bytes += received;
     }
 
     /** Whether this is the second answer to a question that was asked again. */
-    private static boolean isRepeated(PageAnswer page, @Nullable Key after) {
-        return after != null
-                && !page.objects().isEmpty()
-                && after.equals(page.objects().getLast().key());
+    private static boolean isRepeated(FetchAnswer page, @Nullable Key after) {
+        return after != null && page.through() != null && Key.STORE_ORDER.compare(page.through(), after) <= 0;
     }
 
     void onObjectMerged(long streamId) {
@@ -237,9 +295,9 @@ final class Copies {
     private void onPageMerged(Stream stream) {
         here.trace(Event.PAGE_MERGED, stream.shard);
         if (here.standing() != Standing.MERGING) {
-            throttle.spend(stream.pageBytes, stream.askedMs, here.nowMs());
+            here.throttle.spend(stream.pageBytes, stream.askedMs, here.nowMs());
         }
-        if (stream.end == End.MORE) {
+        if (stream.after != null) {
             rest(stream);
             return;
         }
@@ -277,13 +335,13 @@ final class Copies {
         if (stream == null) {
             return false;
         }
-        boolean isSilent = stream.pageAtLastRetry == stream.page && stream.unmerged == 0 && !stream.rests;
+        boolean isSilent = stream.pageAtLastRetry == stream.page && stream.question != null;
         if (isSilent && !here.view().isLive(stream.source)) {
             streams.remove(streamId);
             return true;
         }
         if (isSilent && Integer.bitCount(++stream.silentRetries) == 1) {
-            askNextPage(stream);
+            here.send(stream.source, Objects.requireNonNull(stream.question));
         }
         stream.pageAtLastRetry = stream.page;
         here.timers.at(here.nowMs() + RETRY_MS, streamId, Timers.Cause.RETRY);

@@ -9,8 +9,8 @@ import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.shard.AfterStore;
 import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.LocalObjects.AfterStore;
 import dev.kvorum.core.shard.LocalObjects.Merge;
 import dev.kvorum.core.shard.Surroundings;
 import java.util.BitSet;
@@ -32,7 +32,7 @@ final class Fetch extends Exchange {
     record Work(BitSet slots, IntConsumer done) {}
 
     private final LocalObjects objects;
-    private final Throttle throttle;
+
     private final Work work;
 
     private SlotRange range = SlotRange.ALL;
@@ -41,16 +41,16 @@ final class Fetch extends Exchange {
     private long bytes;
     private int unmerged;
 
-    Fetch(Surroundings here, NodeId peer, LocalObjects objects, Throttle throttle, Work work) {
+    Fetch(Surroundings here, NodeId peer, LocalObjects objects, Work work) {
         super(here, peer);
         this.objects = objects;
-        this.throttle = throttle;
+
         this.work = work;
     }
 
     /** Begins the next page, unless one is under way or the throttle is closed. */
     void goOn() {
-        if (waits() || isDone() || !throttle.isOpen(here.nowMs())) {
+        if (waits() || isDone() || !here.throttle.isOpen(here.nowMs())) {
             return;
         }
         int first = work.slots.nextSetBit(0);
@@ -59,6 +59,13 @@ final class Fetch extends Exchange {
         after = after != null && after.slot() == first ? after : null;
         begunMs = here.nowMs();
         here.emit(new ReplicationEffect.Scan(nextQuestion(), range, after));
+    }
+
+    /** Ignores the answer that is on its way, if it is for this shard. The page begins again at the next tick. */
+    void askAgain(int shard) {
+        if (unmerged == 0 && here.ring().shardOf(range.first()) == shard) {
+            stopWaiting();
+        }
     }
 
     void onOwnPage(Scanned page) {
@@ -92,7 +99,7 @@ final class Fetch extends Exchange {
 
     private void endPage() {
         stopWaiting();
-        throttle.spend(bytes, begunMs, here.nowMs());
+        here.throttle.spend(bytes, begunMs, here.nowMs());
         int reached = after == null ? range.end() : after.slot();
         work.slots.get(0, reached).stream().forEach(work.done);
         work.slots.clear(0, reached);

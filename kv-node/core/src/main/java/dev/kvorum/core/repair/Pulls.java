@@ -38,10 +38,10 @@ public final class Pulls {
     /** Whether this lane has finished the merge. It must not start again while the node waits for its other lanes. */
     private boolean merged;
 
-    Pulls(Surroundings here, LocalObjects objects, Lane lane, Throttle throttle) {
+    Pulls(Surroundings here, LocalObjects objects, Lane lane) {
         this.here = here;
         this.lane = lane;
-        this.copies = new Copies(here, objects, throttle, this::onCopied);
+        this.copies = new Copies(here, objects, this::onCopied);
     }
 
     /** Starts, continues or stops copying. Called when the node's standing, the ring or the reachable nodes changed. */
@@ -50,13 +50,13 @@ public final class Pulls {
         merged &= mustMerge;
         if (mustMerge && !merging && !merged) {
             beginMerge();
-            return;
         }
         if (merging && !mustMerge) {
             merging = false;
             copies.clear();
         }
-        if (here.standing() == Standing.VOTING && here.hasRing()) {
+        // Also a node that merges rebuilds. Else two such nodes could each wait for the other to become complete.
+        if (here.coordinates() && here.hasRing()) {
             here.table().lacking().forEach(this::expectRebuild);
         } else if (!merging) {
             copies.clear();
@@ -71,8 +71,6 @@ public final class Pulls {
         for (int shard = 0; shard < here.ring().shards(); shard++) {
             expectMerge(shard);
         }
-        copies.openStreams();
-        endIfMerged();
     }
 
     private void expectMerge(int shard) {
@@ -97,7 +95,7 @@ public final class Pulls {
     }
 
     private void onCopied(int shard) {
-        if (merging) {
+        if (here.isComplete(shard)) {
             endIfMerged();
         } else {
             long epoch = here.entry(shard).epoch();
@@ -107,7 +105,7 @@ public final class Pulls {
     }
 
     private void endIfMerged() {
-        if (merging && copies.isEmpty()) {
+        if (merging && !copies.hasAny(here::isComplete)) {
             merging = false;
             merged = true;
             here.emit(new ReplicationEffect.Merged());

@@ -4,6 +4,7 @@ import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput.Rehashed;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.Throttle;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 

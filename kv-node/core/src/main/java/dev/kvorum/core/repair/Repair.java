@@ -2,6 +2,8 @@ package dev.kvorum.core.repair;
 
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.ReplicationInput.HashesRead;
+import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
+import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.lane.ReplicationInput.Rehashed;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationMessage.Comparing;
@@ -11,18 +13,19 @@ import dev.kvorum.core.lane.ReplicationMessage.HashAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.HashRequest;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.shard.Fetching;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.Replica;
 import dev.kvorum.core.shard.Surroundings;
 
-/** All repair work of one lane, under one {@link Throttle}: copying whole shards, anti-entropy and checks. */
-public final class Repair {
+/** All repair work of one lane, under one throttle: copying whole shards, anti-entropy and checks. */
+public final class Repair implements Fetching {
 
     private static final int PROGRESS_EVERY_MS = 250;
 
     private final Surroundings here;
     private final Lane lane;
-    private final Throttle throttle;
+
     private final Pulls pulls;
     private final Rehashes rehashes;
     private final AntiEntropy antiEntropy;
@@ -33,10 +36,10 @@ public final class Repair {
     public Repair(Surroundings here, LocalObjects objects, Replica replica, Lane lane) {
         this.here = here;
         this.lane = lane;
-        throttle = new Throttle(Math.ceilDiv(here.config.repairBytesPerSecond(), lane.lanes()));
-        pulls = new Pulls(here, objects, lane, throttle);
-        rehashes = new Rehashes(here, throttle);
-        antiEntropy = new AntiEntropy(here, objects, lane, throttle, rehashes);
+
+        pulls = new Pulls(here, objects, lane);
+        rehashes = new Rehashes(here, here.throttle);
+        antiEntropy = new AntiEntropy(here, objects, lane, rehashes);
         answers = new Answers(here, replica);
     }
 
@@ -49,9 +52,33 @@ public final class Repair {
         return progress;
     }
 
-    /** Called for each request of a client, and for each question of a node that coordinates one. */
-    public void onClientWork() {
-        throttle.onClientWork(here.nowMs());
+    @Override
+    public void catchUp(int shard) {
+        antiEntropy.catchUp(shard);
+    }
+
+    @Override
+    public boolean isCatchingUp(int shard) {
+        return antiEntropy.isCatchingUp(shard);
+    }
+
+    @Override
+    public void forgetAnswers(int shard) {
+        antiEntropy.forgetAnswers(shard);
+    }
+
+    public void onHintsDropped(int shard) {
+        if (here.table().hasShard(shard) && lane.owns(shard) && !isCatchingUp(shard)) {
+            catchUp(shard);
+        }
+    }
+
+    public void onNotes(OfNotes answer) {
+        if (answer instanceof NotesWritten) {
+            pulls.onObjectMerged(answer.id());
+        } else {
+            pulls.onFailed(answer.id());
+        }
     }
 
     public void onTick() {
@@ -80,7 +107,7 @@ public final class Repair {
 
     public void onEntryChanged(int shard) {
         pulls.onEntryChanged(shard);
-        antiEntropy.onEntryChanged();
+        antiEntropy.onEntryChanged(shard);
     }
 
     public void onMessage(NodeId from, Comparing message) {
@@ -88,7 +115,10 @@ public final class Repair {
             case HashRequest request -> answers.onHashRequest(from, request);
             case HashAnswer answer -> antiEntropy.onHashAnswer(answer);
             case FetchRequest request -> answers.onFetchRequest(from, request);
-            case FetchAnswer answer -> antiEntropy.onFetchAnswer(answer);
+            case FetchAnswer answer -> {
+                antiEntropy.onFetchAnswer(answer);
+                pulls.copies.onAnswer(from, answer);
+            }
         }
     }
 
@@ -100,6 +130,7 @@ public final class Repair {
     public void onScanned(Scanned page) {
         answers.onScanned(page);
         antiEntropy.onScanned(page);
+        pulls.copies.onOwnPage(page);
     }
 
     public void onRehashed(Rehashed done) {
@@ -114,6 +145,7 @@ public final class Repair {
     public void onFailed(long id) {
         answers.onScanFailed(id);
         rehashes.onFailed(id);
+        pulls.onFailed(id);
         antiEntropy.onFailed(id);
     }
 }

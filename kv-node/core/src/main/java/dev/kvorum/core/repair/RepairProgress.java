@@ -10,7 +10,7 @@ public record RepairProgress(Copying copying, Comparing comparing) {
     /**
      * The copying of whole shards since this process started.
      *
-     * @param keys received so far; a key that is copied from two replicas counts twice, and so do its bytes
+     * @param keys received so far; objects that this node had already are not sent
      * @param elapsedMs for how long there have been shards to copy
      */
     public record Copying(int shardsDone, int shardsLeft, long keys, long bytes, long elapsedMs) {

@@ -5,8 +5,6 @@ import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.request.Levels;
-import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.shard.LongMap;
 import dev.kvorum.core.shard.Surroundings;
@@ -89,18 +87,6 @@ final class Admission {
                 entrance.enter(request.origin, request.request.withTimeoutMs(leftMs));
             }
         }
-    }
-
-    /** Whether as many replicas and zones can be reached as the write needs. */
-    boolean canReach(WriteOperation write) {
-        List<NodeId> reachable = new ArrayList<>(3);
-        for (NodeId replica : here.entry(write.shard).replicas()) {
-            if (replica.equals(here.self) ? here.serves() : here.view().isOpen(replica)) {
-                reachable.add(replica);
-            }
-        }
-        Levels levels = write.levels();
-        return reachable.size() >= levels.write() && here.table().zones(reachable) >= levels.zones();
     }
 
     private boolean meetsEnough(ClientRequest request) {

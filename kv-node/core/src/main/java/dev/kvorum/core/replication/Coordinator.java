@@ -3,6 +3,7 @@ package dev.kvorum.core.replication;
 import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationMessage.Forward;
 import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
+import dev.kvorum.core.lane.ReplicationMessage.HintKept;
 import dev.kvorum.core.lane.ReplicationMessage.NotHome;
 import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
@@ -133,6 +134,12 @@ public final class Coordinator implements Settling.Requests {
         }
     }
 
+    public void onHintKept(NodeId from, HintKept kept) {
+        if (operations.get(kept.id()) instanceof WriteOperation write) {
+            writes.onHintKept(from, write, kept.replica());
+        }
+    }
+
     public void onRefused(NodeId from, Refused refused) {
         switch (operations.get(refused.id())) {
             case ReadOperation read -> reads.onRepairRefused(read, from);
@@ -232,6 +239,12 @@ public final class Coordinator implements Settling.Requests {
     public void onWriteDurable(long operationId) {
         if (operations.get(operationId) instanceof WriteOperation write) {
             writes.onSelfStored(write);
+        }
+    }
+
+    public void onWriteNotDurable(long operationId) {
+        if (operations.get(operationId) instanceof WriteOperation write) {
+            writes.onSelfNotStored(write);
         }
     }
 

@@ -196,7 +196,7 @@ final class Gathers {
         }
         int replicas = here.entry(gather.shard).replicas().size();
         return replicas > 3
-                && 2 * write.levels().write() > replicas
+                && here.table().row(gather.shard).isExclusive(write.levels().write())
                 && !Mutations.isUnconditional(write.operation)
                 && write.tenure == here.homes.tenure(gather.shard)
                 && !write.tenure.isBackedBy(replica);
@@ -246,7 +246,7 @@ final class Gathers {
     private List<NodeId> voters(int shard) {
         return here.config.has(ReplicationFlaw.INCOMPLETE_VOTES)
                 ? here.entry(shard).replicas()
-                : here.table().row(shard).complete();
+                : here.table().row(shard).voters();
     }
 
     private boolean mayAsk(Gather gather, NodeId replica) {
@@ -276,12 +276,15 @@ final class Gathers {
         return outstanding(one) < outstanding(other);
     }
 
-    /** The best replica to coordinate a read in place of this node; null if none can vote. */
+    /**
+     * The best replica to coordinate a read in place of this node; null if none can vote. Even a silent one is better than
+     * a node that is no replica, because the removal of tombstones waits only for the reads of replicas.
+     */
     @Nullable
     NodeId bestReplica(int shard, List<NodeId> except) {
         NodeId best = null;
         for (NodeId replica : voters(shard)) {
-            if (here.view().isVoting(replica)
+            if (here.view().isOpenVoting(replica)
                     && !except.contains(replica)
                     && (best == null || isBetter(replica, best))) {
                 best = replica;

@@ -19,6 +19,12 @@ final class ReadOperation extends ClientOperation {
     Phase phase = Phase.GATHERING;
     KvObject merged = KvObject.ABSENT;
 
+    /**
+     * Whether all that the client has seen is from before the shard's horizon. This node then has those writes, or has
+     * removed them. No replica may cover the context any more, so the read does not look for one.
+     */
+    boolean isContextOld;
+
     /** Replicas that hold the object {@link #merged}. */
     final List<NodeId> holders = new ArrayList<>(3);
 

@@ -13,12 +13,13 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.shard.AfterStore;
 import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.LocalObjects.AfterStore;
 import dev.kvorum.core.shard.LocalObjects.Merge;
 import dev.kvorum.core.shard.LongMap;
 import dev.kvorum.core.shard.Surroundings;
 import dev.kvorum.core.shard.Timers;
+import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Version;
 import java.util.ArrayDeque;
@@ -51,6 +52,8 @@ final class Reads {
     void start(ReadOperation read) {
         operations.put(read.id, read);
         here.timers.at(read.deadlineMs, read.id, Timers.Cause.DEADLINE);
+        read.isContextOld = Hlc.millis(read.request.contextHlc()) < here.horizons.ms(read.shard)
+                && !here.config.has(ReplicationFlaw.REMOVED_CONTEXT_AWAITED);
         gathers.start(read, Detail.DIGEST, read.request.levels().read(), true);
     }
 
@@ -88,23 +91,25 @@ final class Reads {
     private void answerIfCovered(ReadOperation read, Gather gather, KvObject object) {
         List<NodeId> nodes = new ArrayList<>(3);
         gather.answers.forEach(answer -> nodes.add(answer.node()));
-        if (covers(read, object)) {
+        if (covers(read, gather, object)) {
             answer(read, object, nodes, Repair.NONE_NEEDED);
         } else {
             gathers.widen(read, gather);
         }
     }
 
-    private static boolean covers(ReadOperation read, KvObject object) {
+    private boolean covers(ReadOperation read, Gather gather, KvObject object) {
         Version context = read.request.context();
-        return context == null || object.version().covers(context);
+        return context == null
+                || object.version().covers(context)
+                || (read.isContextOld && gather.hasAnswered(here.self));
     }
 
     // ---- read repair
 
     private void repair(ReadOperation read, Gather gather) {
         read.merged = gather.merged();
-        if (!covers(read, read.merged)) {
+        if (!covers(read, gather, read.merged)) {
             gathers.widen(read, gather);
             return;
         }

@@ -16,6 +16,7 @@ final class Requests {
 
     private final Surroundings here;
     private final Admission admission;
+    private final Quorums quorums;
     private final Writes writes;
     private final Reads reads;
     private final Forwards forwards;
@@ -23,6 +24,7 @@ final class Requests {
     Requests(Surroundings here, Admission admission, Writes writes, Reads reads, Forwards forwards) {
         this.here = here;
         this.admission = admission;
+        this.quorums = new Quorums(here);
         this.writes = writes;
         this.reads = reads;
         this.forwards = forwards;
@@ -67,7 +69,7 @@ final class Requests {
         } else {
             var write = new WriteOperation(here.nextId(), origin, request, operation, shard, deadlineMs);
             Claim tenure = here.homes.tenure(shard);
-            if (tenure == null && here.homes.isSelf(shard) && admission.canReach(write)) {
+            if (tenure == null && here.homes.isSelf(shard) && quorums.canReach(write)) {
                 waitForHome(write);
             } else if (tenure != null && isTooEarly(write, tenure)) {
                 admission.hold(origin, request, deadlineMs);
@@ -87,8 +89,10 @@ final class Requests {
      * but would stay on this disk, and might later count as newer than the increments of the true home.
      */
     private boolean lacksBackers(WriteOperation write, Claim tenure) {
-        int replicas = here.entry(write.shard).replicas().size();
-        return tenure.isAlone && 2 * write.levels().write() > replicas && admission.canReach(write);
+
+        return tenure.isAlone
+                && here.table().row(write.shard).isExclusive(write.levels().write())
+                && quorums.canReach(write);
     }
 
     /**

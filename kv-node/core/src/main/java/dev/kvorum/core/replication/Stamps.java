@@ -1,7 +1,6 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.shard.Surroundings;
-import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 
@@ -21,10 +20,12 @@ record Stamps(long now, long derived) {
     private static final int LEAP = 1 << 14;
 
     static Stamps of(Surroundings here, WriteOperation write) {
-        long after = Math.max(write.request.contextHlc(), lastOf(write.base, here));
+        long least = Math.max(write.request.contextHlc(), here.horizons.leastHlc(write.shard));
+        long after = Math.max(least, lastOf(write.base, here));
         long now = here.nextHlc(after);
-        boolean isExclusive = 2 * write.levels().write() > here.ring().factor();
-        return new Stamps(now, isExclusive ? Hlc.next(write.askedAtMs, after) : now);
+        boolean isExclusive =
+                here.table().row(write.shard).isExclusive(write.levels().write());
+        return new Stamps(now, isExclusive ? Math.max(write.askedHlc, after + 1) : now);
     }
 
     private static long lastOf(KvObject object, Surroundings here) {

@@ -27,7 +27,7 @@ final class TakeOverReads {
                 && !here.table().keepsLastWrite(write.key());
         boolean knowsNewest =
                 here.homes.isSelf(write.shard) && here.votes() && settled.contains(write.key(), write.takeOver);
-        write.askedAtMs = knowsNewest ? 0 : here.nowHlcMs(0);
+        write.askedHlc = knowsNewest ? 0 : here.nextHlc(0);
         if (saysWhatItOverwrites || knowsNewest || here.config.has(ReplicationFlaw.NO_TAKE_OVER_READ)) {
             return 0;
         }
@@ -36,7 +36,16 @@ final class TakeOverReads {
         if (here.config.has(ReplicationFlaw.TAKE_OVER_COUNTS_INCOMPLETE)) {
             toRead -= row.incomplete().size();
         }
-        return Math.max(0, Math.min(toRead, row.mostOthersToRead()));
+        return withinReach(Math.max(0, Math.min(toRead, row.mostOthersToRead())), write, row);
+    }
+
+    private int withinReach(int needed, WriteOperation write, Row row) {
+        if (!here.table().isSloppy(write.key()) || !Mutations.isUnconditional(write.operation)) {
+            return needed;
+        }
+        int live = (int) row.voters().stream().filter(here.view()::isVoting).count();
+        write.readsTooFew = live < needed;
+        return Math.min(live, needed);
     }
 
     /**

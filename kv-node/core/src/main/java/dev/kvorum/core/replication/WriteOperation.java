@@ -50,8 +50,8 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     ClientReply.@Nullable Written reply;
     long takeOver;
 
-    /** The cluster's time before the home asked other replicas for the key; 0 if it knows the key without asking. */
-    long askedAtMs;
+    /** A timestamp from before the home asked other replicas for the key; 0 if it knows the key without asking. */
+    long askedHlc;
 
     /** The claim under which this node accepted the write as the home. */
     @Nullable
@@ -63,12 +63,16 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
      */
     boolean hasTakenOver;
 
+    /** Whether a sloppy write goes on although too few replicas can be read. What it misses becomes a sibling. */
+    boolean readsTooFew;
+
     // ---- state of the whole group, kept in its first write
 
     /** The object that the last write of the group produced. */
     KvObject written = KvObject.ABSENT;
 
     final List<NodeId> acked = new ArrayList<>(3);
+    List<Fallbacks.StandIn> standIns = List.of();
 
     /**
      * Whether this node's own copy of the result is durable. It still counts after the shard's replica set has changed.

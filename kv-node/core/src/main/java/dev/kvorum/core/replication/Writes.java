@@ -12,12 +12,10 @@ import dev.kvorum.core.request.Achieved.Repair;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.shard.AfterStore;
 import dev.kvorum.core.shard.LiveView;
 import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.LocalObjects.AfterStore;
 import dev.kvorum.core.shard.LocalObjects.Look;
 import dev.kvorum.core.shard.LongMap;
 import dev.kvorum.core.shard.Surroundings;
@@ -43,6 +41,8 @@ final class Writes {
     private final Admission admission;
     private final TakeOverReads takeOverReads;
     private final Mutations mutations;
+    private final Quorums quorums;
+    private final Fallbacks fallbacks;
     private final Coordinator.Unacknowledged unacknowledged;
 
     Writes(
@@ -58,6 +58,8 @@ final class Writes {
         this.admission = admission;
         this.takeOverReads = new TakeOverReads(here);
         this.mutations = new Mutations(here);
+        this.quorums = new Quorums(here);
+        this.fallbacks = new Fallbacks(here);
         this.unacknowledged = unacknowledged;
     }
 
@@ -67,7 +69,7 @@ final class Writes {
         write.tenure = here.homes.tenure(write.shard);
         if (here.isDiskFull()) {
             end(write, Failed.notApplied(ErrorCode.STORAGE_FULL, "the disk of node " + here.self + " is full"));
-        } else if (!admission.canReach(write)) {
+        } else if (!quorums.canReach(write)) {
             end(write, Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, tooFew(write)));
         } else {
             objects.modify(write);
@@ -112,7 +114,7 @@ final class Writes {
             commitOnceTakenOver(write);
             return;
         }
-        write.hasTakenOver = here.homes.isSelf(write.shard) && here.votes();
+        write.hasTakenOver = here.homes.isSelf(write.shard) && here.votes() && !write.readsTooFew;
         commit(write);
     }
 
@@ -212,6 +214,7 @@ final class Writes {
         for (NodeId replica : here.entry(lead.shard).replicas()) {
             send(lead, replica);
         }
+        fallbacks.send(lead);
         if (here.config.has(ReplicationFlaw.COUNT_SELF_BEFORE_STORED)) {
             count(lead, here.self);
         }
@@ -251,6 +254,16 @@ final class Writes {
         count(write, here.self);
     }
 
+    /**
+     * The next write of the key may not find this one, neither here nor on the replicas to which it is on its way. If these
+     * could still acknowledge an increment, two clients would get one number.
+     */
+    void onSelfNotStored(WriteOperation lead) {
+        for (WriteOperation write = lead; lead.isDependent && write != null; write = write.next) {
+            abandon(write, ErrorCode.QUORUM_UNAVAILABLE, "the disk of the home refused the write");
+        }
+    }
+
     void onAck(NodeId from, WriteOperation write, WriteAck ack) {
         long epoch = here.entry(write.shard).epoch();
         if (ack.epoch() > epoch && !here.config.has(ReplicationFlaw.NO_FENCE_AFTER_APPLY)) {
@@ -270,40 +283,17 @@ final class Writes {
         answerIfHeld(write);
     }
 
+    void onHintKept(NodeId fallback, WriteOperation lead, NodeId replica) {
+        Fallbacks.onKept(lead, fallback, replica);
+        answerIfHeld(lead);
+    }
+
     private void answerIfHeld(WriteOperation lead) {
-        ShardEntry entry = here.entry(lead.shard);
-        if (entry.epoch() < lead.countsFromEpoch) {
-            return;
-        }
-        Achieved achieved = null;
         for (WriteOperation write = lead; write != null; write = write.next) {
-            Levels asked = (here.config.has(ReplicationFlaw.GROUP_ANSWERED_AS_ITS_FIRST) ? lead : write).levels();
-            if (write.reply != null && !write.isAnswered() && lead.acked.size() >= asked.write()) {
-                achieved = achieved == null ? achieved(lead, entry) : achieved;
-                answerIfHeld(write, write.reply, asked, achieved);
+            ClientReply.Written reply = write.reply;
+            if (reply != null && !write.isAnswered() && quorums.achieved(write) instanceof Achieved achieved) {
+                end(write, reply.with(achieved));
             }
-        }
-    }
-
-    /** After an accepted loss, incomplete replicas alone do not count: a later home would not read the write there. */
-    private Achieved achieved(WriteOperation lead, ShardEntry entry) {
-        List<NodeId> holders = lead.holders(entry);
-        boolean isHeld =
-                here.table().row(lead.shard).isFoundOn(holders) || here.config.has(ReplicationFlaw.HELD_BY_INCOMPLETE);
-        return here.achieved(isHeld ? holders : List.of(), lead.levels().durability(), entry, Repair.NONE_NEEDED);
-    }
-
-    private void answerIfHeld(WriteOperation write, ClientReply.Written reply, Levels asked, Achieved achieved) {
-        if (achieved.replicas() >= asked.write() && achieved.zones() >= asked.zones()) {
-            end(
-                    write,
-                    new ClientReply.Written(
-                            reply.context(),
-                            reply.contextHlc(),
-                            reply.digest(),
-                            reply.previous(),
-                            reply.nowHlcMs(),
-                            achieved));
         }
     }
 
@@ -339,6 +329,10 @@ final class Writes {
                     && here.entry(write.shard).isReplica(node)) {
                 send(write, node);
             }
+        }
+        if (write.isSent()) {
+            fallbacks.send(write);
+            answerIfHeld(write);
         }
     }
 
@@ -384,7 +378,7 @@ final class Writes {
         if (--lead.open == 0) {
             operations.remove(lead.id);
             if (lead.isSent()) {
-                unacknowledged.onAnswered(lead.id, lead.key(), lead.acked);
+                unacknowledged.onAnswered(lead.id, lead.key(), Fallbacks.served(lead));
                 if (!lead.isHeldHere) {
                     objects.release(lead.key());
                 }

@@ -18,6 +18,8 @@ public record Achieved(int replicas, int zones, Durability durability, long epoc
         /** The replicas agreed, or they do now. */
         NONE_NEEDED,
         /** A replica has not confirmed the merged state. A later read of the key repairs it. */
-        PENDING
+        PENDING,
+        /** A sloppy write: some of the nodes that were counted keep it as a hint for a replica that is away. */
+        HINTED
     }
 }

@@ -24,7 +24,11 @@ public sealed interface ClientReply {
      *     expired
      */
     record Written(Version context, long contextHlc, long digest, KvObject previous, long nowHlcMs, Achieved achieved)
-            implements ClientReply {}
+            implements ClientReply {
+        public Written with(Achieved reached) {
+            return new Written(context, contextHlc, digest, previous, nowHlcMs, reached);
+        }
+    }
 
     /**
      * The condition did not hold, or the value cannot be changed in this way (see {@link Change}). Nothing was written.

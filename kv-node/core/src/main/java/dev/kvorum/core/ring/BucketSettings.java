@@ -9,10 +9,11 @@ import dev.kvorum.core.wire.WireWriter;
  * @param name 1 to 63 of {@code a-z}, {@code 0-9} and {@code -}
  * @param read how many replicas a read waits for unless the request says otherwise
  * @param write how many replicas a write waits for unless the request says otherwise
- * @param sloppy whether a write that a fallback node keeps for a missing replica counts towards W; always false in this
- *     release
+ * @param sloppy whether a write that a fallback node keeps for a missing replica counts towards W
  */
 public record BucketSettings(String name, Mode mode, Conflict conflict, Level read, Level write, boolean sloppy) {
+    /** Stands for the mode in the binary form, so that other buckets keep the bytes that older builds read. */
+    private static final String SLOPPY_QUORUM = "sloppy quorum";
 
     /** How the replicas of a shard agree on a value. */
     public enum Mode {
@@ -54,7 +55,11 @@ public record BucketSettings(String name, Mode mode, Conflict conflict, Level re
 
     public BucketSettings {
         Checks.require(name.matches("[a-z0-9-]{1,63}"), "name of bucket", name, "use 1 to 63 of a-z, 0-9 and -");
-        Checks.require(!sloppy, "sloppy of bucket " + name, sloppy, "use false, this release has no sloppy writes");
+        Checks.require(
+                !sloppy || conflict != Conflict.LWW,
+                "sloppy of bucket " + name,
+                sloppy,
+                "use false, lww needs each write on more than half of the replicas");
     }
 
     /** The settings of a bucket of which only the name is known: quorum reads and writes that keep siblings. */
@@ -63,17 +68,20 @@ public record BucketSettings(String name, Mode mode, Conflict conflict, Level re
     }
 
     public static BucketSettings read(WireReader in) {
+        String name = in.getText();
+        String mode = in.getText();
+        boolean sloppy = mode.equals(SLOPPY_QUORUM);
         return new BucketSettings(
-                in.getText(),
-                Mode.parse(in.getText()),
+                name,
+                sloppy ? Mode.QUORUM : Mode.parse(mode),
                 Conflict.parse(in.getText()),
                 Level.parse(in.getText()),
                 Level.parse(in.getText()),
-                false);
+                sloppy);
     }
 
     public void write(WireWriter out) {
-        out.putText(name).putText("quorum").putText(conflict.toString());
+        out.putText(name).putText(sloppy ? SLOPPY_QUORUM : "quorum").putText(conflict.toString());
         out.putText(read.toString()).putText(write.toString());
     }
 

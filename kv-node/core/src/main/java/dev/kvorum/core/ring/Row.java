@@ -3,6 +3,7 @@ package dev.kvorum.core.ring;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * A shard's entry in the ring, with what the authority knows about its replicas. Answers the question which replicas
@@ -14,11 +15,18 @@ import java.util.TreeSet;
  *     vote. The others are on a new volume or were lost; they take writes. Whenever this list changes, the entry gets a
  *     new epoch
  * @param loss whether acknowledged writes may be lost
+ * @param sets the replica set; while the shard moves, the old and the new one, and the entry lists the nodes of both.
+ *     Reads go to the first. A write needs W replicas of each, or it could be missing when reads change to the other
  */
-public record Row(ShardEntry entry, List<NodeId> complete, Loss loss) {
+public record Row(ShardEntry entry, List<NodeId> complete, Loss loss, List<List<NodeId>> sets) {
+    /** The row of a shard that does not move. */
+    public Row(ShardEntry entry, List<NodeId> complete, Loss loss) {
+        this(entry, complete, loss, List.of(entry.replicas()));
+    }
 
     public Row {
         complete = List.copyOf(complete);
+        sets = List.copyOf(sets);
         if (!entry.replicas().containsAll(complete)) {
             throw new IllegalArgumentException("shard " + entry.shard() + ": of the complete replicas " + complete
                     + " some are no replicas; those are " + entry.replicas());
@@ -56,12 +64,51 @@ public record Row(ShardEntry entry, List<NodeId> complete, Loss loss) {
 
     // ---- which replicas are enough
 
+    /** The replicas whose answers count towards R. */
+    public List<NodeId> voters() {
+        return sets.size() == 1
+                ? complete
+                : complete.stream().filter(sets.getFirst()::contains).toList();
+    }
+
+    /** Whether these replicas are W of each set. */
+    public boolean isEnoughToWrite(List<NodeId> holders, int write) {
+        if (sets.size() == 1) {
+            return holders.size() >= write;
+        }
+        return sets.stream()
+                .allMatch(set -> set.stream().filter(holders::contains).count() >= write);
+    }
+
+    /** Whether the chosen replicas are a majority of each set, so that no other home can have one. */
+    public boolean isEnoughToTakeOver(Predicate<NodeId> chosen) {
+        for (List<NodeId> set : sets) {
+            int count = 0;
+            for (NodeId replica : set) {
+                count += chosen.test(replica) ? 1 : 0;
+            }
+            if (2 * count <= set.size()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether any two writes of this level have a replica in common. */
+    public boolean isExclusive(int write) {
+        return 2 * write > factor();
+    }
+
+    private int factor() {
+        return sets.getFirst().size();
+    }
+
     /**
      * How many complete replicas together hold every write that W replicas acknowledged: N−W+1. A new home must read so
      * many, itself included, before it overwrites a key.
      */
     public int toSeeAll(int write) {
-        return replicas().size() - Math.min(replicas().size(), write) + 1;
+        return factor() - Math.min(factor(), write) + 1;
     }
 
     /**
@@ -69,7 +116,7 @@ public record Row(ShardEntry entry, List<NodeId> complete, Loss loss) {
      * read.
      */
     public int mostOthersToRead() {
-        return (loss == Loss.ACCEPTED ? complete : replicas()).size() - 1;
+        return (loss == Loss.ACCEPTED ? voters().size() : factor()) - 1;
     }
 
     /**
@@ -83,11 +130,11 @@ public record Row(ShardEntry entry, List<NodeId> complete, Loss loss) {
     // ---- changes
 
     public Row at(long epoch) {
-        return new Row(new ShardEntry(shard(), epoch, replicas()), complete, loss);
+        return new Row(new ShardEntry(shard(), epoch, replicas()), complete, loss, sets);
     }
 
     public Row with(Loss next) {
-        return new Row(entry, complete, next);
+        return new Row(entry, complete, next, sets);
     }
 
     /**
@@ -98,7 +145,7 @@ public record Row(ShardEntry entry, List<NodeId> complete, Loss loss) {
         List<NodeId> more = replicas().stream()
                 .filter(replica -> replica.equals(node) || isComplete(replica))
                 .toList();
-        return new Row(entry, more, more.size() == replicas().size() ? Loss.NONE : loss);
+        return new Row(entry, more, more.size() == replicas().size() ? Loss.NONE : loss, sets);
     }
 
     /**
@@ -112,6 +159,7 @@ public record Row(ShardEntry entry, List<NodeId> complete, Loss loss) {
         }
         List<NodeId> left =
                 complete.stream().filter(other -> !other.equals(node)).toList();
-        return new Row(entry, left, left.size() < toSeeAll(weakestWrite) ? Loss.POSSIBLE : loss);
+        Row next = new Row(entry, left, loss, sets);
+        return next.voters().size() < toSeeAll(weakestWrite) ? next.with(Loss.POSSIBLE) : next;
     }
 }

@@ -95,6 +95,9 @@ final class Backing {
 
     /** Answers the questions that can be answered by now. */
     void answer() {
+        if (asked.isEmpty()) {
+            return;
+        }
         asked.values().removeIf(question -> question.untilMs < here.nowMs());
         List.copyOf(asked.keySet()).forEach(this::answer);
     }

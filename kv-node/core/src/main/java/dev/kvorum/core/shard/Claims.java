@@ -119,7 +119,9 @@ public final class Claims {
 
     private void goOn() {
         backing.answer();
-        List.copyOf(open.values()).forEach(this::pursue);
+        if (!open.isEmpty()) {
+            List.copyOf(open.values()).forEach(this::pursue);
+        }
     }
 
     private void pursue(Claim claim) {
@@ -136,16 +138,16 @@ public final class Claims {
             }
         }
         if (claim.state == Claim.State.ASKING) {
-            beginIfBacked(claim, replicas);
+            beginIfBacked(claim);
         }
         if (isWhole && claim.state == Claim.State.HOME) {
             open.remove(claim.shard);
         }
     }
 
-    private void beginIfBacked(Claim claim, List<NodeId> replicas) {
-        boolean isBacked = isMajority(claim, replicas);
-        boolean isAlone = here.nowMs() - claim.sinceMs >= MOST_WAIT_MS && !reachesMajority(replicas);
+    private void beginIfBacked(Claim claim) {
+        boolean isBacked = isMajority(claim);
+        boolean isAlone = here.nowMs() - claim.sinceMs >= MOST_WAIT_MS && !reachesMajority(claim);
         boolean begins = (isBacked || isAlone) && backing.back(claim.shard, here.self, claim.id, claim.sinceMs);
         if (begins || here.config.has(ReplicationFlaw.NOBODY_YIELDS)) {
             claim.isAlone = !isBacked;
@@ -157,20 +159,14 @@ public final class Claims {
         }
     }
 
-    private boolean isMajority(Claim claim, List<NodeId> replicas) {
-        int count = 1;
-        for (NodeId replica : replicas) {
-            count += claim.isBackedBy(replica) && links.serves(replica) ? 1 : 0;
-        }
-        return 2 * count > replicas.size();
+    private boolean isMajority(Claim claim) {
+        return here.table()
+                .row(claim.shard)
+                .isEnoughToTakeOver(node -> node.equals(here.self) || (claim.isBackedBy(node) && links.serves(node)));
     }
 
-    private boolean reachesMajority(List<NodeId> replicas) {
-        int count = 1;
-        for (NodeId replica : replicas) {
-            count += links.serves(replica) ? 1 : 0;
-        }
-        return 2 * count > replicas.size();
+    private boolean reachesMajority(Claim claim) {
+        return here.table().row(claim.shard).isEnoughToTakeOver(node -> node.equals(here.self) || links.serves(node));
     }
 
     // ---- what other nodes say
@@ -258,8 +254,7 @@ public final class Claims {
     }
 
     private void stopWithoutMajority(Claim claim) {
-        List<NodeId> replicas = here.entry(claim.shard).replicas();
-        boolean goesOn = claim.isAlone ? !reachesMajority(replicas) : isMajority(claim, replicas);
+        boolean goesOn = claim.isAlone ? !reachesMajority(claim) : isMajority(claim);
         if (claim.state == Claim.State.HOME && !goesOn && !here.config.has(ReplicationFlaw.NOBODY_YIELDS)) {
             here.homes.endTenure(claim.shard);
         }

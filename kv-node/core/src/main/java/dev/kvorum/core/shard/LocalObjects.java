@@ -34,7 +34,10 @@ public final class LocalObjects {
     }
 
     /** A task that reads the object of a key, changes it and stores the result. */
-    public sealed interface Modification extends Turn permits ClientWrite, Merge {}
+    public sealed interface Modification extends Turn permits ClientWrite, Merge, Sweeper {}
+
+    /** Confirms or removes the object of a dead key, if it still has this digest. */
+    public record Sweeper(Key key, long digest, long stepId) implements Modification {}
 
     /** A write of a client that this node coordinates. */
     public non-sealed interface ClientWrite extends Modification {}
@@ -55,30 +58,10 @@ public final class LocalObjects {
         record ForPeer(NodeId from, long id, Key key, Detail detail, long deadlineMs) implements Look {}
 
         /** Shows a replica the object of which it has not acknowledged the last write ({@code Hints}). */
-        record ForHint(NodeId replica, Key key) implements Look {}
+        record ForHint(NodeId replica, long id, Key key) implements Look {}
 
         /** Shows a client the state for which the condition of its write failed, once that state is durable. */
         record ForCondition(long operationId, Key key) implements Look {}
-    }
-
-    /** What to do once an object that was handed to the store is durable. */
-    public sealed interface AfterStore {
-        /** For a client write: count the coordinator's own replica among those that hold the write. */
-        record CountSelf(long operationId) implements AfterStore {}
-
-        /** For a write from another node: acknowledge it to that node. */
-        record AckTo(NodeId node, long id, int shard, long epoch) implements AfterStore {}
-
-        /** For a read that repairs replicas: count the reader's own replica among those that hold the merged state. */
-        record CountRepair(long operationId) implements AfterStore {}
-
-        /**
-         * For a page of objects that this node copies from another replica: count one object as merged ({@code Pulls}).
-         */
-        record CountPage(long pullId) implements AfterStore {}
-
-        /** For an object that anti-entropy fetched from another replica: count it as merged. */
-        record CountFetched(long fetchId) implements AfterStore {}
     }
 
     /** Receives the objects that were read, and hears when an object is durable or could not be written. */
@@ -90,6 +73,8 @@ public final class LocalObjects {
         void onSeen(Look look, KvObject object);
 
         void onLookFailed(Look look);
+
+        void onStoring(Key key, KvObject object);
 
         void onDurable(AfterStore after);
 
@@ -272,6 +257,7 @@ public final class LocalObjects {
         if (durability == Durability.OS) {
             newestUnsynced = storeId;
         }
+        listener.onStoring(key, object);
         KvObject replaced = here.config.has(ReplicationFlaw.TREE_KEEPS_FORMER) ? KvObject.ABSENT : former;
         here.emit(
                 new ReplicationEffect.Store(storeId, key, object, durability, HashTree.change(key, replaced, object)));
@@ -281,7 +267,7 @@ public final class LocalObjects {
      * Continues with {@code after} once the present object of the key is as durable as asked. Writes the object again
      * only if a crash could still remove it, because an earlier write to the disk was not synced or failed.
      */
-    void whenDurable(Key key, KvObject object, Durability durability, AfterStore after) {
+    public void whenDurable(Key key, KvObject object, Durability durability, AfterStore after) {
         if (durability == Durability.FSYNC && newestUnsynced != 0) {
             store(key, object, object, durability, after);
             return;

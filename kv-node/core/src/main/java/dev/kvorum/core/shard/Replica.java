@@ -17,7 +17,6 @@ import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.ring.SlotRange;
-import dev.kvorum.core.shard.LocalObjects.AfterStore;
 import dev.kvorum.core.shard.LocalObjects.Look;
 import dev.kvorum.core.shard.LocalObjects.Merge;
 import dev.kvorum.core.version.KvObject;
@@ -74,6 +73,13 @@ public final class Replica {
         }
     }
 
+    /** An incomplete replica may not know the horizon of the shard yet, and would take a deleted value. */
+    public void onHandOver(NodeId from, WriteReplica write) {
+        if (shows(from, write.id(), here.shardOf(write.key()))) {
+            onWrite(from, write);
+        }
+    }
+
     public void onTurn(Merge merge, KvObject object) {
         if (merge.after() instanceof AfterStore.AckTo(NodeId from, long id, int shard, long epoch)
                 && !mayApply(from, id, shard, epoch, merge.deadlineMs())) {
@@ -87,10 +93,16 @@ public final class Replica {
             objects.whenDurable(merge.key(), object, merge.durability(), merge.after());
         } else if (isTooLarge(merged, object) && merge.after() instanceof AfterStore.AckTo ack) {
             refuse(ack.node(), ack.id(), Reason.TOO_LARGE);
+        } else if (merge.after() instanceof AfterStore.AckTo ack && mayRevive(ack.shard(), object, merge.incoming())) {
+            refuse(ack.node(), ack.id(), Reason.BEFORE_HORIZON);
         } else {
             store(merge, object, merged);
         }
         objects.finish(merge.key());
+    }
+
+    private boolean mayRevive(int shard, KvObject local, KvObject incoming) {
+        return here.horizons.mayRevive(shard, local, incoming) && !here.config.has(ReplicationFlaw.HORIZON_IGNORED);
     }
 
     private void store(Merge merge, KvObject former, KvObject merged) {

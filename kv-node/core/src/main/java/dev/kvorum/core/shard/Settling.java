@@ -101,7 +101,14 @@ public final class Settling {
         }
     }
 
-    private boolean isOver(Round round) {
+    /** Marks the work that is in progress on this shard. The caller asks {@link #isOver} until it has ended. */
+    public Round watch(int shard) {
+        Round round = new Round(here.ring().epoch(), List.of(shard), here.nextId());
+        objects.mark(round);
+        return round;
+    }
+
+    public boolean isOver(Round round) {
         if (here.config.has(ReplicationFlaw.SETTLED_AT_ONCE)) {
             return true;
         }

@@ -37,6 +37,8 @@ public final class Surroundings implements ShardOutlook {
     public final Timers timers = new Timers();
     public final Clocks clocks = new Clocks();
     public final Homes homes;
+    public final Horizons horizons = new Horizons();
+    public final Throttle throttle;
 
     private final WarmUp warmUp = new WarmUp();
 
@@ -62,6 +64,7 @@ public final class Surroundings implements ShardOutlook {
         this.config = config;
         this.lane = lane;
         this.homes = new Homes(self, lane);
+        this.throttle = new Throttle(Math.ceilDiv(config.repair().bytesPerSecond(), lane.lanes()));
         this.random = random;
         this.session = random.nextLong();
         this.actor = session;

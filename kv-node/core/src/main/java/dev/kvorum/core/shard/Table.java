@@ -2,13 +2,17 @@ package dev.kvorum.core.shard;
 
 import dev.kvorum.core.lane.ReplicationInput.RingChanged;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.Row;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 
 /**
@@ -24,13 +28,16 @@ public final class Table {
     private final boolean[] own;
     private final List<Integer> lacking = new ArrayList<>(0);
     private final int weakestWrite;
-    private final boolean compares;
+    private final EnumSet<Feature> features;
+    private final Map<Place, List<NodeId>> fallbacks = new HashMap<>();
+
+    private record Place(int shard, NodeId replica) {}
 
     public Table(NodeId self, RingChanged told) {
         this.ring = told.ring();
         this.buckets = told.buckets();
         this.rows = told.rows();
-        this.compares = told.compares();
+        this.features = told.features();
         this.unsettled = told.unsettled();
         this.own = new boolean[ring.shards()];
         for (Row row : rows) {
@@ -58,9 +65,25 @@ public final class Table {
         return rows.get(shard);
     }
 
-    /** Whether all nodes know the messages of anti-entropy. */
-    public boolean compares() {
-        return compares;
+    /** Whether all nodes know this protocol. */
+    public boolean has(Feature feature) {
+        return features.contains(feature);
+    }
+
+    /** The nodes that may keep hints for a replica of the shard, best first. */
+    public List<NodeId> fallbacks(int shard, NodeId replica) {
+        return has(Feature.FALLBACKS)
+                ? fallbacks.computeIfAbsent(new Place(shard, replica), first -> ring.fallbacksFor(shard, replica))
+                : List.of();
+    }
+
+    public boolean isSloppy(Key key) {
+        return knowsBucket(key) && buckets.get(key.bucket()).sloppy();
+    }
+
+    /** Whether there is such a shard. Numbers from other nodes are checked with this. */
+    public boolean hasShard(int shard) {
+        return shard >= 0 && shard < rows.size();
     }
 
     /** Whether this node is a complete replica of the shard. */

@@ -68,6 +68,21 @@ public final class KvObject {
         return siblings.length == 0 ? null : latest(siblings[0], siblings);
     }
 
+    /**
+     * From when on all siblings are written, and deleted or expired, in milliseconds since 1970. {@link Long#MAX_VALUE} if
+     * one stays for ever, or if there is none.
+     */
+    public long deadSinceMs() {
+        long sinceMs = siblings.length == 0 ? Long.MAX_VALUE : 0;
+        for (Sibling sibling : siblings) {
+            if (sibling.isLive(Long.MAX_VALUE)) {
+                return Long.MAX_VALUE;
+            }
+            sinceMs = Math.max(sinceMs, Math.max(sibling.expiresAtMs(), Hlc.millis(sibling.hlc()) + 1));
+        }
+        return sinceMs;
+    }
+
     /** The size of all values together in bytes, without their metadata. */
     public int valueBytes() {
         int bytes = 0;

@@ -67,6 +67,14 @@ class BucketsTest {
                 .isEqualTo(RefusalCode.BUCKET_UNKNOWN);
     }
 
+    @Test
+    void sloppyWaitsUntilAllNodesKnowFallbacks() {
+        var sloppy = new BucketSettings("default", Mode.QUORUM, Conflict.SIBLINGS, Level.QUORUM, Level.QUORUM, true);
+        assertThat(cluster.apply(new AlterBucket(sloppy)))
+                .isInstanceOfSatisfying(
+                        Refused.class, refused -> assertThat(refused.detail()).contains("needs feature level 4"));
+    }
+
     private static BucketSettings bucket(String name, Level read, Level write) {
         return new BucketSettings(name, Mode.QUORUM, Conflict.SIBLINGS, read, write, false);
     }

@@ -34,12 +34,13 @@ class FetchAnswersTest {
     @Test
     void sendsOnlyWhatDiffersUpToTheEndOfTheAskersPage() {
         assertThat(answer(second.key(), List.of(first, second, third), End.LAST))
-                .isEqualTo(new FetchAnswer(8, List.of(second), second.key()));
+                .isEqualTo(new FetchAnswer(8, List.of(second), second.key(), 0));
     }
 
     @Test
     void saysWhereItsOwnPageEndedIfThatIsEarlier() {
-        assertThat(answer(third.key(), List.of(first), End.MORE)).isEqualTo(new FetchAnswer(8, List.of(), first.key()));
+        assertThat(answer(third.key(), List.of(first), End.MORE))
+                .isEqualTo(new FetchAnswer(8, List.of(), first.key(), 0));
     }
 
     @Test

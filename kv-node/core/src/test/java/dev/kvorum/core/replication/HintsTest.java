@@ -4,10 +4,17 @@ import static dev.kvorum.core.replication.OneOfThree.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.handoff.Hints;
+import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.lane.RepairLimits;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationInput.Received;
+import dev.kvorum.core.lane.ReplicationMessage.HandOver;
+import dev.kvorum.core.lane.ReplicationMessage.HintKept;
+import dev.kvorum.core.lane.ReplicationMessage.HintsDropped;
+import dev.kvorum.core.lane.ReplicationMessage.KeepHint;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.version.Version;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,7 +52,7 @@ class HintsTest {
         home.put("value", Version.EMPTY);
         acknowledge(1);
         home.effects.clear();
-        home.run(2 * Hints.PATIENCE_MS + 100);
+        home.run(6_000);
         assertThat(home.sent(WriteReplica.class))
                 .extracting(OneOfThree.Sent::to)
                 .hasSize(2)
@@ -72,7 +79,51 @@ class HintsTest {
         home.run(2 * Hints.PATIENCE_MS);
         assertThat(home.hints()).isEqualTo(1);
         home.replaceLast(home.epoch + 1);
+        home.run(1_000);
         assertThat(home.hints()).isZero();
+    }
+
+    @Test
+    void nextProcessHandsOverWhatAFallbackWasAskedToKeep() {
+        home.settle();
+        home.step(new ReplicationInput.LinkClosed(id(2)));
+        keep(1);
+        assertThat(home.sent(HintKept.class)).hasSize(1);
+
+        home.restart(RepairLimits.STANDARD);
+        home.meetPeers();
+        home.run(50);
+
+        WriteReplica sent = home.sent(HandOver.class).getFirst().message().write();
+        assertThat(sent.object()).isEqualTo(home.stored());
+        assertThat(home.notes).hasSize(1);
+        home.step(new Received(id(2), new WriteAck(sent.id(), home.epoch)));
+        assertThat(home.notes).isEmpty();
+    }
+
+    @Test
+    void hintsAreBoundedInBytesAndAgeAndTheReplicaHearsWhereSomeWereDropped() {
+        home.settle();
+        home.features.add(Feature.FALLBACKS);
+        home.restart(new RepairLimits(1 << 20, 500, 1_000, 60_000));
+        keep(20);
+        assertThat(home.notes.values().stream().mapToInt(Note::sizeBytes).sum()).isBetween(350, 500);
+        assertThat(home.sent(HintKept.class)).hasSize(home.notes.size());
+
+        home.run(2_000);
+        assertThat(home.notes).isEmpty();
+
+        home.meetPeers();
+        home.run(1_000);
+        assertThat(home.sent(HintsDropped.class))
+                .extracting(OneOfThree.Sent::to)
+                .containsExactly(id(2));
+    }
+
+    private void keep(int hints) {
+        for (int number = 1; number <= hints; number++) {
+            home.step(new Received(id(1), new KeepHint(number, id(2), OneOfThree.KEY, home.stored())));
+        }
     }
 
     private void acknowledge(int from) {

@@ -1,10 +1,14 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.Pace;
+import dev.kvorum.core.lane.RepairLimits;
 import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput.NotesRead;
+import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.Received;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.Probe;
@@ -25,6 +29,7 @@ import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.Loss;
@@ -40,11 +45,14 @@ import dev.kvorum.core.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +84,9 @@ final class OneOfThree {
 
     /** Shards of which some replica may still act by an earlier entry. */
     final TreeSet<Integer> unsettled = new TreeSet<>();
+
+    final EnumSet<Feature> features = EnumSet.noneOf(Feature.class);
+    final TreeMap<byte[], Note> notes = new TreeMap<>(Arrays::compareUnsigned);
 
     boolean readsFail;
     boolean readsWait;
@@ -109,6 +120,15 @@ final class OneOfThree {
         return fresh;
     }
 
+    /** A new process on the same disk, which has met nobody yet. */
+    void restart(RepairLimits limits) {
+        machine = new Replication(
+                id(0), ReplicationConfig.standard().with(limits), Lane.WHOLE, new SplittableRandom(nowMs));
+        machine.restore(List.copyOf(notes.headMap(new byte[] {Note.HINT}).values()));
+        start();
+        effects.clear();
+    }
+
     private void start() {
         become(1, Loss.NONE);
         step(new ReplicationInput.StandingChanged(Standing.VOTING));
@@ -135,11 +155,11 @@ final class OneOfThree {
         List<NodeId> complete = new ArrayList<>(entry.replicas());
         List.of(incomplete).forEach(number -> complete.remove(id(number)));
         step(new ReplicationInput.RingChanged(
-                ring, buckets, List.of(new Row(entry, complete, loss)), unsettled, false));
+                ring, buckets, List.of(new Row(entry, complete, loss)), unsettled, features));
     }
 
     int hints() {
-        return machine.hints();
+        return machine.hints().size();
     }
 
     /** From this epoch on, node 3 has the place of node 2. */
@@ -148,7 +168,7 @@ final class OneOfThree {
         Ring ring = ring(at, 0, 1, 3);
         ShardEntry entry = ring.entry(0);
         Row row = new Row(entry, entry.replicas(), Loss.NONE);
-        step(new ReplicationInput.RingChanged(ring, buckets, List.of(row), unsettled, false));
+        step(new ReplicationInput.RingChanged(ring, buckets, List.of(row), unsettled, features));
     }
 
     /** From this epoch on, nodes 3 and 4 are replicas too, and a write needs three. */
@@ -233,7 +253,18 @@ final class OneOfThree {
                 inputs.add(new Received(to, new ProbeAnswer(probe.id(), Standing.VOTING, peers, nowMs + peersAheadMs)));
             case ReplicationEffect.Send(NodeId to, Yield(long claim, long ignored, int shard))
             when yielding && !deaf.contains(to) -> inputs.add(new Received(to, new Yielded(claim, shard)));
-            default -> {}
+            default -> performOnNotes(effect);
+        }
+    }
+
+    private void performOnNotes(ReplicationEffect effect) {
+        if (effect instanceof ReplicationEffect.WriteNotes(long id, List<Note> written)) {
+            written.forEach(note ->
+                    notes.compute(note.name(), (name, former) -> note.content().length == 0 ? null : note));
+            inputs.add(new NotesWritten(id));
+        } else if (effect instanceof ReplicationEffect.ReadNotes(long id, Note.Range range)) {
+            inputs.add(new NotesRead(
+                    id, List.copyOf(notes.subMap(range.from(), range.to()).values())));
         }
     }
 

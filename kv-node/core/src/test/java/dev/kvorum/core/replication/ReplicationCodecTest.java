@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.ReplicationCodec;
 import dev.kvorum.core.lane.ReplicationMessage;
-import dev.kvorum.core.lane.ReplicationMessage.Comparing;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
@@ -52,8 +51,15 @@ class ReplicationCodecTest {
             assertThat(encode(read)).as("seed %d: %s", seed, message).isEqualTo(bytes);
             kinds.add(message.getClass().getSimpleName());
         }
-        int comparing = Comparing.class.getPermittedSubclasses().length;
-        assertThat(kinds).hasSize(ReplicationMessage.class.getPermittedSubclasses().length - 1 + comparing);
+        assertThat(kinds).hasSize(kindsOf(ReplicationMessage.class));
+    }
+
+    private static int kindsOf(Class<?> type) {
+        return type.isSealed()
+                ? Arrays.stream(type.getPermittedSubclasses())
+                        .mapToInt(ReplicationCodecTest::kindsOf)
+                        .sum()
+                : 1;
     }
 
     @Test
@@ -89,7 +95,7 @@ class ReplicationCodecTest {
             byte[] bytes = new byte[random.nextInt(200)];
             random.nextBytes(bytes);
             if (bytes.length > 0) {
-                bytes[0] = (byte) random.nextInt(20);
+                bytes[0] = (byte) random.nextInt(27);
             }
             decode(bytes);
         }

@@ -2,14 +2,22 @@ package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.Pace;
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationMessage.DeadKey;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.lane.ReplicationMessage.End;
 import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.FetchRequest;
+import dev.kvorum.core.lane.ReplicationMessage.HandOver;
 import dev.kvorum.core.lane.ReplicationMessage.HashAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.HashRequest;
+import dev.kvorum.core.lane.ReplicationMessage.HintKept;
+import dev.kvorum.core.lane.ReplicationMessage.HintsDropped;
+import dev.kvorum.core.lane.ReplicationMessage.KeepHint;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.ReplicationMessage.SweepDone;
+import dev.kvorum.core.lane.ReplicationMessage.SweepStep;
+import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
@@ -99,7 +107,24 @@ final class Samples {
             case 14 -> new HashRequest(id, slots.split(random.nextInt(1, 5)));
             case 15 -> new HashAnswer(id, hashes);
             case 16 -> new FetchRequest(id, epoch, slots, random.nextBoolean() ? key() : null, through, hashes);
-            default -> new FetchAnswer(id, page(), through);
+            default ->
+                random.nextBoolean() ? new FetchAnswer(id, page(), through, random.nextInt(3)) : upkeep(id, epoch);
+        };
+    }
+
+    private ReplicationMessage upkeep(long id, long epoch) {
+        List<DeadKey> dead = page().stream()
+                .map(stored -> new DeadKey(stored.key(), stored.hash()))
+                .toList();
+        return switch (random.nextInt(6)) {
+            case 0 -> new KeepHint(id, node(), key(), object());
+            case 1 -> new HintKept(id, node());
+            case 2 -> new HandOver(new WriteReplica(id, epoch, key(), object(), Durability.FSYNC, 100));
+            case 3 -> new HintsDropped(id, random.nextInt(64));
+            case 4 ->
+                new SweepStep(
+                        id, epoch, random.nextInt(64), one(SweepStep.Stage.values()), random.nextLong(1L << 45), dead);
+            default -> new SweepDone(id, dead);
         };
     }
 

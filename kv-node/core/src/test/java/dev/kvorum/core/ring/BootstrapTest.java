@@ -114,7 +114,7 @@ class BootstrapTest {
         refused(() -> bucket(Conflict.SIBLINGS, Level.exactly(4)), "write of bucket b is 4; use at most the factor 3");
         refused(() -> bucket(Conflict.LWW, Level.ONE), "write of bucket b is one; lww needs more than half of 3");
         refused(
-                () -> new BucketSettings("b", Mode.QUORUM, Conflict.SIBLINGS, Level.ONE, Level.ONE, true),
+                () -> new BucketSettings("b", Mode.QUORUM, Conflict.LWW, Level.ONE, Level.ONE, true),
                 "sloppy of bucket b is true; use false");
     }
 

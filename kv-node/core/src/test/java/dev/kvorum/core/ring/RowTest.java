@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RowTest {
@@ -62,5 +63,24 @@ class RowTest {
     void whoIsLostTwiceChangesNothing() {
         Row row = Row.whole(new ShardEntry(0, 1, NODES.subList(0, 3))).without(NODES.get(0), 2);
         assertThat(row.without(NODES.get(0), 2)).isSameAs(row);
+    }
+
+    @Test
+    void whileAShardMovesWritesAndHomesNeedEnoughOfBothSetsAndReadsUseTheFirst() {
+        List<NodeId> all = IntStream.range(0, 4)
+                .mapToObj(number -> new NodeId(number, 0, number))
+                .toList();
+        List<NodeId> old = all.subList(0, 3);
+        Row moving = new Row(new ShardEntry(0, 2, all), all, Loss.NONE, List.of(old, all.subList(1, 4)));
+
+        assertThat(moving.isEnoughToWrite(all.subList(1, 3), 2)).isTrue();
+        assertThat(moving.isEnoughToTakeOver(all.subList(1, 3)::contains)).isTrue();
+        for (List<NodeId> few : List.of(all.subList(0, 2), all.subList(2, 4), List.of(all.get(0), all.get(3)))) {
+            assertThat(moving.isEnoughToWrite(few, 2)).isFalse();
+            assertThat(moving.isEnoughToTakeOver(few::contains)).isFalse();
+        }
+        assertThat(moving.voters()).isEqualTo(old);
+        assertThat(moving.toSeeAll(2)).isEqualTo(2);
+        assertThat(moving.without(all.get(0), 2).without(all.get(1), 2).loss()).isEqualTo(Loss.POSSIBLE);
     }
 }

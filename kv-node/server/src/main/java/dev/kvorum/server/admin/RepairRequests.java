@@ -1,6 +1,7 @@
 package dev.kvorum.server.admin;
 
 import dev.kvorum.core.repair.RepairProgress;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.door.RepairControl;
@@ -25,7 +26,9 @@ final class RepairRequests {
         RepairControl repair = control.repair();
         RepairProgress.Comparing comparing = repair.progress().comparing();
         JsonText json = new JsonText().beginObject();
-        json.field("antiEntropy", founded.state().compares() ? "on" : "awaits_feature_level");
+        json.field(
+                "antiEntropy",
+                founded.state().features().contains(Feature.ANTI_ENTROPY) ? "on" : "awaits_feature_level");
         json.field("comparisons", comparing.comparisons());
         json.field("differingSlots", comparing.differingSlots());
         json.field("oldestDifferenceMs", comparing.oldestMs());

@@ -117,7 +117,7 @@ final class KeyExchange implements ReplySink {
         achieved(written.achieved(), response);
         response.putHeader(ZONES, Integer.toString(written.achieved().zones()));
         response.putHeader(DURABILITY, written.achieved().durability() == Durability.FSYNC ? "fsync" : "os");
-        response.putHeader(SLOPPY, "false");
+        response.putHeader(SLOPPY, String.valueOf(written.achieved().repair() == Achieved.Repair.HINTED));
         boolean puts = operation instanceof Operation.Put;
         if (puts) {
             response.putHeader(ETAG, Etag.of(written.digest()));

@@ -1,6 +1,8 @@
 package dev.kvorum.server.node;
 
 import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.lane.RepairLimits;
 import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.node.Lanes;
 import dev.kvorum.core.node.Replication;
@@ -16,12 +18,15 @@ final class LaneMachines {
 
     private LaneMachines() {}
 
-    static List<Replication> of(NodeId self, Lanes lanes, RepairConfig repair) {
-        ReplicationConfig config = ReplicationConfig.standard().withRepairBytesPerSecond(repair.repairBytesPerSecond());
+    static List<Replication> of(NodeId self, Lanes lanes, RepairConfig repair, List<Note> horizons) {
+        var limits = new RepairLimits(
+                repair.repairBytesPerSecond(), repair.hintBytes(), repair.hintMs(), repair.removeAfterMs());
+        ReplicationConfig config = ReplicationConfig.standard().with(limits);
         SplittableRandom seeds = new SplittableRandom(new SecureRandom().nextLong());
         List<Replication> machines = new ArrayList<>();
         for (int lane = 0; lane < lanes.count(); lane++) {
             machines.add(new Replication(self, config, new Lane(lane, lanes.count()), seeds.split()));
+            machines.getLast().restore(horizons);
         }
         return machines;
     }

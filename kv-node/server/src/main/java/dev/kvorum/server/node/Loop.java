@@ -3,8 +3,6 @@ package dev.kvorum.server.node;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationInput;
-import dev.kvorum.core.lane.ReplicationInput.LoadFailed;
-import dev.kvorum.core.lane.ReplicationInput.Loaded;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.node.LaneLoop;
@@ -19,13 +17,10 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.version.KvObject;
-import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.storage.NodeStorage;
-import dev.kvorum.storage.Read;
 import dev.kvorum.storage.cache.ObjectCache;
 import dev.kvorum.storage.commit.CommitListener;
 import io.vertx.core.Context;
@@ -267,7 +262,9 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
             case ReplicationEffect.Reply ignored -> {} // LaneLoop calls answer()
             case ReplicationEffect.Store write -> store().submit(write);
             case ReplicationEffect.Overwritten ignored -> {}
-            case ReplicationEffect.Load(long loadId, Key key) -> load(loadId, key);
+            case ReplicationEffect.Load(long loadId, Key key) -> store().load(loadId, key);
+            case ReplicationEffect.WriteNotes write -> store().notes.write(write);
+            case ReplicationEffect.ReadNotes read -> store().notes.read(read);
             case ReplicationEffect.Scan scan -> store().scan(scan, this::step);
             case ReplicationEffect.ReadHashes read -> step(store().hashes(read));
             case ReplicationEffect.Rehash rehash -> store().rehash(rehash, this::step);
@@ -290,41 +287,7 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
         }
     }
 
-    private void load(long loadId, Key key) {
-        switch (store().read(key)) {
-            case Read.Found(byte[] value) -> loaded(loadId, value);
-            case Read.Absent() -> step(new Loaded(loadId, KvObject.ABSENT));
-            case Read.NeedsIo() -> store().readBlocking(key).onComplete(read -> onReadBlocking(loadId, read.result()));
-            case Read.Damaged ignored -> loadFailed(loadId);
-            case Read.Closed() -> step(new LoadFailed(loadId));
-        }
-    }
-
-    private void onReadBlocking(long loadId, @Nullable Read read) {
-        if (read instanceof Read.Found(byte[] value)) {
-            loaded(loadId, value);
-        } else if (read instanceof Read.Absent) {
-            step(new Loaded(loadId, KvObject.ABSENT));
-        } else {
-            loadFailed(loadId);
-        }
-    }
-
-    /** An object that does not match its own checksum is damaged; reporting the key as absent would hide the loss. */
-    private void loaded(long loadId, byte[] value) {
-        KvObject object;
-        try {
-            object = KvObject.decode(value);
-        } catch (MalformedException damaged) {
-            LOG.error("a stored object is damaged: {}", damaged.getMessage());
-            loadFailed(loadId);
-            return;
-        }
-        step(new Loaded(loadId, object));
-    }
-
-    private void loadFailed(long loadId) {
-        step(new LoadFailed(loadId));
+    void onStoreTrouble() {
         node.onStoreTrouble();
     }
 

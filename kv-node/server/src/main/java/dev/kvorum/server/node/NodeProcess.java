@@ -1,5 +1,6 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.node.Lanes;
 import dev.kvorum.core.node.LoopInput;
@@ -60,6 +61,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private volatile NodeStanding standing;
     private volatile boolean fenced;
     private volatile @Nullable NodeStorage storage;
+    private volatile List<Note> horizons = List.of();
     private volatile @Nullable HomeScan homeScan;
     private volatile @Nullable Founded founded;
     private volatile @Nullable Identity identity;
@@ -124,6 +126,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private Future<Void> begin(StoreOpening.Opened found) {
         NodeStorage opened = found.storage();
         storage = opened;
+        horizons = found.horizons();
         tell(new NodeInput.Opened(found.standing()));
         homeScan = new HomeScan(vertx, opened, this::isHome);
         identity = new Identity(opened.identity().nodeId(), opened.identity().volumeId());
@@ -187,7 +190,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
             return;
         }
         control.begin(introduction.membershipConfig(), introduction.member(), first.ring());
-        List<Replication> machines = LaneMachines.of(introduction.id(), lanes, config.repair());
+        List<Replication> machines = LaneMachines.of(introduction.id(), lanes, config.repair(), horizons);
         List<Future<Void>> begun = new ArrayList<>();
         for (Loop loop : loops) {
             begun.add(Contexts.on(loop.context(), () -> {
@@ -231,7 +234,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         step(input);
     }
 
-    private NodeStorage store() {
+    NodeStorage store() {
         return Objects.requireNonNull(storage, "no store yet");
     }
 

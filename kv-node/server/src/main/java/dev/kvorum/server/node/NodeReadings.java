@@ -2,6 +2,7 @@ package dev.kvorum.server.node;
 
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.node.Replication;
+import dev.kvorum.core.removal.Obstacle;
 import dev.kvorum.core.repair.RepairProgress;
 import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.door.Reading;
@@ -9,6 +10,7 @@ import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.StorageMetrics;
 import dev.kvorum.storage.commit.CommitStats;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
@@ -36,6 +38,8 @@ final class NodeReadings {
                 founded == null ? 0 : founded.ring().epoch());
         all.addReplication(loops);
         all.addRepair(new Repairs(loops).progress());
+        all.addHintsAndRemoval(
+                loops.stream().flatMap(loop -> loop.machines().stream()).toList());
         all.addLinks(links);
         if (store != null) {
             all.addStorage(store.metrics());
@@ -61,8 +65,8 @@ final class NodeReadings {
         add("operations_in_flight", "Client requests on their way in this node.", sum(loops, Loop::operationsInFlight));
         add(
                 "replica_hints",
-                "Keys of which another replica lacks the last write, and gets it when it can be reached.",
-                sum(loops, loop -> loop.sum(Replication::hints)));
+                "Writes that this node keeps for replicas that missed them.",
+                sum(loops, loop -> loop.sum(machine -> machine.hints().size())));
         add(
                 "replica_pending_stores",
                 "Objects handed to the store and not durable yet.",
@@ -79,6 +83,24 @@ final class NodeReadings {
         add("copy_shards_left", "Shards that this node has yet to copy from other replicas.", copying.shardsLeft());
         add("copy_keys_total", "Objects received for copies of whole shards.", copying.keys());
         add("copy_bytes_total", "Bytes of those objects and their keys.", copying.bytes());
+    }
+
+    private void addHintsAndRemoval(List<Replication> machines) {
+        add(
+                "replica_hint_bytes",
+                "Size of the hints on the disk.",
+                machines.stream().mapToLong(machine -> machine.hints().bytes()).sum());
+        List<Obstacle> obstacles = machines.stream()
+                .flatMap(machine -> machine.removalObstacles().stream())
+                .toList();
+        for (Obstacle reason : Obstacle.values()) {
+            readings.add(Reading.of(
+                    "removal_blocked_shards",
+                    "Shards whose deleted and expired keys cannot be removed now.",
+                    "reason",
+                    reason.name().toLowerCase(Locale.ROOT),
+                    Collections.frequency(obstacles, reason)));
+        }
     }
 
     private void addLinks(PeerLinks links) {

@@ -3,6 +3,8 @@ package dev.kvorum.server.node;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationInput.HashesRead;
+import dev.kvorum.core.lane.ReplicationInput.LoadFailed;
+import dev.kvorum.core.lane.ReplicationInput.Loaded;
 import dev.kvorum.core.lane.ReplicationInput.Rehashed;
 import dev.kvorum.core.lane.ReplicationInput.ScanFailed;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
@@ -11,6 +13,7 @@ import dev.kvorum.core.lane.ReplicationMessage.End;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.PageLimits;
 import dev.kvorum.storage.Read;
@@ -28,12 +31,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads and writes objects for the replication machines of one event loop, through the loop's object cache and {@link
  * NodeStorage}.
  */
 final class StoreAccess {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreAccess.class);
 
     /**
      * At most 256 objects and 1 MiB in a page of a shard, because a page is sent to another node in one frame of at
@@ -45,6 +51,7 @@ final class StoreAccess {
     private final NodeStorage storage;
     private final ObjectCache cache;
     private final Loop loop;
+    final NoteAccess notes;
     private boolean waking;
 
     StoreAccess(Vertx vertx, NodeStorage storage, ObjectCache cache, Loop loop) {
@@ -52,6 +59,7 @@ final class StoreAccess {
         this.storage = storage;
         this.cache = cache;
         this.loop = loop;
+        this.notes = new NoteAccess(vertx, storage, loop, this::wakeSoon);
     }
 
     /**
@@ -60,13 +68,19 @@ final class StoreAccess {
     void submit(ReplicationEffect.Store write) {
         byte[] key = stored(write.key());
         byte[] value = write.object().encode();
-        var change = new Change.PutObject(key, value, write.hashChange());
+        Change change = write.object().isAbsent()
+                ? new Change.DeleteObject(key, write.hashChange())
+                : new Change.PutObject(key, value, write.hashChange());
         Submitted submitted = storage.queue(new WriteOp(change, durability(write), write.storeId(), loop));
         if (submitted != Submitted.ACCEPTED) {
             loop.take(new StoreFailed(write.storeId()));
             return;
         }
         cache.put(key, value);
+        wakeSoon();
+    }
+
+    private void wakeSoon() {
         if (!waking) {
             waking = true;
             loop.context().runOnContext(turnEnds -> wake());
@@ -90,7 +104,45 @@ final class StoreAccess {
         cache.clear();
     }
 
-    Read read(Key key) {
+    void load(long loadId, Key key) {
+        switch (read(key)) {
+            case Read.Found(byte[] value) -> loaded(loadId, value);
+            case Read.Absent() -> loop.take(new Loaded(loadId, KvObject.ABSENT));
+            case Read.NeedsIo() -> readBlocking(key).onComplete(read -> onReadBlocking(loadId, read.result()));
+            case Read.Damaged ignored -> loadFailed(loadId);
+            case Read.Closed() -> loop.take(new LoadFailed(loadId));
+        }
+    }
+
+    private void onReadBlocking(long loadId, @Nullable Read read) {
+        if (read instanceof Read.Found(byte[] value)) {
+            loaded(loadId, value);
+        } else if (read instanceof Read.Absent) {
+            loop.take(new Loaded(loadId, KvObject.ABSENT));
+        } else {
+            loadFailed(loadId);
+        }
+    }
+
+    /** An object that does not match its own checksum is damaged; reporting the key as absent would hide the loss. */
+    private void loaded(long loadId, byte[] value) {
+        KvObject object;
+        try {
+            object = KvObject.decode(value);
+        } catch (MalformedException damaged) {
+            LOG.error("a stored object is damaged: {}", damaged.getMessage());
+            loadFailed(loadId);
+            return;
+        }
+        loop.take(new Loaded(loadId, object));
+    }
+
+    private void loadFailed(long loadId) {
+        loop.take(new LoadFailed(loadId));
+        loop.onStoreTrouble();
+    }
+
+    private Read read(Key key) {
         byte[] stored = stored(key);
         byte[] cached = cache.get(stored);
         if (cached != null) {
@@ -99,7 +151,7 @@ final class StoreAccess {
         return kept(key, storage.get(key.slot(), key.bucket(), key.bytes()), cache.ticket(stored));
     }
 
-    Future<Read> readBlocking(Key key) {
+    private Future<Read> readBlocking(Key key) {
         byte[] stored = stored(key);
         int ticket = cache.ticket(stored);
         return Workers.call(vertx, () -> storage.getBlocking(key.slot(), key.bucket(), key.bytes()))

@@ -1,13 +1,19 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.ring.Slots;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.PageLimits;
 import dev.kvorum.storage.Recovery;
 import dev.kvorum.storage.StorageConfig;
+import dev.kvorum.storage.StoreNotes;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +36,7 @@ final class StoreOpening {
      *
      * @param standing whether this node's replicas may vote in reads, or have to be merged with others first
      */
-    record Opened(NodeStorage storage, Standing standing) {}
+    record Opened(NodeStorage storage, Standing standing, List<Note> horizons) {}
 
     /**
      * @param waits called with the reason each time the store cannot be opened yet
@@ -56,10 +62,10 @@ final class StoreOpening {
     private Future<Opened> judge(Recovery recovery) {
         LOG.info("store: {}", recovery.getClass().getSimpleName());
         return switch (recovery) {
-            case Recovery.Fresh(NodeStorage opened) -> Future.succeededFuture(new Opened(opened, Standing.VOTING));
-            case Recovery.Clean(NodeStorage opened) -> Future.succeededFuture(new Opened(opened, Standing.VOTING));
+            case Recovery.Fresh(NodeStorage opened) -> withHorizons(opened, Standing.VOTING);
+            case Recovery.Clean(NodeStorage opened) -> withHorizons(opened, Standing.VOTING);
             case Recovery.AfterKernelRestart(NodeStorage opened, long reached, long synced) ->
-                Future.succeededFuture(new Opened(opened, Standing.MERGING));
+                withHorizons(opened, Standing.MERGING);
             case Recovery.Amnesia amnesia -> {
                 LOG.error(
                         "{}: this volume is not to be believed; it is set aside, and the node comes back on a new one",
@@ -76,5 +82,21 @@ final class StoreOpening {
                 yield later.future();
             }
         };
+    }
+
+    /** Without the horizons of its shards a node might take deleted values back, so it does not begin without them. */
+    private Future<Opened> withHorizons(NodeStorage opened, Standing standing) {
+        return Workers.call(vertx, () -> new Opened(opened, standing, horizons(opened)))
+                .recover(failure -> judge(new Recovery.Unavailable(String.valueOf(failure.getMessage()))));
+    }
+
+    private static List<Note> horizons(NodeStorage opened) throws IOException {
+        try {
+            return new StoreNotes(opened)
+                    .read(Note.Range.of(Note.HORIZON), new PageLimits(Slots.COUNT, Long.MAX_VALUE));
+        } catch (IOException unreadable) {
+            opened.close();
+            throw unreadable;
+        }
     }
 }

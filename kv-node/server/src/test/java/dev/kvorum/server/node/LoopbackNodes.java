@@ -1,6 +1,7 @@
 package dev.kvorum.server.node;
 
 import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Level;
@@ -11,6 +12,10 @@ import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.ClusterControl;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** Whole nodes with real sockets and real stores, in this JVM, on loopback addresses of their own. */
 final class LoopbackNodes implements AutoCloseable {
@@ -32,6 +38,9 @@ final class LoopbackNodes implements AutoCloseable {
 
     /** Nodes of one cluster need not have equally many event loops; most tests have each kind. */
     private static final List<Integer> LOOPS = List.of(1, 3, 2);
+
+    /** Those of the bootstrap document. */
+    final List<BucketSettings> buckets = new ArrayList<>(List.of(BucketSettings.named("default")));
 
     private final Path directory;
     private final Map<String, String> variables;
@@ -135,6 +144,23 @@ final class LoopbackNodes implements AutoCloseable {
         return servers.get(node);
     }
 
+    Stream<Replication> machines(int node) {
+        return server(node).process().loops().stream().flatMap(loop -> loop.machines().stream());
+    }
+
+    /** A request to a path below {@code /v1/buckets/}. A PUT writes the text "value". */
+    HttpResponse<String> http(int node, String method, String path, String... headers) {
+        var request = HttpRequest.newBuilder(URI.create("http://" + host(node) + ":8080/v1/buckets/" + path))
+                .method(method, HttpRequest.BodyPublishers.ofString(method.equals("PUT") ? "value" : ""));
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            return client.send(
+                    (headers.length == 0 ? request : request.headers(headers)).build(),
+                    HttpResponse.BodyHandlers.ofString());
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
     Bootstrap document(String clusterId) {
         List<RingNode> nodes = new ArrayList<>();
         List<NodeId> voters = new ArrayList<>();
@@ -146,16 +172,7 @@ final class LoopbackNodes implements AutoCloseable {
                     id, "node-" + node, "zone-" + node % 3, 1, host(node), new Ports(8080, 6379, 7600, 7601, 9600)));
         }
         return new Bootstrap(
-                clusterId,
-                1,
-                64,
-                3,
-                Level.QUORUM,
-                Level.QUORUM,
-                Bootstrap.Durability.FSYNC,
-                nodes,
-                voters,
-                List.of(BucketSettings.named("default")));
+                clusterId, 1, 64, 3, Level.QUORUM, Level.QUORUM, Bootstrap.Durability.FSYNC, nodes, voters, buckets);
     }
 
     ClusterControl.Founding found(int node, Bootstrap document) throws Exception {

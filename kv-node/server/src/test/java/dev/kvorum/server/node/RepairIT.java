@@ -22,6 +22,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,7 @@ class RepairIT {
 
     @Test
     void nodeFetchesExactlyTheWritesAndDeletesThatNobodyRemembersForIt() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory);
+        try (LoopbackNodes nodes = new LoopbackNodes(directory, Map.of("KVORUM_HINT_BYTES", "0"));
                 HttpClient client = HttpClient.newHttpClient()) {
             found(nodes);
             write(nodes, key -> List.of("SET", name(key), "old"));
@@ -96,7 +97,7 @@ class RepairIT {
         public void failed(long[] ids, int count, Throwable cause) {}
     }
 
-    private static void found(LoopbackNodes nodes) throws Exception {
+    static void found(LoopbackNodes nodes) throws Exception {
         nodes.foundAll();
         for (int node = 0; node < 3; node++) {
             awaitShown(nodes, node, "\"antiEntropy\":\"on\"");

@@ -7,6 +7,7 @@ import dev.kvorum.core.authority.NodeEntry;
 import dev.kvorum.core.authority.NodeState;
 import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.door.ClusterControl.Founding;
 import java.io.IOException;
@@ -65,9 +66,9 @@ class VolumesIT {
 
             awaitRebuilt(nodes, LOST);
             LoopbackNodes.awaitTrue(
-                    "the progress shows each key from two replicas",
+                    "the progress shows each key once",
                     () -> RepairIT.ask(nodes.host(LOST), "GET", "transitions")
-                            .contains("\"shardsDone\":64,\"shardsLeft\":0,\"keys\":120,"));
+                            .contains("\"shardsDone\":64,\"shardsLeft\":0,\"keys\":60,"));
             assertItHas(nodes, "before");
         }
     }
@@ -126,7 +127,7 @@ class VolumesIT {
         }
         LoopbackNodes.awaitTrue(
                 "the cluster uses all that this build knows",
-                () -> AuthorityIT.view(nodes, 0).state().compares());
+                () -> AuthorityIT.view(nodes, 0).state().features().contains(Feature.ANTI_ENTROPY));
         return nodes.document("it");
     }
 

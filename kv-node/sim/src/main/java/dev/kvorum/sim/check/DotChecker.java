@@ -1,5 +1,6 @@
 package dev.kvorum.sim.check;
 
+import java.util.HashSet;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.Change;
 import dev.kvorum.core.request.ClientReply;
@@ -7,6 +8,7 @@ import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Dot;
+import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.version.Version;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that what clients are told about their writes is true (I1 to I6, I14 to I16). Every write has a unique
@@ -44,6 +47,16 @@ public final class DotChecker {
          */
         int write(Key key);
 
+        /** Whether hints may count towards W for this key, and its home may overwrite it without reading enough replicas. */
+        default boolean isSloppy(Key key) {
+            return false;
+        }
+
+        /** The highest horizon that any node has had for the key's shard. */
+        default long horizonMs(Key key) {
+            return 0;
+        }
+
         /** How many nodes have lost unsynced data since this virtual time. */
         int lostSince(long us);
 
@@ -67,6 +80,10 @@ public final class DotChecker {
 
     private final int factor;
     private final Terms terms;
+
+    /** What reads showed of fewer replicas than W was then. W may have fallen since. */
+    private final Set<Promise> belowW = new HashSet<>();
+
     private final Map<Key, KeyLedger> ledgers = new LinkedHashMap<>();
     private final TreeSet<Key> unsyncedKeys = new TreeSet<>(java.util.Comparator.comparing(Key::toString));
 
@@ -95,13 +112,27 @@ public final class DotChecker {
      */
     public boolean onStored(Key key, KvObject object, long homeSinceUs, int homeWrite) {
         KeyLedger ledger = ledger(key);
+        ledger.removed.requireStillGone(object, () -> terms.horizonMs(key));
         List<Issued> issued = ledger.meet(object);
         for (Issued fresh : issued) {
-            if (fresh.replacesAll()) {
+            if (fresh.replacesAll() && (fresh.isChange() || !terms.isSloppy(key))) {
                 requireTakenOver(key, fresh, homeSinceUs, homeWrite);
             }
         }
         return !issued.isEmpty();
+    }
+
+    /** Called when a node removes a key from its disk. From now on nothing has to cover the writes of this object.
+     *
+     * @param clocksMs the latest time that any clock has shown so far
+     */
+    public void onRemoved(Key key, KvObject object, long clocksMs) {
+        ledger(key).removed.add(object, clocksMs);
+    }
+
+    /** The object of this key that a node removed last; null if none was. */
+    public @Nullable KvObject lastRemoved(Key key) {
+        return ledger(key).removed.last;
     }
 
     private void requireTakenOver(Key key, Issued fresh, long homeSinceUs, int homeWrite) {
@@ -109,7 +140,7 @@ public final class DotChecker {
         for (Promise promise : ledger(key).promises()) {
             if (promise.madeUs() < homeSinceUs
                     && promise.holders() >= homeWrite
-                    && !fresh.claim().covers(promise.version())
+                    && !ledger(key).removed.with(fresh.claim()).covers(promise.version())
                     && !isVoid(key, promise)) {
                 throw new Violation(
                         "I4: " + fresh + " does not replace " + promise + ", promised before its home took over");
@@ -128,20 +159,30 @@ public final class DotChecker {
             requireTold(attempt, modify, reply, written.sibling);
         }
         Violation.unless(
-                !terms.nothingFails() || !attempt.goesByState() || written.knowsAllBefore(),
+                !terms.nothingFails() || !attempt.goesByState() || written.knowsAllBefore(ledger.removed),
                 "I16: %s was made without knowing all that was made before, while nothing failed",
                 written);
         var levels = attempt.request().levels();
         requireAchieved(attempt, reply.achieved(), levels.write());
         if (levels.write() >= terms.write(attempt.key())) {
-            Promise promise =
-                    new Promise(promised(attempt, reply, dot), reply.achieved().replicas(), nowUs, attempt.startedUs());
+            Promise promise = new Promise(
+                    promised(attempt, reply, dot), holders(attempt, reply.achieved()), nowUs, attempt.startedUs());
             ledger.promise(promise);
             ledger.owe(dot, promise);
             if (attempt.request().operation() instanceof Operation.Add && 2 * levels.write() > factor) {
                 requireNewCount(attempt, Values.countOf(written.sibling.value()), promise);
             }
         }
+    }
+
+    /** How many replicas are sure to hold the write. Hints may be dropped. */
+    private int holders(Attempt attempt, Achieved achieved) {
+        boolean isHinted = achieved.repair() == Achieved.Repair.HINTED;
+        Violation.unless(
+                !isHinted || (terms.isSloppy(attempt.key()) && attempt.isUnconditional()),
+                "I5: hints were counted for %s",
+                attempt);
+        return isHinted ? 1 : achieved.replicas();
     }
 
     /** No two clients may be given the same number, unless the first write was lost and a person accepted that. */
@@ -232,21 +273,30 @@ public final class DotChecker {
         ledger.recognize(object);
         Version context = attempt.request().context();
         Violation.unless(
-                context == null || object.version().covers(context),
+                context == null || ledger.removed.shownBy(object).covers(context) || mayBeForgotten(attempt),
                 "I6: %s was shown %s, which does not cover its context %s",
                 attempt,
                 object,
                 context);
         int asked = attempt.request().levels().read();
-        requireCovered(attempt, ledger, object.version(), asked);
+        requireCovered(attempt, ledger, ledger.removed.shownBy(object), asked);
         if (reply.achieved().repair() == Achieved.Repair.NONE_NEEDED) {
             requireAchieved(attempt, reply.achieved(), asked);
             Promise promise = new Promise(object.version(), reply.achieved().replicas(), nowUs, attempt.startedUs());
             ledger.promise(promise);
+            if (promise.holders() < terms.write(attempt.key())) {
+                belowW.add(promise);
+            }
             for (Sibling sibling : object.siblings()) {
                 ledger.owe(sibling.dot(), promise);
             }
         }
+    }
+
+    /** Before the horizon, a replica cannot tell a write that was removed from one whose only copies were lost. */
+    private boolean mayBeForgotten(Attempt read) {
+        boolean mayBeLost = terms.volumeLostUs() > 0 || (unsyncedKeys.contains(read.key()) && terms.lostSince(0) > 0);
+        return mayBeLost && Hlc.millis(read.request().contextHlc()) < terms.horizonMs(read.key());
     }
 
     private void requireCovered(Attempt read, KeyLedger ledger, Version shown, int replicasRead) {
@@ -286,7 +336,7 @@ public final class DotChecker {
      */
     private boolean isVoid(Key key, Promise promise) {
         // A value that a client was shown before W replicas held it may have been on a lost volume only.
-        boolean isGone = promise.holders() < terms.write(key) && promise.sinceUs() < terms.volumeLostUs();
+        boolean isGone = (promise.holders() < terms.write(key) || belowW.contains(promise)) && promise.sinceUs() < terms.volumeLostUs();
         if (isGone || promise.sinceUs() < terms.excusedUntilUs(key)) {
             return true;
         }

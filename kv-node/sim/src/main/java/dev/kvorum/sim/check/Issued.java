@@ -43,8 +43,8 @@ final class Issued {
         return claim;
     }
 
-    boolean knowsAllBefore() {
-        return claim.covers(before);
+    boolean knowsAllBefore(Removed removed) {
+        return removed.with(claim).covers(before);
     }
 
     /**

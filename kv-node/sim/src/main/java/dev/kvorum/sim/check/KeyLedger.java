@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyLedger {
 
+    final Removed removed = new Removed();
     private final List<Promise> promises = new ArrayList<>();
     private final TreeMap<Dot, Promise> owed = new TreeMap<>();
     private final TreeMap<Long, Attempt> attempts = new TreeMap<>();
@@ -118,6 +119,7 @@ final class KeyLedger {
 
     /** Records the dots of an object that a node stores. Returns the writes whose dots were never seen before. */
     List<Issued> meet(KvObject object) {
+
         List<Issued> fresh = new ArrayList<>(1);
         for (Sibling sibling : object.siblings()) {
             Issued known = issued.get(sibling.dot());
@@ -249,8 +251,8 @@ final class KeyLedger {
      * replaced, and so on.
      */
     Set<Dot> accountedFor(KvObject object) {
-        TreeSet<Dot> accounted = new TreeSet<>();
-        ArrayDeque<Dot> next = new ArrayDeque<>();
+        TreeSet<Dot> accounted = new TreeSet<>(removed.dots);
+        ArrayDeque<Dot> next = new ArrayDeque<>(removed.dots);
         for (Sibling sibling : object.siblings()) {
             accounted.add(sibling.dot());
             next.add(sibling.dot());

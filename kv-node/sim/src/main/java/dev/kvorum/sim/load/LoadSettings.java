@@ -15,6 +15,7 @@ package dev.kvorum.sim.load;
  * @param again what a client does when a request fails
  * @param buckets number of buckets over which the keys are spread; with more than one, a request asks for the bucket's
  *     R and W as the node that gets the request knows them
+ * @param deletesPerMille share of requests that are plain deletions, besides those among all other requests
  */
 public record LoadSettings(
         int clients,
@@ -25,7 +26,8 @@ public record LoadSettings(
         int oddLevelsPerMille,
         int largePerMille,
         Again again,
-        int buckets) {
+        int buckets,
+        int deletesPerMille) {
 
     /** When and where a client sends a failed request again. */
     public enum Again {

@@ -66,6 +66,9 @@ final class Requests {
         if (key.equals(counter)) {
             return blind(key, dice.chance(250) ? new Operation.Read() : new Operation.Add(1));
         }
+        if (settings.deletesPerMille() > 0 && dice.chance(settings.deletesPerMille())) {
+            return blind(key, new Operation.Delete(Condition.NONE));
+        }
         if (dice.chance(100)) {
             return blind(key, new Operation.Append(Values.of(number, Values.LEAST_BYTES)));
         }

@@ -18,8 +18,8 @@ public final class Draw {
         if (scenario == Scenario.COLD || scenario == Scenario.MOVES) {
             return oneAtATime(scenario, flaws, dice);
         }
-        if (scenario == Scenario.ROWS) {
-            return rows(flaws, dice);
+        if (scenario == Scenario.ROWS || scenario == Scenario.HINTS || scenario == Scenario.REPAIR) {
+            return rows(scenario, flaws, dice);
         }
         WorldSettings world = world(scenario, flaws, dice);
         EnumSet<Fault> faults = faults(scenario, dice);
@@ -53,15 +53,15 @@ public final class Draw {
                 flaws);
         int clients = dice.between(2, 8);
         var load = new LoadSettings(
-                clients, dice.of(4, 12, 24), 0, 2_000 * clients / 60, 2_000, 0, 50, LoadSettings.Again.PATIENTLY, 1);
+                clients, dice.of(4, 12, 24), 0, 2_000 * clients / 60, 2_000, 0, 50, LoadSettings.Again.PATIENTLY, 1, 0);
         return new RunSettings(world, load, scenario.faults(), 1_000, dice.between(8_000, 20_000));
     }
 
     /**
-     * Settings for the scenario {@link Scenario#ROWS}. R + W is always above N. Otherwise a read need not see an
+     * Settings for the scenarios in which replicas lack data. R + W is always above N. Otherwise a read need not see an
      * acknowledged write, and there is nothing to check.
      */
-    private static RunSettings rows(WorldSettings.Flaws flaws, Dice dice) {
+    private static RunSettings rows(Scenario scenario, WorldSettings.Flaws flaws, Dice dice) {
         int factor = dice.of(2, 3, 3, 3, 3, 3, 4, 5);
         int write = dice.chance(700) ? factor / 2 + 1 : dice.between(1, factor);
         int least = factor - write + 1;
@@ -79,12 +79,20 @@ public final class Draw {
                 disk(dice),
                 new WorldSettings.Clocks(0, 0),
                 flaws);
-        EnumSet<Fault> faults = faults(Scenario.ROWS, dice);
-        faults.add(Fault.NEW_VOLUME);
-        return new RunSettings(world, rowsLoad(dice), faults, dice.of(300, 1_000, 2_000), dice.between(4_000, 14_000));
+        return rows(scenario, world, dice);
     }
 
-    private static LoadSettings rowsLoad(Dice dice) {
+    private static RunSettings rows(Scenario scenario, WorldSettings world, Dice dice) {
+        EnumSet<Fault> faults = faults(scenario, dice);
+        if (scenario != Scenario.HINTS) {
+            faults.add(Fault.NEW_VOLUME);
+        }
+
+        return new RunSettings(
+                world, rowsLoad(scenario, dice), faults, dice.of(300, 1_000, 2_000), dice.between(4_000, 14_000));
+    }
+
+    private static LoadSettings rowsLoad(Scenario scenario, Dice dice) {
         int clients = dice.between(2, 8);
         return new LoadSettings(
                 clients,
@@ -95,7 +103,8 @@ public final class Draw {
                 0,
                 dice.of(0, 50),
                 LoadSettings.Again.AT_ONCE,
-                dice.of(1, 2, 3));
+                scenario == Scenario.HINTS ? 1 : dice.of(1, 2, 3),
+                scenario == Scenario.ROWS ? 0 : 300);
     }
 
     private static WorldSettings world(Scenario scenario, WorldSettings.Flaws flaws, Dice dice) {
@@ -140,7 +149,7 @@ public final class Draw {
     private static NetworkSettings network(Scenario scenario, Dice dice) {
         return switch (scenario) {
             case CALM, CONSENSUS, ADVERSARY, AUTHORITY, CRASH, RESTART, COLD, DISK, CLOCK, MOVES -> SOUND;
-            case PARTITION, PAUSE, FENCING, ROWS -> dice.chance(500) ? SOUND : poor(dice);
+            case PARTITION, PAUSE, FENCING, ROWS, HINTS, REPAIR -> dice.chance(500) ? SOUND : poor(dice);
             case SWARM -> dice.chance(300) ? SOUND : poor(dice);
         };
     }
@@ -173,7 +182,8 @@ public final class Draw {
                 dice.of(0, 100, 500),
                 dice.of(0, 50, 500),
                 LoadSettings.Again.AT_ONCE,
-                1);
+                1,
+                0);
     }
 
     /**
@@ -182,7 +192,8 @@ public final class Draw {
      */
     private static EnumSet<Fault> faults(Scenario scenario, Dice dice) {
         EnumSet<Fault> faults = scenario.faults();
-        int leftOutPerMille = scenario == Scenario.SWARM ? dice.of(200, 500, 800) : dice.of(0, 300);
+        int leftOutPerMille =
+                scenario == Scenario.SWARM || scenario == Scenario.REPAIR ? dice.of(200, 500, 800) : dice.of(0, 300);
         for (Fault fault : scenario.faults()) {
             if (faults.size() > 1 && dice.chance(leftOutPerMille)) {
                 faults.remove(fault);

@@ -10,6 +10,10 @@ import java.util.Locale;
  * the authority's rules. In {@link #MOVES} nothing fails, but nodes restart in an orderly way, so that others take over
  * the coordination of writes.
  *
+ * <p>{@link #HINTS} and {@link #REPAIR} have nodes outside the replica sets, and clients that delete much. In the first,
+ * nodes are away for a while. The second has lost volumes together with all other faults. Every fourth seed of
+ * {@link #SWARM} runs it.
+ *
  * <p>The last three have faults of their own and simulate no cluster with client data: {@link #CONSENSUS} and {@link
  * #ADVERSARY} simulate one Raft group, {@link #AUTHORITY} the authority of a cluster.
  */
@@ -26,6 +30,8 @@ public enum Scenario {
     SWARM,
     ROWS,
     MOVES,
+    HINTS,
+    REPAIR,
     CONSENSUS,
     ADVERSARY,
     AUTHORITY;
@@ -44,6 +50,8 @@ public enum Scenario {
             case FENCING -> EnumSet.of(Fault.NEW_ENTRY, Fault.CLOG, Fault.KILL, Fault.BREAK_LINK);
             case SWARM -> EnumSet.range(Fault.KILL, Fault.NEW_ENTRY);
             case ROWS -> rows();
+            case HINTS -> EnumSet.of(Fault.KILL, Fault.PAUSE, Fault.SPLIT, Fault.BREAK_LINK, Fault.SLOW_DISK);
+            case REPAIR -> EnumSet.complementOf(EnumSet.of(Fault.WIPE, Fault.NEW_ENTRY, Fault.STOP));
             case MOVES -> EnumSet.of(Fault.STOP);
         };
     }
@@ -62,10 +70,10 @@ public enum Scenario {
         return faults;
     }
 
-    /** The scenarios with client data, except {@link #ROWS} and {@link #MOVES}. */
+    /** The scenarios with client data, except those with settings of their own. */
     public static List<Scenario> ofData() {
         List<Scenario> all = new ArrayList<>(List.of(values()));
-        all.removeAll(List.of(ROWS, MOVES, CONSENSUS, ADVERSARY, AUTHORITY));
+        all.removeAll(List.of(ROWS, MOVES, HINTS, REPAIR, CONSENSUS, ADVERSARY, AUTHORITY));
         return all;
     }
 

@@ -4,6 +4,7 @@ import dev.kvorum.core.lane.HashTree;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -36,11 +37,15 @@ public final class Contents {
     }
 
     void put(Key key, byte[] object, long hashChange) {
-        byte[] former = objects.put(key, object);
+        byte[] former = isRemoval(object) ? objects.remove(key) : objects.put(key, object);
         tree.apply(key.slot(), hashChange);
         if (!hasGaps && hashChange != (hash(key, former) ^ hash(key, object))) {
             wrongChanges++;
         }
+    }
+
+    private static boolean isRemoval(byte[] object) {
+        return Arrays.equals(object, KvObject.ABSENT.encode());
     }
 
     void onWriteFailed() {
@@ -51,6 +56,7 @@ public final class Contents {
     void become(Map<Key, byte[]> kept) {
         objects.clear();
         objects.putAll(kept);
+        objects.values().removeIf(Contents::isRemoval);
         tree = new HashTree();
         objects.forEach((key, object) -> tree.apply(key.slot(), hash(key, object)));
     }

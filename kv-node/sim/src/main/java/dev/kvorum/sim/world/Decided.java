@@ -27,7 +27,7 @@ public record Decided(
     }
 
     ReplicationInput told(Healing healing) {
-        return new ReplicationInput.RingChanged(ring, buckets, rows, unsettled, healing.compares());
+        return new ReplicationInput.RingChanged(ring, buckets, rows, unsettled, healing.features());
     }
 
     /** The replicas of the shard that are complete, which means that they lack no data. */

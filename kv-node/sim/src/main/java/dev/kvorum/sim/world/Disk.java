@@ -3,6 +3,7 @@ package dev.kvorum.sim.world;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.shard.Horizons;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ public final class Disk {
 
     final Ailments ailments = new Ailments();
 
+    final Notes notes;
     private final Node node;
     private final DiskSettings settings;
     private final Dice dice;
@@ -55,11 +57,26 @@ public final class Disk {
         this.node = node;
         this.settings = settings;
         this.dice = dice;
+        this.notes = new Notes(node, this, 4 * settings.pageObjects());
     }
 
     /** Everything that can be read from the disk now, synced or not, in the order of keys on disk. */
     public SequencedMap<Key, byte[]> contents() {
         return Collections.unmodifiableSequencedMap(visible.objects);
+    }
+
+    /** Whether a hint with this object was ever durable here. */
+    public boolean hasHadHint(KvObject object) {
+        return notes.hasHad(object.encode());
+    }
+
+    /** The highest horizons that were ever handed to this disk. */
+    public Horizons horizons() {
+        return notes.highest;
+    }
+
+    public boolean hasHints() {
+        return notes.hasHints();
     }
 
     public Contents visible() {
@@ -68,6 +85,15 @@ public final class Disk {
 
     byte @Nullable [] read(Key key) {
         return visible.objects.get(key);
+    }
+
+    /** The object that the key will have when all queued writes are done. */
+    public KvObject newest(Key key) {
+        byte[] newest = read(key);
+        for (Write write : queue) {
+            newest = write.key().equals(key) ? write.object() : newest;
+        }
+        return newest == null ? KvObject.ABSENT : KvObject.decode(newest);
     }
 
     /** Whether the object would survive a power failure, or a newer one that covers it. */
@@ -187,7 +213,7 @@ public final class Disk {
         }
     }
 
-    private long syncUs() {
+    long syncUs() {
         return dice.between((long) settings.syncLeastUs(), settings.syncMostUs()) * ailments.slowness;
     }
 
@@ -247,7 +273,7 @@ public final class Disk {
         }
     }
 
-    private void sync() {
+    void sync() {
         unsynced.forEach(write -> durable.put(write.key(), write.object()));
         unsynced.clear();
     }
@@ -268,7 +294,6 @@ public final class Disk {
 
     /** Called when the host loses power, and with it all writes that were not synced. */
     void onPowerLost() {
-        unsynced.clear();
         forgetUnsynced();
     }
 
@@ -279,16 +304,21 @@ public final class Disk {
                 durable.put(write.key(), write.object());
             }
         }
-        unsynced.clear();
         forgetUnsynced();
     }
 
     void wipe() {
         durable.clear();
+        notes.wipe();
+        node.world().onDataLost();
         onPowerLost();
     }
 
     private void forgetUnsynced() {
+        if (!unsynced.isEmpty()) {
+            node.world().onDataLost();
+        }
+        unsynced.clear();
         queue.clear();
         busy = false;
         visible.become(durable);

@@ -163,6 +163,8 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             case ReplicationEffect.Overwritten(Key key, KvObject object) -> witness(key, object);
             case ReplicationEffect.Load(long loadId, Key key) -> load(loadId, key);
             case ReplicationEffect.Scan scan -> node.later(node.disk().readUs() + 20, () -> scan(scan));
+            case ReplicationEffect.WriteNotes write -> node.disk().notes.write(write, this::step);
+            case ReplicationEffect.ReadNotes read -> node.disk().notes.read(read, this::step);
             case ReplicationEffect.ReadHashes read -> readHashes(read);
             case ReplicationEffect.Rehash rehash -> node.later(node.disk().readUs() + 20, () -> rehash(rehash));
             case ReplicationEffect.RingBehind(var ahead, int shard, long epoch) ->
@@ -190,7 +192,11 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     // ---- disk
 
     private void store(ReplicationEffect.Store store) {
-        witness(store.key(), store.object());
+        if (store.object().isAbsent()) {
+            world.witness().onRemove(node, store.key(), node.disk().newest(store.key()));
+        } else {
+            witness(store.key(), store.object());
+        }
         world.tell(node, () -> "store " + store.storeId() + " " + store.key() + " = " + store.object());
         node.disk()
                 .submit(new Disk.Write(

@@ -246,12 +246,9 @@ public final class Node implements Victim {
         disk.onOpened();
         serving = true;
         rows.onBegin();
-        List<Replication> machines = new ArrayList<>();
-        for (int lane = 0; lane < lanes.count(); lane++) {
-            machines.add(new Replication(id(), world.replicationConfig(), new Lane(lane, lanes.count()), luck(lane)));
-        }
+
         for (int number = 0; number < lanes.loops(); number++) {
-            loops.add(new Loop(this, world, number, lanes, machines::get));
+            loops.add(new Loop(this, world, number, lanes, this::machine));
         }
         gossiper = new Gossiper(this, world, dice.splitSource());
         loops.forEach(Loop::begin);
@@ -261,8 +258,12 @@ public final class Node implements Victim {
         later(dice.chance(200) ? dice.between(0L, 500_000L) : 0, shell::join);
     }
 
-    private SplittableRandom luck(int lane) {
-        return has(ShellFlaw.ACTOR_SURVIVES_RESTART) ? new SplittableRandom(firstLuck + lane) : dice.splitSource();
+    private Replication machine(int lane) {
+        SplittableRandom luck =
+                has(ShellFlaw.ACTOR_SURVIVES_RESTART) ? new SplittableRandom(firstLuck + lane) : dice.splitSource();
+        var machine = new Replication(id(), world.replicationConfig(), new Lane(lane, lanes.count()), luck);
+        machine.restore(disk.notes.horizons());
+        return machine;
     }
 
     // ---- drains, crashes and lost volumes
@@ -352,6 +353,7 @@ public final class Node implements Victim {
     }
 
     private void end() {
+        world.onEnded(machines());
         life.end();
         serving = false;
         shell = new StandingShell(this, lanes.count());

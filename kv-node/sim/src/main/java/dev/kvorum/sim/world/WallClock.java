@@ -10,9 +10,11 @@ public final class WallClock {
 
     private final int driftPerMillion;
     private long offsetMs;
+    private long mostOffsetMs;
 
     private WallClock(long offsetMs, int driftPerMillion) {
         this.offsetMs = offsetMs;
+        this.mostOffsetMs = Math.max(0, offsetMs);
         this.driftPerMillion = driftPerMillion;
     }
 
@@ -26,8 +28,19 @@ public final class WallClock {
         return STARTED_MS + nowMs + offsetMs + nowMs * driftPerMillion / 1_000_000;
     }
 
+    /** No node can have derived a later time from this clock so far. */
+    public long latestMs(long nowMs) {
+        return STARTED_MS + nowMs + mostOffsetMs + nowMs * Math.abs(driftPerMillion) / 1_000_000 + 1;
+    }
+
+    /** The true time. */
+    public static long trueMs(long nowMs) {
+        return STARTED_MS + nowMs;
+    }
+
     public void jump(long byMs) {
         offsetMs += byMs;
+        mostOffsetMs = Math.max(mostOffsetMs, offsetMs);
     }
 
     /** Sets the clock to the true time, as a time daemon would. */

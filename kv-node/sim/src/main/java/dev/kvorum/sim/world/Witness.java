@@ -20,6 +20,9 @@ public interface Witness {
      */
     void onStore(Node node, Key key, KvObject object, long homeSinceUs);
 
+    /** Called when a replication state machine removes a key, which had this object. */
+    void onRemove(Node node, Key key, KvObject object);
+
     /** Called when a replication state machine answers a request. */
     void onReply(Node node, ClientReply reply);
 

@@ -2,6 +2,7 @@ package dev.kvorum.sim.world;
 
 import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Bootstrap;
@@ -39,6 +40,7 @@ public final class World {
     private final TreeMap<NodeId, Integer> indexes = new TreeMap<>();
     private final TreeMap<String, Integer> hosts = new TreeMap<>();
     private final EnumMap<Event, Integer> counts = new EnumMap<>(Event.class);
+    private boolean mayLackHints;
 
     public World(WorldSettings settings, Healing healing, Luck luck, Trail trail, Witness witness) {
         this.healing = healing;
@@ -46,7 +48,7 @@ public final class World {
         this.trail = trail;
         this.witness = witness;
         this.network = new Network(settings.network(), settings.nodes(), luck.network());
-        this.document = document(settings);
+        this.document = document(settings, healing);
         this.founding = Ring.of(document);
         for (RingNode node : founding.nodes()) {
             indexes.put(node.id(), indexes.size());
@@ -57,7 +59,7 @@ public final class World {
         }
     }
 
-    private static Bootstrap document(WorldSettings settings) {
+    private static Bootstrap document(WorldSettings settings, Healing healing) {
         List<RingNode> nodes = new ArrayList<>();
         for (int i = 0; i < settings.nodes(); i++) {
             String zone = "zone-" + i % settings.zones();
@@ -69,7 +71,7 @@ public final class World {
                 BucketSettings.Conflict.SIBLINGS,
                 Level.exactly(settings.read()),
                 Level.exactly(settings.write()),
-                false);
+                healing.sloppy());
         return new Bootstrap(
                 "simulated",
                 1,
@@ -117,6 +119,22 @@ public final class World {
         return counts.getOrDefault(event, 0);
     }
 
+    /** Whether a crash may have come between a write and its hints, so that hints alone need not make replicas equal. */
+    public boolean mayLackHints() {
+        return mayLackHints || count(Event.HINT_DROPPED) > 0 || count(Event.ACTOR_RENEWED) > 0;
+    }
+
+    void onEnded(List<Replication> machines) {
+        mayLackHints |= machines.stream()
+                .anyMatch(machine -> machine.operationsInFlight() > 0
+                        || machine.pendingStores() > 0
+                        || !machine.hints().areDurable());
+    }
+
+    void onDataLost() {
+        mayLackHints = true;
+    }
+
     Witness witness() {
         return witness;
     }
@@ -144,8 +162,7 @@ public final class World {
                 standard.holdMs(),
                 settings.settledKeys(),
                 standard.maxOperations(),
-                healing == Healing.ANTI_ENTROPY ? 0 : standard.hintedKeys(),
-                standard.repairBytesPerSecond(),
+                healing.limits(),
                 settings.flaws().replicationFlaws());
     }
 

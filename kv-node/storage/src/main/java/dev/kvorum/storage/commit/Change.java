@@ -28,6 +28,14 @@ public sealed interface Change {
         }
     }
 
+    /** Removes an object, and takes it out of the hash of its slot. */
+    record DeleteObject(byte[] key, long hashChange) implements Change {
+        @Override
+        public int sizeBytes() {
+            return key.length;
+        }
+    }
+
     /** Removes {@code key}; no error when it is absent. */
     record Delete(Family family, byte[] key) implements Change {
         @Override

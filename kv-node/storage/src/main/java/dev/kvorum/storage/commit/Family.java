@@ -11,13 +11,13 @@ import java.util.Locale;
 public enum Family {
     /** Objects, by slot, bucket and key. */
     DATA,
-    /** Reserved for writes that a node keeps for another one that is away. */
+    /** The notes of the replication machines: hints for nodes that are away, and the horizons of shards. */
     HINTS,
     /** Log entries, votes and applied state of Raft groups. */
     RAFT,
     /** What the node knows of itself and of its cluster, and the number of the last batch. */
     META,
-    /** Reserved for checkpoints of the hash trees that replicas will compare in the background. */
+    /** The hash tree that replicas compare in the background. */
     TREE;
 
     /** Whether this release has a family of that name. */

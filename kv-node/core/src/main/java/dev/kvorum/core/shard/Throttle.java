@@ -1,11 +1,11 @@
-package dev.kvorum.core.repair;
+package dev.kvorum.core.shard;
 
 /**
  * Paces the repair work of one lane. The lane keeps to its share of the node's limit in bytes per second. While it
  * serves clients, it also rests after each page for longer than the page took. A page takes longer when a disk, a
  * processor or the network is busy, so repair slows down whichever of them is short.
  */
-final class Throttle {
+public final class Throttle {
 
     private static final int REST_FACTOR = 4;
 
@@ -27,21 +27,21 @@ final class Throttle {
         this.bytesPerSecond = bytesPerSecond;
     }
 
-    void onClientWork(long nowMs) {
+    public void onClientWork(long nowMs) {
         clientsUntilMs = nowMs + CLIENTS_MS;
     }
 
-    boolean hasClients(long nowMs) {
+    public boolean hasClients(long nowMs) {
         return nowMs < clientsUntilMs;
     }
 
     /** Whether the next page may be begun. */
-    boolean isOpen(long nowMs) {
+    public boolean isOpen(long nowMs) {
         return nowMs >= restsUntilMs && nowMs * 1_000 >= paidUntilUs;
     }
 
     /** Called when a page is done. Its time counts against the limit, or a page and the wait for it would add up. */
-    void spend(long bytes, long begunMs, long nowMs) {
+    public void spend(long bytes, long begunMs, long nowMs) {
         paidUntilUs = Math.max(paidUntilUs, (begunMs - BURST_MS) * 1_000) + bytes * 1_000_000 / bytesPerSecond;
         if (bytes > 0 && hasClients(nowMs)) {
             restsUntilMs = nowMs + Math.min(MOST_REST_MS, REST_FACTOR * (nowMs - begunMs));

@@ -1,4 +1,4 @@
-package dev.kvorum.core.repair;
+package dev.kvorum.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

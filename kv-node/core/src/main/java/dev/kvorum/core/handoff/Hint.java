@@ -1,0 +1,51 @@
+package dev.kvorum.core.handoff;
+
+import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+
+/**
+ * A write that this node keeps for a replica. As a note, its name is: kind, lane, replica, time, process, number. So the
+ * hints for one replica lie together, the oldest first. The content is the key and the object.
+ *
+ * @param session of the process that wrote the hint
+ * @param object absent if this node is a replica itself, and sends what it has at the time
+ */
+record Hint(NodeId replica, long createdMs, long session, Key key, KvObject object) {
+    static Note.Range rangeOf(Lane lane) {
+        return Note.Range.of(Note.HINT, (byte) lane.number());
+    }
+
+    static Note.Range rangeOf(Lane lane, NodeId replica) {
+        return Note.Range.of(prefix(lane, replica).toBytes());
+    }
+
+    private static WireWriter prefix(Lane lane, NodeId replica) {
+        WireWriter name = new WireWriter().putByte(Note.HINT).putByte(lane.number());
+        replica.write(name);
+        return name;
+    }
+
+    Note toNote(Lane lane, long number) {
+        WireWriter name =
+                prefix(lane, replica).putLong(createdMs).putLong(session).putLong(number);
+        WireWriter content = new WireWriter();
+        key.write(content);
+        return new Note(name.toBytes(), content.putBytes(object.encode()).toBytes());
+    }
+
+    static Hint of(Note note) {
+        WireReader name = new WireReader(note.name(), 2, note.name().length - 2);
+        WireReader content = new WireReader(note.content());
+        return new Hint(
+                NodeId.read(name),
+                name.getLong(),
+                name.getLong(),
+                Key.read(content),
+                KvObject.decode(content.getBytes()));
+    }
+}

@@ -1,0 +1,19 @@
+package dev.kvorum.core.lane;
+
+/**
+ * The limits of what a node does in the background, for all its lanes together.
+ *
+ * @param bytesPerSecond the most that it copies, compares, checks and hands over
+ * @param hintBytes the most that it keeps for replicas that are away
+ * @param hintMs for how long it keeps that
+ * @param removeAfterMs how long a deleted or expired key stays on the disk at least
+ */
+public record RepairLimits(long bytesPerSecond, long hintBytes, long hintMs, long removeAfterMs) {
+    public static final RepairLimits STANDARD = new RepairLimits(100L << 20, 64L << 20, 10_800_000, 300_000);
+
+    public RepairLimits {
+        if (bytesPerSecond < 1 || hintBytes < 0 || hintMs < 1 || removeAfterMs < 1) {
+            throw new IllegalArgumentException("repair limits must be positive");
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package dev.kvorum.core.removal;
+
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationFlaw;
+import dev.kvorum.core.lane.ReplicationInput.Scanned;
+import dev.kvorum.core.lane.ReplicationMessage.DeadKey;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.ReplicationMessage.SweepDone;
+import dev.kvorum.core.lane.ReplicationMessage.SweepStep;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.shard.Surroundings;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One pass over a shard, led by its first replica. It reads the shard until it has a batch of dead keys, takes all
+ * replicas through the stages of {@link Steps} with it, and reads on.
+ */
+final class Sweep {
+    private static final int BATCH_KEYS = 1_024;
+
+    final int shard;
+    private final Surroundings here;
+    private final Steps own;
+    private final long horizonMs;
+    private final List<DeadKey> batch = new ArrayList<>();
+    private final List<NodeId> awaited = new ArrayList<>();
+    private SweepStep.Stage stage = SweepStep.Stage.CONFIRM;
+    private @Nullable Key after;
+    private boolean isRead;
+
+    /** The scan or step whose answers are awaited; 0 if there is none. */
+    long questionId;
+
+    long askedMs;
+    long readBytes;
+
+    /** From when on the first of the keys that stay is dead. */
+    long nextDeathMs = Long.MAX_VALUE;
+
+    Sweep(Surroundings here, Steps own, int shard, long horizonMs) {
+        this.here = here;
+        this.own = own;
+        this.shard = shard;
+        this.horizonMs = horizonMs;
+    }
+
+    boolean isDone() {
+        return isRead && questionId == 0;
+    }
+
+    void goOn() {
+        if (questionId == 0 && !isRead && here.throttle.isOpen(here.nowMs())) {
+            here.emit(new ReplicationEffect.Scan(nextQuestion(), SlotRange.of(here.ring(), shard), after));
+        }
+    }
+
+    private long nextQuestion() {
+        askedMs = here.nowMs();
+        questionId = here.nextId();
+        return questionId;
+    }
+
+    void onPage(Scanned page) {
+        long bytes = StoredObject.sizeBytes(page.objects());
+        here.throttle.spend(bytes, askedMs, here.nowMs());
+        questionId = 0;
+        readBytes += bytes;
+        after = page.cursor();
+        isRead = after == null;
+        for (StoredObject stored : page.objects()) {
+            long deadSinceMs = stored.object().deadSinceMs();
+            if (deadSinceMs <= horizonMs) {
+                batch.add(new DeadKey(stored.key(), stored.object().digest()));
+            } else {
+                nextDeathMs = Math.min(nextDeathMs, deadSinceMs);
+            }
+        }
+        if (batch.size() >= (isRead ? 1 : BATCH_KEYS)) {
+            ask(SweepStep.Stage.CONFIRM);
+        }
+    }
+
+    private void ask(SweepStep.Stage next) {
+        stage = next;
+        List<DeadKey> keys = next == SweepStep.Stage.FENCE ? List.of() : List.copyOf(batch);
+        var step = new SweepStep(nextQuestion(), here.entry(shard).epoch(), shard, next, horizonMs, keys);
+        awaited.addAll(here.entry(shard).replicas());
+        for (NodeId replica : List.copyOf(awaited)) {
+            if (replica.equals(here.self)) {
+                own.begin(here.self, step);
+            } else {
+                here.send(replica, step);
+            }
+        }
+    }
+
+    void onDone(NodeId replica, SweepDone done) {
+        if (!awaited.remove(replica)) {
+            return;
+        }
+        boolean narrows = stage == SweepStep.Stage.CONFIRM && !here.config.has(ReplicationFlaw.REMOVED_UNCONFIRMED);
+        if (narrows && batch.retainAll(new HashSet<>(done.held()))) {
+            nextDeathMs = horizonMs;
+        }
+        if (!awaited.isEmpty()) {
+            return;
+        }
+        if (batch.isEmpty() || stage == SweepStep.Stage.REMOVE) {
+            batch.clear();
+            questionId = 0;
+        } else {
+            boolean fences =
+                    stage == SweepStep.Stage.CONFIRM && !here.config.has(ReplicationFlaw.REMOVED_WITHOUT_FENCE);
+            ask(fences ? SweepStep.Stage.FENCE : SweepStep.Stage.REMOVE);
+        }
+    }
+}

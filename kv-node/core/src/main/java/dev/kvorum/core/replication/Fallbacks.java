@@ -1,0 +1,109 @@
+package dev.kvorum.core.replication;
+
+import dev.kvorum.core.lane.ReplicationFlaw;
+import dev.kvorum.core.lane.ReplicationMessage.KeepHint;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.Surroundings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Sends a write to a fallback for each replica that is away: the next live node of the preference list, which keeps it
+ * as a hint. In a sloppy bucket such a hint counts towards W while too few replicas are live.
+ */
+final class Fallbacks {
+    /** A node that was asked to keep a write for a replica. */
+    static final class StandIn {
+        final NodeId replica;
+        final NodeId fallback;
+        boolean isKept;
+
+        StandIn(NodeId replica, NodeId fallback) {
+            this.replica = replica;
+            this.fallback = fallback;
+        }
+    }
+
+    private final Surroundings here;
+
+    Fallbacks(Surroundings here) {
+        this.here = here;
+    }
+
+    /** Called when the write is sent, and when other nodes have become reachable or unreachable. */
+    void send(WriteOperation lead) {
+        List<StandIn> former = lead.standIns;
+        lead.standIns = choose(lead);
+        for (StandIn standIn : lead.standIns) {
+            if (!former.contains(standIn)) {
+                here.send(standIn.fallback, new KeepHint(lead.id, standIn.replica, lead.key(), lead.written));
+            }
+        }
+    }
+
+    /** Those that were asked already, and one for each further replica that is away. No node stands in for two. */
+    private List<StandIn> choose(WriteOperation write) {
+        if (here.ring().nodes().size() == here.ring().factor()) {
+            return write.standIns;
+        }
+        List<StandIn> chosen = new ArrayList<>(write.standIns);
+        chosen.removeIf(standIn -> !standIn.isKept && !here.view().isLive(standIn.fallback));
+        for (NodeId replica : here.table().row(write.shard).complete()) {
+            if (isAway(replica, write) && chosen.stream().noneMatch(other -> other.replica.equals(replica))) {
+                here.table().fallbacks(write.shard, replica).stream()
+                        .filter(here.view()::isLive)
+                        .filter(node -> chosen.stream().noneMatch(other -> other.fallback.equals(node)))
+                        .findFirst()
+                        .ifPresent(node -> chosen.add(new StandIn(replica, node)));
+            }
+        }
+        return chosen;
+    }
+
+    private boolean isAway(NodeId replica, WriteOperation write) {
+        return !replica.equals(here.self) && !here.view().isLive(replica) && !write.acked.contains(replica);
+    }
+
+    static void onKept(WriteOperation lead, NodeId fallback, NodeId replica) {
+        for (StandIn standIn : lead.standIns) {
+            standIn.isKept |= standIn.fallback.equals(fallback) && standIn.replica.equals(replica);
+        }
+    }
+
+    /** The replicas that hold the write, or will get it from a fallback. */
+    static List<NodeId> served(WriteOperation lead) {
+        if (lead.standIns.isEmpty()) {
+            return lead.acked;
+        }
+        List<NodeId> served = new ArrayList<>(lead.acked);
+        lead.standIns.stream().filter(standIn -> standIn.isKept).forEach(standIn -> served.add(standIn.replica));
+        return served;
+    }
+
+    /** A write that depends on the present value is never sloppy: two homes could both succeed with it. */
+    boolean isSloppy(WriteOperation write) {
+        return (here.table().isSloppy(write.key()) || here.config.has(ReplicationFlaw.HINTS_ALWAYS_COUNT))
+                && Mutations.isUnconditional(write.operation)
+                && here.live(here.entry(write.shard).replicas())
+                        < write.levels().write();
+    }
+
+    /** These replicas, and the fallbacks that would count for the others. */
+    List<NodeId> withReachable(List<NodeId> replicas, WriteOperation write) {
+        return isSloppy(write) ? with(replicas, choose(write).stream()) : replicas;
+    }
+
+    /** These replicas, and the fallbacks that count for the others. One replica must hold the write: hints are dropped. */
+    List<NodeId> withKept(List<NodeId> replicas, WriteOperation write) {
+        boolean counts =
+                isSloppy(write) && replicas.stream().anyMatch(here.table().row(write.shard)::isComplete);
+        return counts ? with(replicas, write.lead.standIns.stream().filter(standIn -> standIn.isKept)) : replicas;
+    }
+
+    private static List<NodeId> with(List<NodeId> replicas, Stream<StandIn> standIns) {
+        List<NodeId> nodes = new ArrayList<>(replicas);
+        standIns.filter(standIn -> !replicas.contains(standIn.replica)).forEach(standIn -> nodes.add(standIn.fallback));
+        return nodes;
+    }
+}

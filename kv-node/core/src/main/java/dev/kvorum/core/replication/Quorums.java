@@ -1,0 +1,70 @@
+package dev.kvorum.core.replication;
+
+import dev.kvorum.core.lane.ReplicationFlaw;
+import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.request.Levels;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.shard.Surroundings;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether enough nodes hold a write, or can be reached for it: W of them, in as many zones as asked. */
+final class Quorums {
+    private final Surroundings here;
+    private final Fallbacks fallbacks;
+
+    Quorums(Surroundings here) {
+        this.here = here;
+        this.fallbacks = new Fallbacks(here);
+    }
+
+    boolean canReach(WriteOperation write) {
+        Row row = here.table().row(write.shard);
+        List<NodeId> reachable = new ArrayList<>(3);
+        for (NodeId replica : row.replicas()) {
+            if (replica.equals(here.self) ? here.serves() : here.view().isOpen(replica)) {
+                reachable.add(replica);
+            }
+        }
+        Levels asked = write.levels();
+        return isStrict(row, reachable, asked) || isSloppy(reachable, fallbacks.withReachable(reachable, write), asked);
+    }
+
+    /** What to tell the client of a write that was sent; null while too few nodes hold it. */
+    @Nullable
+    Achieved achieved(WriteOperation write) {
+        WriteOperation lead = write.lead;
+        Levels asked = (here.config.has(ReplicationFlaw.GROUP_ANSWERED_AS_ITS_FIRST) ? lead : write).levels();
+        Row row = here.table().row(write.shard);
+        if (lead.acked.size() + lead.standIns.size() < asked.write() || row.epoch() < lead.countsFromEpoch) {
+            return null;
+        }
+        List<NodeId> holders = lead.holders(row.entry());
+        if (!row.isFoundOn(holders) && !here.config.has(ReplicationFlaw.HELD_BY_INCOMPLETE)) {
+            return null;
+        }
+        if (isStrict(row, holders, asked)) {
+            return here.achieved(holders, asked.durability(), row.entry(), Achieved.Repair.NONE_NEEDED);
+        }
+        List<NodeId> all = fallbacks.withKept(holders, write);
+        var said =
+                here.config.has(ReplicationFlaw.SLOPPY_UNSAID) ? Achieved.Repair.NONE_NEEDED : Achieved.Repair.HINTED;
+        return isSloppy(holders, all, asked) ? here.achieved(all, asked.durability(), row.entry(), said) : null;
+    }
+
+    private boolean isStrict(Row row, List<NodeId> replicas, Levels asked) {
+        return row.isEnoughToWrite(replicas, asked.write()) && hasZones(replicas, asked);
+    }
+
+    private boolean isSloppy(List<NodeId> replicas, List<NodeId> withFallbacks, Levels asked) {
+        return replicas.size() < asked.write()
+                && withFallbacks.size() >= asked.write()
+                && hasZones(withFallbacks, asked);
+    }
+
+    private boolean hasZones(List<NodeId> nodes, Levels asked) {
+        return asked.zones() == 1 || here.table().zones(nodes) >= asked.zones();
+    }
+}

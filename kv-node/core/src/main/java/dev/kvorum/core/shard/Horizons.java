@@ -1,0 +1,68 @@
+package dev.kvorum.core.shard;
+
+import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.version.Hlc;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.Arrays;
+
+/**
+ * For each shard, the time before which deleted and expired keys may have been removed. Without its tombstone, a replica
+ * cannot tell a deleted value from one that it has missed. So it refuses an unknown value from before the horizon, unless
+ * it has just asked another replica for it. A horizon only rises, and is on the disk before anything is removed.
+ */
+public final class Horizons {
+    private long[] horizonsMs = new long[0];
+    private long[] announcedMs = new long[0];
+
+    /** In milliseconds since 1970; 0 while nothing of the shard was removed. */
+    public long ms(int shard) {
+        return shard < horizonsMs.length ? horizonsMs[shard] : 0;
+    }
+
+    /** A timestamp that new writes must exceed, or other replicas would refuse them. */
+    public long leastHlc(int shard) {
+        return shard < announcedMs.length ? Hlc.next(announcedMs[shard], -1) : 0;
+    }
+
+    /** Called when other replicas may soon have this horizon. */
+    public void announce(int shard, long horizonMs) {
+        if (shard >= announcedMs.length) {
+            announcedMs = Arrays.copyOf(announcedMs, 2 * shard + 1);
+            horizonsMs = Arrays.copyOf(horizonsMs, announcedMs.length);
+        }
+        announcedMs[shard] = Math.max(announcedMs[shard], horizonMs);
+    }
+
+    /** Raises the horizon at once. Returns the note that the caller must write. */
+    public Note raise(int shard, long horizonMs) {
+        announce(shard, horizonMs);
+        horizonsMs[shard] = Math.max(horizonsMs[shard], horizonMs);
+        return new Note(
+                new WireWriter().putByte(Note.HORIZON).putShort(shard).toBytes(),
+                new WireWriter().putLong(horizonsMs[shard]).toBytes());
+    }
+
+    /** Takes a note that an earlier process wrote. */
+    public void restore(Note note) {
+        raise(new WireReader(note.name(), 1, Short.BYTES).getShort(), new WireReader(note.content()).getLong());
+    }
+
+    /** Whether merging the incoming object might bring back a value whose tombstone is removed. */
+    boolean mayRevive(int shard, KvObject local, KvObject incoming) {
+        long horizonMs = ms(shard);
+        if (horizonMs == 0) {
+            return false;
+        }
+        for (Sibling sibling : incoming.siblings()) {
+            if (Hlc.millis(sibling.hlc()) < horizonMs
+                    && sibling.isLive(horizonMs)
+                    && !local.version().covers(sibling.dot())) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

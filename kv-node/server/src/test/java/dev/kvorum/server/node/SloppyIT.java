@@ -1,0 +1,73 @@
+package dev.kvorum.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Level;
+import dev.kvorum.core.ring.Ring;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Five nodes, of which two replicas of a key are away. */
+class SloppyIT {
+    @TempDir
+    Path directory;
+
+    @Test
+    void hintCountsOnlyInASloppyBucketAndReachesItsReplicaWithoutTheHome() throws Exception {
+        try (LoopbackNodes nodes = new LoopbackNodes(directory, Map.of(), 5)) {
+            List<Integer> preference = found(nodes);
+            int home = preference.get(0);
+            assertThat(sloppyHeader(nodes, home, "carts/keys/before")).contains("false");
+            nodes.stop(preference.get(1));
+            nodes.stop(preference.get(2));
+
+            assertThat(nodes.http(home, "PUT", "default/keys/k").statusCode()).isEqualTo(503);
+            assertThat(nodes.http(home, "PUT", "carts/keys/k", "If-None-Match", "*")
+                            .statusCode())
+                    .isEqualTo(503);
+            assertThat(sloppyHeader(nodes, home, "carts/keys/k")).contains("true");
+
+            nodes.stop(home);
+            nodes.restart(preference.get(3));
+            nodes.restart(preference.get(4));
+            nodes.startAgain(preference.get(1));
+            nodes.startAgain(preference.get(2));
+            LoopbackNodes.awaitTrue(
+                    "the replicas have the write",
+                    () -> nodes.http(preference.get(1), "GET", "carts/keys/k?r=1")
+                            .body()
+                            .equals("value"));
+        }
+    }
+
+    /** Returns the numbers of the nodes in the preference list of the key. */
+    private static List<Integer> found(LoopbackNodes nodes) throws Exception {
+        nodes.buckets.add(new BucketSettings(
+                "carts",
+                BucketSettings.Mode.QUORUM,
+                BucketSettings.Conflict.SIBLINGS,
+                Level.QUORUM,
+                Level.QUORUM,
+                true));
+        RepairIT.found(nodes);
+        nodes.awaitFirstHomes();
+        Ring ring = Objects.requireNonNull(nodes.server(0).process().founded()).ring();
+        return ring.preferenceList(ring.shardOf(new byte[] {'k'})).stream()
+                .map(id -> Objects.requireNonNull(ring.node(id)).name())
+                .map(name -> Integer.parseInt(name.substring("node-".length())))
+                .toList();
+    }
+
+    private static Optional<String> sloppyHeader(LoopbackNodes nodes, int node, String path) {
+        HttpResponse<String> answer = nodes.http(node, "PUT", path);
+        assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 204);
+        return answer.headers().firstValue("Kvorum-Sloppy");
+    }
+}

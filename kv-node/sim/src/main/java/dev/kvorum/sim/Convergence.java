@@ -1,0 +1,114 @@
+package dev.kvorum.sim;
+
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Durability;
+import dev.kvorum.core.request.Levels;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.sim.check.DotChecker;
+import dev.kvorum.sim.check.Violation;
+import dev.kvorum.sim.course.Patience;
+import dev.kvorum.sim.world.Dice;
+import dev.kvorum.sim.world.Disk;
+import dev.kvorum.sim.world.Node;
+import dev.kvorum.sim.world.WallClock;
+import dev.kvorum.sim.world.World;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The part of a {@link Recovery} that the nodes must do by themselves. Nobody reads, because a read would repair its key. */
+final class Convergence {
+    private static final long STEP_US = 250_000;
+
+    private final World world;
+    private final List<Key> keys;
+    private final Function<Key, List<Node>> voters;
+    private final Patience patience;
+
+    Convergence(World world, List<Key> keys, Function<Key, List<Node>> voters, Patience patience) {
+        this.world = world;
+        this.keys = keys;
+        this.voters = voters;
+        this.patience = patience;
+    }
+
+    /** Anti-entropy makes replicas equal after any fault. Hints alone do, unless a fault has cost one (I9). */
+    void awaitEqual(Dice dice) {
+        if (world.healing().has(Feature.ANTI_ENTROPY)) {
+            awaitAntiEntropy(dice);
+        } else if (world.nodes().stream().noneMatch(node -> node.machines().isEmpty())) {
+            keys.forEach(key -> patience.until(
+                    "hints have made the replicas of " + key + " equal",
+                    STEP_US,
+                    () -> world.mayLackHints() || areEqual(key)));
+        }
+    }
+
+    /** Sometimes a hash is made wrong first. */
+    private void awaitAntiEntropy(Dice dice) {
+        if (dice.chance(50)) {
+            dice.pick(world.nodes()).disk().visible().spoil(dice.pick(keys).slot());
+        }
+        for (Key key : keys) {
+            patience.until("anti-entropy has made the replicas of " + key + " equal", STEP_US, () -> areEqual(key));
+        }
+        for (Node node : world.nodes()) {
+            if (node.disk().visible().wrongChanges() > 0) {
+                throw new Violation("tree: a write of " + node + " changed the hash tree wrongly");
+            }
+        }
+    }
+
+    private boolean areEqual(Key key) {
+        List<Node> nodes = voters.apply(key);
+        return nodes.stream().map(Node::disk).allMatch(disk -> {
+            Disk first = nodes.getFirst().disk();
+            return Arrays.equals(disk.contents().get(key), first.contents().get(key))
+                    && disk.visible().tree().leaf(key.slot())
+                            == first.visible().tree().leaf(key.slot());
+        });
+    }
+
+    /** With all nodes back, no hint stays (I8), and no key that is dead by now. */
+    void awaitCleanDisks(DotChecker checker) {
+        patience.until(
+                "no hints are left (I8)",
+                STEP_US,
+                () -> world.nodes().stream().noneMatch(node -> node.disk().hasHints()));
+        long nowMs = WallClock.trueMs(world.schedule().nowMs());
+        for (Key key : world.healing().has(Feature.REMOVAL) ? keys : List.<Key>of()) {
+            patience.until(
+                    key + " is removed",
+                    STEP_US,
+                    () -> voters.apply(key).stream()
+                            .allMatch(node -> node.disk().newest(key).deadSinceMs() > nowMs));
+            if (checker.lastRemoved(key) instanceof KvObject removed) {
+                awaitRead(key, removed);
+            }
+        }
+    }
+
+    /** A client that saw the tombstone can still read with that context. */
+    private void awaitRead(Key key, KvObject removed) {
+        var read = new ClientRequest(
+                key,
+                new Operation.Read(),
+                new Levels(1, 1, Durability.FSYNC, 1),
+                removed.version(),
+                removed.highestHlc(),
+                200);
+        for (Node node : voters.apply(key)) {
+            List<@Nullable ClientReply> replies = new ArrayList<>();
+            patience.until(node + " reads " + key + " with a context from before its removal", 10_000, () -> {
+                node.submit(read, replies::add);
+                return replies.stream().anyMatch(ClientReply.Value.class::isInstance);
+            });
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.kvorum.sim.check;
+
+import dev.kvorum.core.version.Dot;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Version;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** What nodes have removed of one key. Checks that it was dead, and that nothing which it replaced comes back (I7). */
+final class Removed {
+    /** The tombstones and expired values themselves. They may come back, and be removed again. */
+    final TreeSet<Dot> dots = new TreeSet<>();
+
+    private Version version = Version.EMPTY;
+    private long deadSinceMs;
+
+    @Nullable
+    KvObject last;
+
+    void add(KvObject object, long clocksMs) {
+        deadSinceMs = Math.max(deadSinceMs, clocksMs);
+        Violation.unless(
+                object.isAbsent() || object.deadSinceMs() <= clocksMs, "I7: %s is removed but not dead", object);
+        object.siblings().forEach(sibling -> dots.add(sibling.dot()));
+        version = version.merge(object.version());
+        last = object;
+    }
+
+    /** A value that expired before the horizon may come back: it is a tombstone. */
+    void requireStillGone(KvObject stored, LongSupplier horizonMs) {
+        if (revives(stored)) {
+            deadSinceMs = Math.max(deadSinceMs, horizonMs.getAsLong());
+        }
+        Violation.unless(!revives(stored), "I7: %s is back after %s was removed", stored, version);
+    }
+
+    private boolean revives(KvObject object) {
+        return !version.isEmpty()
+                && object.siblings().stream()
+                        .anyMatch(sibling -> version.covers(sibling.dot()) && sibling.isLive(deadSinceMs));
+    }
+
+    Version with(Version known) {
+        return known.merge(version);
+    }
+
+    /** The writes that an answer takes into account. If it shows no deleted value, the removed ones are among them. */
+    Version shownBy(KvObject object) {
+        return revives(object) ? object.version() : with(object.version());
+    }
+}

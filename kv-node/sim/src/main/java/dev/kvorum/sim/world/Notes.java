@@ -1,0 +1,81 @@
+package dev.kvorum.sim.world;
+
+import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationInput.NotesFailed;
+import dev.kvorum.core.lane.ReplicationInput.NotesRead;
+import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
+import dev.kvorum.core.lane.ReplicationInput.OfNotes;
+import dev.kvorum.core.shard.Horizons;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The notes on a simulated disk. A write takes effect, and is durable, some time before its machine hears of it. */
+final class Notes {
+    private final Node node;
+    private final Disk disk;
+    private final int pageNotes;
+    private final TreeMap<byte[], byte[]> kept = new TreeMap<>(Arrays::compareUnsigned);
+    private final List<Note> written = new ArrayList<>();
+    final Horizons highest = new Horizons();
+    private long busyUntilUs;
+
+    Notes(Node node, Disk disk, int pageNotes) {
+        this.node = node;
+        this.disk = disk;
+        this.pageNotes = pageNotes;
+    }
+
+    void write(ReplicationEffect.WriteNotes write, Consumer<OfNotes> out) {
+        write.notes().stream().filter(note -> note.name()[0] == Note.HORIZON).forEach(highest::restore);
+        long nowUs = node.world().schedule().nowUs();
+        busyUntilUs = Math.max(busyUntilUs, nowUs + disk.syncUs());
+        node.later(busyUntilUs - nowUs, () -> {
+            if (disk.ailments.full || disk.ailments.broken) {
+                out.accept(new NotesFailed(write.id()));
+                return;
+            }
+            disk.sync();
+            written.addAll(write.notes());
+            write.notes()
+                    .forEach(note -> kept.compute(
+                            note.name(), (name, former) -> note.content().length == 0 ? null : note.content()));
+            node.later(200, () -> out.accept(new NotesWritten(write.id())));
+        });
+    }
+
+    void read(ReplicationEffect.ReadNotes read, Consumer<OfNotes> out) {
+        OfNotes answer = disk.failsRead()
+                ? new NotesFailed(read.id())
+                : new NotesRead(read.id(), in(read.range()).limit(pageNotes).toList());
+        node.later(disk.readUs() + 20, () -> out.accept(answer));
+    }
+
+    List<Note> horizons() {
+        return in(Note.Range.of(Note.HORIZON)).toList();
+    }
+
+    boolean hasHad(byte[] end) {
+        return written.reversed().stream()
+                .map(Note::content)
+                .anyMatch(content -> content.length >= end.length
+                        && Arrays.equals(content, content.length - end.length, content.length, end, 0, end.length));
+    }
+
+    boolean hasHints() {
+        return in(Note.Range.of(Note.HINT)).findAny().isPresent();
+    }
+
+    private Stream<Note> in(Note.Range range) {
+        return kept.subMap(range.from(), range.to()).entrySet().stream()
+                .map(note -> new Note(note.getKey(), note.getValue()));
+    }
+
+    void wipe() {
+        kept.clear();
+    }
+}
