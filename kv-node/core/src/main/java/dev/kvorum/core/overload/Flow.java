@@ -1,0 +1,65 @@
+package dev.kvorum.core.overload;
+
+/**
+ * Measures how fast the queue of requests empties. Waiting times follow from Little's law, as the size of the queue
+ * divided by that rate, so no single request has to be timed.
+ */
+final class Flow {
+
+    /** Admitted requests may always wait this long. A shorter queue would make the batches for the disk too small. */
+    private static final long LEAST_TARGET_US = 20_000;
+
+    private static final long MOST_TARGET_US = 250_000;
+
+    private long queuedBytes;
+    private long answeredBytes;
+    private long queuedByteMs;
+    private long bytesPerSecond;
+    private long usualUs;
+
+    long queuedBytes() {
+        return queuedBytes;
+    }
+
+    void add(long bytes) {
+        queuedBytes += bytes;
+    }
+
+    void countAnswered(long bytes) {
+        answeredBytes += bytes;
+    }
+
+    void pass(long ms) {
+        queuedByteMs += queuedBytes * ms;
+    }
+
+    /**
+     * Takes the mean latency of this window as normal for the cluster's network and disks. The estimate rises slowly,
+     * because the window may be the first of an overload.
+     */
+    void learnLatency() {
+        if (answeredBytes > 0 && !takesLongerThan(MOST_TARGET_US / 1_000)) {
+            long meanUs = Math.min(MOST_TARGET_US, queuedByteMs * 1_000 / answeredBytes);
+            usualUs = usualUs == 0 ? meanUs : usualUs + (meanUs - usualUs) / (meanUs > usualUs ? 256 : 4);
+        }
+    }
+
+    void endWindow(long lengthMs) {
+        bytesPerSecond += (answeredBytes * 1_000 / lengthMs - bytesPerSecond) / 4;
+        answeredBytes = 0;
+        queuedByteMs = 0;
+    }
+
+    /** Whether the queue needs more than this time to empty at the present rate. */
+    boolean takesLongerThan(long ms) {
+        return queuedBytes > bytesPerSecond * ms / 1_000;
+    }
+
+    /**
+     * The size of a queue in which requests take twice their usual time. As a limit, it grows while admitted requests
+     * are faster than that, and shrinks while they are slower.
+     */
+    long targetBytes() {
+        return bytesPerSecond * Math.clamp(2 * usualUs, LEAST_TARGET_US, MOST_TARGET_US) / 1_000_000;
+    }
+}

@@ -1,0 +1,188 @@
+package dev.kvorum.core.overload;
+
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Outcome;
+
+/**
+ * Admits or refuses the client requests of one event loop. Normally it admits all, because a burst or the failure of
+ * another node makes a long queue that soon empties by itself. When many clients wait and the queue is full or stays
+ * slow, the gate sheds load: it keeps the queue short and refuses the rest at once.
+ *
+ * <p>Used only by the thread of its loop. Other threads may read the figures, and may see slightly old values.
+ */
+public final class Gate {
+
+    /** What a request counts beside its key and value, for the objects and messages that it causes. */
+    public static final int REQUEST_BYTES = 1_024;
+
+    /**
+     * Shedding ends after this time at the latest. A few clients that retry at once cause as many refusals as a real
+     * overload, and only an open gate shows the difference.
+     */
+    public static final int SHEDDING_MS = 8_000;
+
+    /** For this time after shedding, a quarter of the clients and half of the slowness start it again at once. */
+    public static final int WARY_MS = 2_000;
+
+    /** The answer to a request that was not admitted. RESP has no field for the time, so the detail repeats it. */
+    public static final Failed REFUSAL =
+            new Failed(ErrorCode.OVERLOADED, Outcome.NOT_APPLIED, "too many requests wait; retry after 200 ms", 200);
+
+    private static final int WINDOW_MS = 100;
+
+    /** A queue is slow if it needs this long to empty: half of a request's default timeout. */
+    private static final int SLOW_MS = 1_000;
+
+    /** For how many windows a queue may be slow. They last longer than requests wait for a node that has failed. */
+    private static final int PATIENCE_WINDOWS = 30;
+
+    /** Shedding ends early if less than a tenth of the clients were refused in this many windows. */
+    private static final int REVIEW_WINDOWS = 10;
+
+    private final GateConfig config;
+    private final Flow flow = new Flow();
+    private long clockMs;
+    private long windowSinceMs;
+    private long sheddingUntilMs;
+    private int clients;
+    private int slowWindows;
+    private int windowsSinceReview;
+    private long askedSinceReview;
+    private long refusedAtReview;
+    private long refused;
+
+    public Gate(GateConfig config, long nowMs) {
+        this.config = config;
+        this.clockMs = nowMs;
+        this.windowSinceMs = nowMs;
+        this.sheddingUntilMs = nowMs - WARY_MS;
+    }
+
+    /** How many bytes of the queue a request takes until it is answered. */
+    public static int bytesOf(byte[] key, Operation operation) {
+        if (operation instanceof Operation.Put put) {
+            return REQUEST_BYTES + key.length + put.value().length;
+        }
+        return REQUEST_BYTES + key.length + (operation instanceof Operation.Append append ? append.tail().length : 0);
+    }
+
+    /** The clients that wait for answers. */
+    public int clients() {
+        return clients;
+    }
+
+    public long queuedBytes() {
+        return flow.queuedBytes();
+    }
+
+    /** How often a client was refused. */
+    public long refused() {
+        return refused;
+    }
+
+    public boolean isShedding(long nowMs) {
+        return nowMs < sheddingUntilMs || (refused > 0 && config.has(GateFlaw.SHEDDING_NEVER_ENDS));
+    }
+
+    /** The size of the queue from which on clients can be refused. */
+    public long limitBytes(long nowMs) {
+        return isShedding(nowMs)
+                ? Math.clamp(flow.targetBytes(), config.leastBytes(), config.pipelineBytes())
+                : config.queueBytes();
+    }
+
+    /** Decides about a client that waits for nothing yet. */
+    boolean admits(long nowMs) {
+        advance(nowMs);
+        if (!isShedding(clockMs) && isOverloaded()) {
+            sheddingUntilMs = clockMs + SHEDDING_MS;
+            beginReview();
+        }
+        askedSinceReview++;
+        boolean refuses = isAboveTightLimit();
+        refused += refuses ? 1 : 0;
+        return !refuses;
+    }
+
+    /** Whether a client whose requests take this many bytes must wait for an answer before it adds another. */
+    boolean holdsBack(long ownBytes) {
+        // Each pipeline keeps a small share. Otherwise one huge command would reduce all others to single requests.
+        boolean exceedsShare =
+                queuedBytes() >= config.pipelineBytes() && ownBytes >= config.pipelineBytes() / config.clients();
+        return exceedsShare || isCrowded() || isAboveTightLimit();
+    }
+
+    boolean isLong() {
+        return queuedBytes() >= config.pipelineBytes() / 4;
+    }
+
+    private boolean isCrowded() {
+        return clients > config.clients() && queuedBytes() >= config.pipelineBytes();
+    }
+
+    /** The bytes of one client have changed. */
+    void resize(long fromBytes, long toBytes) {
+        flow.add(toBytes - fromBytes);
+        if (fromBytes == 0 && toBytes > 0) {
+            clients++;
+        } else if (fromBytes > 0 && toBytes == 0 && !config.has(GateFlaw.ANSWERED_CLIENT_COUNTS)) {
+            clients--;
+        }
+    }
+
+    void onAnswered(long nowMs, int carriedOutBytes) {
+        advance(nowMs);
+        flow.countAnswered(carriedOutBytes);
+    }
+
+    private boolean isAboveTightLimit() {
+        return isShedding(clockMs) && queuedBytes() >= limitBytes(clockMs);
+    }
+
+    private boolean isOverloaded() {
+        boolean isFull = queuedBytes() >= config.queueBytes() && !config.has(GateFlaw.BYTES_UNBOUNDED);
+        if (clients >= config.clients() && (isFull || slowWindows >= PATIENCE_WINDOWS)) {
+            return true;
+        }
+        return isWary() && 4 * clients >= config.clients() && flow.takesLongerThan(SLOW_MS / 2);
+    }
+
+    private boolean isWary() {
+        return clockMs < sheddingUntilMs + WARY_MS;
+    }
+
+    /** A pause of the loop counts as one window, however long it was, so it cannot start shedding by itself. */
+    private void advance(long nowMs) {
+        if (nowMs > clockMs) {
+            flow.pass(nowMs - clockMs);
+            clockMs = nowMs;
+            if (nowMs - windowSinceMs >= WINDOW_MS) {
+                endWindow();
+            }
+        }
+    }
+
+    private void endWindow() {
+        boolean many = clients >= config.clients();
+        if (!isWary()) {
+            flow.learnLatency();
+        }
+        flow.endWindow(clockMs - windowSinceMs);
+        windowSinceMs = clockMs;
+        slowWindows = many && flow.takesLongerThan(SLOW_MS) ? slowWindows + 1 : 0;
+        if (isShedding(clockMs) && ++windowsSinceReview == REVIEW_WINDOWS) {
+            if (10 * (refused - refusedAtReview) < askedSinceReview) {
+                sheddingUntilMs = clockMs;
+            }
+            beginReview();
+        }
+    }
+
+    private void beginReview() {
+        windowsSinceReview = 0;
+        askedSinceReview = 0;
+        refusedAtReview = refused;
+    }
+}
