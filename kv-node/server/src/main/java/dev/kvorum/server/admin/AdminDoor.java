@@ -32,9 +32,10 @@ public final class AdminDoor {
      */
     public record Node(NodeView view, ClusterControl control, AuthorityControl authority) {
 
-        private List<Reading> figures() {
+        private List<Reading> figures(Metrics metrics) {
             List<Reading> figures = new ArrayList<>(AuthorityReadings.of(authority.authority()));
             figures.addAll(view.readings());
+            figures.addAll(metrics.overload().readings());
             return figures;
         }
     }
@@ -43,9 +44,9 @@ public final class AdminDoor {
         NodeView view = node.view();
         NodeDocuments documents = new NodeDocuments(config, view, node.authority(), version());
         this.vertx = vertx;
-        this.stats = new StatsDocument(view, node::figures, metrics);
+        this.stats = new StatsDocument(view, () -> node.figures(metrics), metrics);
         AdminRequests requests = new AdminRequests(
-                new AdminRequests.Shown(view, node::figures, documents, stats, metrics),
+                new AdminRequests.Shown(view, () -> node.figures(metrics), documents, stats, metrics),
                 node.control(),
                 new AuthorityRequests(node.authority()),
                 config.admin());

@@ -1,5 +1,6 @@
 package dev.kvorum.server.config;
 
+import dev.kvorum.core.overload.GateConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,12 @@ import org.jspecify.annotations.Nullable;
  * @param connections the most client connections of one loop and door. The next is answered with an error and closed;
  *     over HTTP, which answers only what was asked, at its first request or after {@code halfRequestTimeoutMs}. Each
  *     idle one costs about 3 KiB and a file descriptor.
+ * @param overloadClients how many clients may wait at one loop before it can count as overloaded. A client is an HTTP
+ *     request, or a RESP connection with its whole pipeline. Raise it for more connections that should wait rather than
+ *     be refused; each can hold one command in memory beyond {@code requestQueueBytes}.
+ * @param requestQueueBytes the size at which the queue of one loop's unanswered requests is full. A request counts its
+ *     key, its value and 1 KiB. Pipelines are slowed down from a quarter of it on. Larger rides out longer bursts, and
+ *     needs more heap.
  * @param durability what a write must have reached on a replica before that replica counts, when the request does not
  *     say: {@code fsync} for the disk, {@code os} for the operating system. {@code os} answers faster, and loses
  *     acknowledged writes when W machines lose power at once.
@@ -60,6 +67,12 @@ public record DoorConfig(
         @Setting(byDefault = "10000", least = 1, most = 1_000_000)
         int connections,
 
+        @Setting(byDefault = "256", least = 1, most = 1_000_000)
+        int overloadClients,
+
+        @Setting(byDefault = "33554432", unit = "bytes", least = 65_536, most = 1L << 32)
+        long requestQueueBytes,
+
         @Setting(otherwise = "what the cluster was founded with", live = true) @Nullable
         String durability) {
 
@@ -74,5 +87,10 @@ public record DoorConfig(
     /** After how long an idle HTTP connection is closed. */
     public int httpIdleTimeoutMs() {
         return idleTimeoutMs == 0 ? HTTP_IDLE_MS : idleTimeoutMs;
+    }
+
+    /** The limits of each loop's gate. */
+    public GateConfig gate() {
+        return new GateConfig(overloadClients, requestQueueBytes);
     }
 }

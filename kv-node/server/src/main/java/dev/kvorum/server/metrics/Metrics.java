@@ -23,6 +23,7 @@ public final class Metrics implements AutoCloseable {
     private final JvmGcMetrics gc = new JvmGcMetrics();
     private final List<RequestMeter> meters = new CopyOnWriteArrayList<>();
     private final List<SlotMeter> slotMeters = new CopyOnWriteArrayList<>();
+    private final OverloadReadings overload = new OverloadReadings();
 
     public Metrics() {
         gc.bindTo(registry);
@@ -36,6 +37,10 @@ public final class Metrics implements AutoCloseable {
 
     public PrometheusMeterRegistry registry() {
         return registry;
+    }
+
+    public OverloadReadings overload() {
+        return overload;
     }
 
     /** A new meter for the requests of one protocol on one event loop. */

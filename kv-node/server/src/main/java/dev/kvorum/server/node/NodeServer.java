@@ -2,7 +2,7 @@ package dev.kvorum.server.node;
 
 import dev.kvorum.server.admin.AdminDoor;
 import dev.kvorum.server.config.ServerConfig;
-import dev.kvorum.server.door.Requests;
+import dev.kvorum.server.door.GatedRequests;
 import dev.kvorum.server.http.HttpDoor;
 import dev.kvorum.server.metrics.Metrics;
 import dev.kvorum.server.metrics.SlotMeter;
@@ -124,12 +124,13 @@ public final class NodeServer {
 
     private Future<Void> openClientDoors(Loop loop) {
         SlotMeter slots = metrics.slotMeter();
-        Requests requests = (request, sink) -> {
+        var requests = new GatedRequests(config.doors().now().gate(), (request, sink) -> {
             slots.asked(request.key().slot());
             loop.submit(request, sink);
-        };
+        });
         HttpDoor http = new HttpDoor(vertx, config.doors(), requests, process, metrics.meter("http"));
         RespDoor resp = new RespDoor(vertx, config.doors(), requests, process, metrics.meter("resp"));
+        metrics.overload().watch(requests.gate(), resp::inputBytes);
         httpDoors.add(http);
         respDoors.add(resp);
         String host = config.node().bindHost();

@@ -140,6 +140,8 @@ final class KeyCommands {
             byte[][] keys,
             Operation[] operations,
             ManySlot.Total total) {
-        connection.submitAll(new ManySlot(connection, bucket, total, keys, operations));
+        if (connection.pipeline().admit(operations[0])) {
+            connection.submitAll(new ManySlot(connection, bucket, total, keys, operations));
+        }
     }
 }

@@ -35,7 +35,7 @@ final class KeySlot extends Slot implements ReplySink {
         if (asksValue) {
             connection.output().keep(valueBytes(reply));
         }
-        connection.answered(key, operation, reply, startNs);
+        connection.pipeline().answered(key, operation, reply, startNs);
     }
 
     @Override

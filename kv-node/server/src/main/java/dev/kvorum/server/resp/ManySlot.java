@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp;
 
+import dev.kvorum.core.overload.Gate;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
@@ -41,6 +42,7 @@ final class ManySlot extends Slot {
     private int begun;
     private int ended;
     private int written;
+    private long unbegunBytes;
 
     /**
      * @param operations the operation for the key at the same index
@@ -53,6 +55,16 @@ final class ManySlot extends Slot {
         this.operations = operations;
         this.values = new @Nullable Sibling[total == Total.VALUES ? keys.length : 0];
         this.startNs = connection.turnNs();
+        for (int place = 0; place < keys.length; place++) {
+            unbegunBytes += Gate.bytesOf(keys[place], operations[place]);
+        }
+    }
+
+    /** What the keys that have not begun count at the gate. Those beyond a full pipeline count only their own bytes. */
+    long unbegunBytes() {
+        long beyond =
+                Math.max(0, keys.length - begun - connection.door().config().respPipelineDepth());
+        return begun == keys.length ? 0 : unbegunBytes - beyond * Gate.REQUEST_BYTES;
     }
 
     /**
@@ -62,7 +74,8 @@ final class ManySlot extends Slot {
         if (!beginning) {
             // A request may be answered while it begins, and the answer leads to another call of this method.
             beginning = true;
-            while (begun < keys.length && connection.mayBegin(total == Total.VALUES)) {
+            while (begun < keys.length
+                    && connection.pipeline().mayBegin(begun - ended, keys.length, total == Total.VALUES)) {
                 begin(begun++);
             }
             beginning = false;
@@ -73,14 +86,15 @@ final class ManySlot extends Slot {
     private void begin(int place) {
         Key key = new Key(bucket.number(), keys[place]);
         Operation operation = operations[place];
+        unbegunBytes -= Gate.bytesOf(keys[place], operation);
         if (total == Total.VALUES) {
             connection.output().ask();
         }
         ReplySink sink = reply -> {
             take(place, reply);
-            connection.answered(key, operation, reply, startNs);
+            connection.pipeline().answered(key, operation, reply, startNs);
         };
-        connection.submit(bucket, key, operation, sink);
+        connection.pipeline().submit(bucket, key, operation, sink);
     }
 
     private void take(int place, ClientReply reply) {

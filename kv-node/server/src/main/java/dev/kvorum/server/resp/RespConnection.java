@@ -1,16 +1,10 @@
 package dev.kvorum.server.resp;
 
-import dev.kvorum.core.request.ClientReply;
-import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.Founded;
-import dev.kvorum.server.door.ReplySink;
-import dev.kvorum.server.resp.KeyOrder.Former;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.internal.net.NetSocketInternal;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The connection of one client. Commands on the same key take effect in the order in which they were sent, and replies
@@ -28,12 +22,8 @@ final class RespConnection {
     private final InputBuffer input;
     private final RespOutput output;
     private final ReplyQueue owed = new ReplyQueue();
-    private final KeyOrder order = new KeyOrder();
+    private final Pipeline pipeline;
 
-    /** A command on several keys that has yet to begin some of its requests. Until then no further command is read. */
-    private @Nullable ManySlot unfinished;
-
-    private int open;
     private long lastReadMs;
     private long halfSinceMs;
     private long turnNs;
@@ -56,6 +46,7 @@ final class RespConnection {
         this.arguments = new Arguments(parser);
         this.input = new InputBuffer(door.shared());
         this.output = new RespOutput(socket, client, door.config().outputBufferBytes());
+        this.pipeline = new Pipeline(door, this);
         socket.messageHandler(this::onMessage);
         socket.closeHandler(gone -> onClosed());
         socket.exceptionHandler(broken -> socket.close());
@@ -70,6 +61,10 @@ final class RespConnection {
 
     RespClient client() {
         return client;
+    }
+
+    Pipeline pipeline() {
+        return pipeline;
     }
 
     RespOutput output() {
@@ -112,64 +107,20 @@ final class RespConnection {
 
     /** Submits an operation on one key. The shape is the form of the reply. */
     void submit(Founded.Bucket bucket, byte[] key, Operation operation, KeyShape shape) {
+        if (!pipeline.admit(operation)) {
+            return;
+        }
         Key named = new Key(bucket.number(), key);
         KeySlot slot = new KeySlot(this, named, operation, shape, turnNs);
         owed.add(slot);
-        submit(bucket, named, operation, slot);
+        pipeline.submit(bucket, named, operation, slot);
     }
 
-    /** Submits an operation on each of several keys, with one reply for all. */
+    /** Submits an admitted command on several keys, with one reply for all. */
     void submitAll(ManySlot slot) {
         owed.add(slot);
-        unfinished = slot;
-        beginUnfinished();
+        pipeline.submitAll(slot);
         advance();
-    }
-
-    /** Submits an operation when the connection's earlier ones on the same key have ended. */
-    void submit(Founded.Bucket bucket, Key key, Operation operation, ReplySink sink) {
-        open++;
-        if (order.take(key)) {
-            send(bucket, key, operation, sink);
-            return;
-        }
-        long readNs = turnNs;
-        order.await(key, former -> {
-            if (former == Former.TIMED_OUT
-                    && System.nanoTime() - readNs > door.config().requestTimeoutMs() * 1_000_000L) {
-                sink.reply(ClientReply.Failed.notApplied(
-                        ErrorCode.TIMEOUT, "an earlier command of this connection on this key took all the time"));
-            } else {
-                send(bucket, key, operation, sink);
-            }
-        });
-    }
-
-    private void send(Founded.Bucket bucket, Key key, Operation operation, ReplySink sink) {
-        ClientRequest request = new ClientRequest(
-                key, operation, bucket.levels(), null, 0, door.config().requestTimeoutMs());
-        door.requests().submit(request, sink);
-    }
-
-    /** A request of this connection was answered, so the next one on the same key may begin. */
-    void answered(Key key, Operation operation, ClientReply reply, long startNs) {
-        open--;
-        door.meter().finished(operation, reply, startNs, System.nanoTime());
-        boolean timedOut = reply instanceof ClientReply.Failed failed && failed.code() == ErrorCode.TIMEOUT;
-        order.pass(key, timedOut ? Former.TIMED_OUT : Former.ANSWERED);
-        beginUnfinished();
-        advance();
-    }
-
-    /** Whether a command on several keys may begin the request for its next key. */
-    boolean mayBegin(boolean forValue) {
-        return open < door.config().respPipelineDepth() && (!forValue || (output.hasRoom() && !closed));
-    }
-
-    private void beginUnfinished() {
-        if (unfinished != null && unfinished.begin()) {
-            unfinished = null;
-        }
     }
 
     /** Accepts no more commands, and closes the connection when all pending replies have been written. */
@@ -316,7 +267,7 @@ final class RespConnection {
     }
 
     /** Writes the replies that are complete, in the order of their commands, as far as the output limit allows. */
-    private void advance() {
+    void advance() {
         boolean wrote = false;
         for (Slot first = owed.first(); first != null && first.isDone(); first = owed.first()) {
             if (!closed) {
@@ -345,7 +296,7 @@ final class RespConnection {
     }
 
     private void onDrained() {
-        beginUnfinished();
+        pipeline.beginUnfinished();
         advance();
         flush();
         resume();
@@ -386,7 +337,9 @@ final class RespConnection {
 
     private boolean mustHold() {
         int most = door.config().respPipelineDepth();
-        return unfinished != null || open >= most || owed.size() >= most || !output.hasRoom();
+        // Pausing a socket costs two system calls, so the gate holds back only a client that has sent more.
+        boolean heldBack = !input.isEmpty() && pipeline.isHeldBack();
+        return heldBack || pipeline.isFull() || owed.size() >= most || !output.hasRoom();
     }
 
     private void onClosed() {
@@ -394,6 +347,7 @@ final class RespConnection {
         ending = true;
         input.release();
         output.close();
+        pipeline.close();
         door.forget(this);
     }
 }

@@ -2,8 +2,8 @@ package dev.kvorum.server.resp;
 
 import dev.kvorum.server.config.DoorConfig;
 import dev.kvorum.server.config.DoorSettings;
+import dev.kvorum.server.door.GatedRequests;
 import dev.kvorum.server.door.NodeView;
-import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.net.Acceptance;
 import io.vertx.core.Context;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The RESP door of one event loop. Every loop opens one on the same port, and Vert.x gives each new connection to the
- * next of them. Runs on the loop's thread; only {@link #close} may be called from others.
+ * next of them. Runs on the loop's thread; others may call {@link #close} and {@link #inputBytes}.
  */
 public final class RespDoor {
 
@@ -30,7 +30,7 @@ public final class RespDoor {
 
     private final Vertx vertx;
     private final DoorSettings config;
-    private final Requests requests;
+    private final GatedRequests requests;
     private final RequestMeter meter;
     private final Commands commands;
     private final InputBuffer.Shared shared = new InputBuffer.Shared();
@@ -45,7 +45,7 @@ public final class RespDoor {
      * @param requests takes the requests for keys to this loop's replication machines
      * @param meter used by this loop only
      */
-    public RespDoor(Vertx vertx, DoorSettings config, Requests requests, NodeView node, RequestMeter meter) {
+    public RespDoor(Vertx vertx, DoorSettings config, GatedRequests requests, NodeView node, RequestMeter meter) {
         this.vertx = vertx;
         this.config = config;
         this.requests = requests;
@@ -77,11 +77,16 @@ public final class RespDoor {
         return opened == null ? Future.succeededFuture() : opened.shutdown(graceMs, TimeUnit.MILLISECONDS);
     }
 
+    /** Memory taken by commands that are incomplete or held back. Other threads may see a slightly old value. */
+    public long inputBytes() {
+        return shared.keptBytes();
+    }
+
     DoorConfig config() {
         return config.now();
     }
 
-    Requests requests() {
+    GatedRequests requests() {
         return requests;
     }
 

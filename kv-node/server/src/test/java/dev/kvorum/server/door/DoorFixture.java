@@ -40,6 +40,11 @@ public final class DoorFixture implements AutoCloseable {
         return config(Map.of()).doors();
     }
 
+    /** The node's requests behind a new gate, with these {@code KVORUM_*} variables. */
+    public GatedRequests gated(Map<String, String> variables) {
+        return new GatedRequests(config(variables).doors().now().gate(), requests);
+    }
+
     /** Runs on the loop and waits for what it promises. */
     public <T> T on(Supplier<Future<T>> work) {
         Promise<T> done = Promise.promise();

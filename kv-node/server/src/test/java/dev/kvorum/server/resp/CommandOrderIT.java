@@ -74,7 +74,7 @@ class CommandOrderIT extends RespTalk {
         RespDoor hasty = new RespDoor(
                 fixture.vertx,
                 DoorFixture.config(Map.of("KVORUM_REQUEST_TIMEOUT_MS", "1")).doors(),
-                fixture.requests,
+                fixture.gated(Map.of()),
                 fixture.node,
                 fixture.metrics.meter("resp"));
         int hastyPort = fixture.on(() -> hasty.listen("127.0.0.1", 0));

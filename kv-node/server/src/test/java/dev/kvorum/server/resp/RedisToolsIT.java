@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,11 @@ class RedisToolsIT {
     @BeforeEach
     void open() {
         RespDoor door = new RespDoor(
-                fixture.vertx, DoorFixture.doors(), fixture.requests, fixture.node, fixture.metrics.meter("resp"));
+                fixture.vertx,
+                DoorFixture.doors(),
+                fixture.gated(Map.of()),
+                fixture.node,
+                fixture.metrics.meter("resp"));
         port = fixture.on(() -> door.listen("127.0.0.1", 0));
     }
 

@@ -14,6 +14,7 @@ import dev.kvorum.server.door.FakeNode;
 import dev.kvorum.server.door.RawSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -37,7 +38,11 @@ class RespDoorIT {
 
     private RawSocket opened() {
         RespDoor door = new RespDoor(
-                fixture.vertx, DoorFixture.doors(), fixture.requests, fixture.node, fixture.metrics.meter("resp"));
+                fixture.vertx,
+                DoorFixture.doors(),
+                fixture.gated(Map.of()),
+                fixture.node,
+                fixture.metrics.meter("resp"));
         port = fixture.on(() -> door.listen("127.0.0.1", 0));
         return new RawSocket(port);
     }

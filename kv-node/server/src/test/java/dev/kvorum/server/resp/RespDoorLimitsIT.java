@@ -125,7 +125,7 @@ class RespDoorLimitsIT {
         return new RespDoor(
                 fixture.vertx,
                 DoorFixture.config(variables).doors(),
-                fixture.requests,
+                fixture.gated(Map.of()),
                 fixture.node,
                 fixture.metrics.meter("resp"));
     }

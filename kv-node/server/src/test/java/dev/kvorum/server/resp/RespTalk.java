@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.RawSocket;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 
 /** A RESP door with a node in memory behind it, and one client. */
@@ -15,7 +16,11 @@ class RespTalk {
 
     private int opened() {
         RespDoor door = new RespDoor(
-                fixture.vertx, DoorFixture.doors(), fixture.requests, fixture.node, fixture.metrics.meter("resp"));
+                fixture.vertx,
+                DoorFixture.doors(),
+                fixture.gated(Map.of()),
+                fixture.node,
+                fixture.metrics.meter("resp"));
         return fixture.on(() -> door.listen("127.0.0.1", 0));
     }
 

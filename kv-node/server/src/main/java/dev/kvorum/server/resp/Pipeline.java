@@ -1,0 +1,121 @@
+package dev.kvorum.server.resp;
+
+import dev.kvorum.core.overload.Caller;
+import dev.kvorum.core.overload.Gate;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.ReplySink;
+import dev.kvorum.server.resp.KeyOrder.Former;
+import org.jspecify.annotations.Nullable;
+
+/** The requests for keys that one connection has in flight, and their part of the event loop's queue. */
+final class Pipeline {
+
+    private static final Reply BUSY = Reply.error(ErrorLines.of(Gate.REFUSAL));
+
+    private final RespDoor door;
+    private final RespConnection connection;
+    private final Caller caller;
+    private final KeyOrder order = new KeyOrder();
+
+    /** A command on several keys that has yet to begin some of its requests. Until then no further command is read. */
+    private @Nullable ManySlot unfinished;
+
+    private int open;
+    private boolean closed;
+
+    Pipeline(RespDoor door, RespConnection connection) {
+        this.door = door;
+        this.connection = connection;
+        this.caller = new Caller(door.requests().gate());
+    }
+
+    /** Whether the connection has reached its own limit. */
+    boolean isFull() {
+        return unfinished != null || open >= door.config().respPipelineDepth();
+    }
+
+    /** Whether the next command must wait because the queue of the whole loop is long. */
+    boolean isHeldBack() {
+        return caller.holdsNextCommand();
+    }
+
+    /** Asks the gate about the present command. If this returns false, the command has been refused. */
+    boolean admit(Operation first) {
+        if (caller.admit(connection.turnNs() / 1_000_000)) {
+            return true;
+        }
+        door.meter().finished(first, Gate.REFUSAL, connection.turnNs(), System.nanoTime());
+        connection.reply(BUSY);
+        return false;
+    }
+
+    void submitAll(ManySlot slot) {
+        unfinished = slot;
+        beginUnfinished();
+    }
+
+    /** Submits an operation when the connection's earlier ones on the same key have ended. */
+    void submit(Founded.Bucket bucket, Key key, Operation operation, ReplySink sink) {
+        open++;
+        caller.begin(Gate.bytesOf(key.bytes(), operation));
+        if (order.take(key)) {
+            send(bucket, key, operation, sink);
+            return;
+        }
+        long readNs = connection.turnNs();
+        order.await(key, former -> {
+            if (former == Former.TIMED_OUT
+                    && System.nanoTime() - readNs > door.config().requestTimeoutMs() * 1_000_000L) {
+                sink.reply(ClientReply.Failed.notApplied(
+                        ErrorCode.TIMEOUT, "an earlier command of this connection on this key took all the time"));
+            } else {
+                send(bucket, key, operation, sink);
+            }
+        });
+    }
+
+    private void send(Founded.Bucket bucket, Key key, Operation operation, ReplySink sink) {
+        ClientRequest request = new ClientRequest(
+                key, operation, bucket.levels(), null, 0, door.config().requestTimeoutMs());
+        door.requests().admitted().submit(request, sink);
+    }
+
+    /** A request of this connection was answered, so the next one on the same key may begin. */
+    void answered(Key key, Operation operation, ClientReply reply, long startNs) {
+        open--;
+        long nowNs = System.nanoTime();
+        caller.answered(nowNs / 1_000_000, Gate.bytesOf(key.bytes(), operation), reply);
+        door.meter().finished(operation, reply, startNs, nowNs);
+        boolean timedOut = reply instanceof ClientReply.Failed failed && failed.code() == ErrorCode.TIMEOUT;
+        order.pass(key, timedOut ? Former.TIMED_OUT : Former.ANSWERED);
+        beginUnfinished();
+        connection.advance();
+    }
+
+    /** Whether a command on several keys may begin the request for its next key. */
+    boolean mayBegin(int keysInFlight, int keys, boolean forValue) {
+        return open < door.config().respPipelineDepth()
+                && !caller.holdsNextKey(keysInFlight, keys)
+                && (!forValue || (connection.output().hasRoom() && !closed));
+    }
+
+    void beginUnfinished() {
+        if (unfinished == null) {
+            return;
+        }
+        if (unfinished.begin()) {
+            unfinished = null;
+        }
+        // Without open requests, an MGET waits for its client to read. That may never happen, and must not stop others.
+        caller.reserve(unfinished == null || open == 0 ? 0 : unfinished.unbegunBytes());
+    }
+
+    void close() {
+        closed = true;
+    }
+}

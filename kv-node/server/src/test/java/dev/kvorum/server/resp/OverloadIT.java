@@ -1,0 +1,109 @@
+package dev.kvorum.server.resp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.server.door.DoorFixture;
+import dev.kvorum.server.door.GatedRequests;
+import dev.kvorum.server.door.RawSocket;
+import dev.kvorum.server.http.HttpDoor;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Both client doors behind one gate, whose queue a single client can fill. */
+class OverloadIT {
+
+    private static final String BUSY = "-BUSY overloaded too many requests wait; retry after 200 ms\r\n";
+    private static final String GET = "GET /v1/buckets/default/keys/k HTTP/1.1\r\nHost: x\r\n\r\n";
+
+    private final DoorFixture fixture = new DoorFixture();
+    private final GatedRequests gated =
+            fixture.gated(Map.of("KVORUM_OVERLOAD_CLIENTS", "1", "KVORUM_REQUEST_QUEUE_BYTES", "65536"));
+
+    @AfterEach
+    void close() {
+        fixture.close();
+    }
+
+    @Test
+    void aFullQueueRefusesWholeCommandsAndStillAnswersPing() {
+        try (RawSocket first = fillQueue();
+                RawSocket second = resp()) {
+            second.send("MSET a 1 b 2\r\nGET a\r\nPING\r\n");
+            assertThat(second.readThrough("PONG\r\n")).isEqualTo(BUSY + BUSY + "+PONG\r\n");
+            fixture.run(fixture.requests::release);
+            assertThat(first.read(5)).isEqualTo("+OK\r\n");
+            assertThat(second.send("EXISTS a b\r\n").read(4)).isEqualTo(":0\r\n");
+            assertNothingCounts();
+        }
+    }
+
+    @Test
+    void httpIsToldWhenToRetry() {
+        var door = new HttpDoor(fixture.vertx, DoorFixture.doors(), gated, fixture.node, fixture.metrics.meter("http"));
+        try (RawSocket first = fillQueue();
+                RawSocket http = new RawSocket(fixture.on(() -> door.listen("127.0.0.1", 0)))) {
+            assertThat(http.send(GET).readThrough("}"))
+                    .startsWith("HTTP/1.1 503 ")
+                    .containsIgnoringCase("retry-after: 1")
+                    .contains("\"code\":\"overloaded\"", "\"outcome\":\"not_applied\",\"retryAfterMs\":200");
+            fixture.run(fixture.requests::release);
+            assertThat(first.read(5)).isEqualTo("+OK\r\n");
+            assertThat(http.send(GET).readThrough("}")).startsWith("HTTP/1.1 404 ");
+            assertNothingCounts();
+        }
+    }
+
+    @Test
+    void aPipelineWaitsInsteadOfBeingRefused() {
+        fixture.run(fixture.requests::hold);
+        try (RawSocket socket = resp()) {
+            socket.send(numbered("SET k# v\r\n", 500));
+            fixture.waitUntilHeld(16);
+            fixture.run(() -> assertThat(fixture.requests.held()).isEqualTo(16));
+            fixture.run(fixture.requests::release);
+            assertThat(socket.read(2_500)).isEqualTo("+OK\r\n".repeat(500));
+            assertNothingCounts();
+        }
+    }
+
+    @Test
+    void aFailedCommandOnManyKeysLeavesNothingInTheQueue() {
+        fixture.run(
+                () -> fixture.requests.failWhen(request -> ClientReply.Failed.notApplied(ErrorCode.TIMEOUT, "late")));
+        try (RawSocket socket = resp()) {
+            assertThat(socket.send("MGET" + numbered(" k#", 1_500) + "\r\n").readThrough("\r\n"))
+                    .startsWith("-TIMEOUT");
+            assertNothingCounts();
+        }
+    }
+
+    private RawSocket fillQueue() {
+        fixture.run(fixture.requests::hold);
+        RawSocket socket = resp().send("MSET" + numbered(" k# v", 100) + "\r\n");
+        fixture.waitUntilHeld(7);
+        return socket;
+    }
+
+    private RawSocket resp() {
+        var door = new RespDoor(fixture.vertx, DoorFixture.doors(), gated, fixture.node, fixture.metrics.meter("resp"));
+        return new RawSocket(fixture.on(() -> door.listen("127.0.0.1", 0)));
+    }
+
+    private void assertNothingCounts() {
+        fixture.run(() -> {
+            assertThat(gated.gate().queuedBytes()).isZero();
+            assertThat(gated.gate().clients()).isZero();
+        });
+    }
+
+    private static String numbered(String pattern, int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> pattern.replace("#", Integer.toString(i)))
+                .collect(Collectors.joining());
+    }
+}
