@@ -47,7 +47,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         settings = Draw.of(rebuilds ? Scenario.REPAIR : scenario, flaws, luck.settings());
         world = new World(settings.world(), Bug.healing(flaws, luck.settings()), luck, trail, this);
         checker = new DotChecker(settings.world().factor(), this);
-        clients = new Clients(world, settings.load(), luck.load(), checker);
+        clients = new Clients(world, settings.load(), luck.load(), checker, seed);
         chaos = new Chaos(world, settings, luck.chaos());
         recovery = new Recovery(world, clients, chaos, checker, luck.chaos().split());
     }
@@ -73,6 +73,10 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         world.schedule().after(500_000, chaos::begin);
         world.schedule().runUntil(settings.unsafeMs() * 1_000L);
         recovery.run();
+    }
+
+    long refused() {
+        return clients.refused();
     }
 
     RunSettings settings() {

@@ -1,7 +1,10 @@
 package dev.kvorum.sim.load;
 
+import dev.kvorum.core.overload.Gate;
+import dev.kvorum.core.overload.GateConfig;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
@@ -15,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** All clients of a simulated cluster. */
@@ -82,6 +86,7 @@ public final class Clients {
         final Retry retry;
         final Runnable then;
         private @Nullable Node asked;
+        private @Nullable Consumer<ClientReply> leave;
         boolean over;
 
         /** @param then what the client does after the request has ended */
@@ -98,8 +103,17 @@ public final class Clients {
             checker.onAsked(attempt);
             world.tellClient(
                     () -> attempt + " to " + node + " with " + attempt.request().context());
-            world.schedule().after(dice.between(50L, 300L), () -> node.submit(attempt.request(), this::onReply));
+            world.schedule().after(dice.between(50L, 300L), () -> arriveAt(node));
             world.schedule().after((attempt.request().timeoutMs() + PATIENCE_MS) * 1_000L, () -> onReply(null));
+        }
+
+        private void arriveAt(Node node) {
+            leave = doors.get(world.nodes().indexOf(node)).enter(attempt.request());
+            if (leave == null) {
+                onReply(Gate.REFUSAL);
+            } else {
+                node.submit(attempt.request(), this::onReply);
+            }
         }
 
         /** Called when the request has ended. {@code reply} is null if the connection broke or the client gave up. */
@@ -109,6 +123,9 @@ public final class Clients {
             }
             over = true;
             inFlight--;
+            if (leave != null) {
+                leave.accept(reply == null ? ClientReply.Failed.unknown(ErrorCode.TIMEOUT, "no answer") : reply);
+            }
             world.tellClient(() -> attempt + " answered " + reply);
             if (judge(reply) || stopped) {
                 then.run();
@@ -196,19 +213,22 @@ public final class Clients {
     private final DotChecker checker;
     private final Requests requests;
     private final List<Client> clients = new ArrayList<>();
+    private final List<Door> doors = new ArrayList<>();
     private boolean forgiving;
     private boolean stopped;
     private int inFlight;
     private int succeeded;
     private long attempts;
 
-    public Clients(World world, LoadSettings settings, Dice dice, DotChecker checker) {
+    public Clients(World world, LoadSettings settings, Dice dice, DotChecker checker, long seed) {
         this.world = world;
         this.settings = settings;
         this.dice = dice;
         this.checker = checker;
         this.forgiving = settings.again() == LoadSettings.Again.AT_ONCE;
         this.requests = new Requests(world.settings(), settings, dice);
+        GateConfig gates = Door.configOf(seed, settings, world.settings().flaws());
+        world.nodes().forEach(node -> doors.add(new Door(gates, world.schedule())));
     }
 
     public void begin() {
@@ -236,6 +256,11 @@ public final class Clients {
     /** How many requests were carried out. Reads count, and also writes whose condition did not hold. */
     public int succeeded() {
         return succeeded;
+    }
+
+    /** How many requests were refused as overload. */
+    public long refused() {
+        return doors.stream().mapToLong(Door::refused).sum();
     }
 
     public List<Key> keys() {

@@ -1,0 +1,90 @@
+package dev.kvorum.sim.load;
+
+import dev.kvorum.core.node.LoopFlaw;
+import dev.kvorum.core.overload.Caller;
+import dev.kvorum.core.overload.Gate;
+import dev.kvorum.core.overload.GateConfig;
+import dev.kvorum.core.overload.GateFlaw;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.sim.check.Violation;
+import dev.kvorum.sim.world.Schedule;
+import dev.kvorum.sim.world.WorldSettings;
+import java.util.EnumSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The gate through which simulated clients reach one node, and its checker. The checker keeps its own count of what
+ * waits, and judges each decision of the gate by it.
+ */
+final class Door {
+
+    private static final int NARROW_EVERY_SEEDS = 11;
+
+    private final GateConfig config;
+    private final Schedule schedule;
+    private final Gate gate;
+    private int waiting;
+    private long waitingBytes;
+    private long mayRefuseUntilMs = -Gate.WARY_MS;
+
+    Door(GateConfig config, Schedule schedule) {
+        this.config = config;
+        this.schedule = schedule;
+        this.gate = new Gate(config, schedule.nowMs());
+    }
+
+    /**
+     * Some runs get gates so narrow that a burst overloads them. Runs in which each retry must succeed do not, nor do
+     * those with a bug elsewhere, which refusals could hide.
+     */
+    static GateConfig configOf(long seed, LoadSettings load, WorldSettings.Flaws flaws) {
+        LoopFlaw flaw = flaws.loop();
+        EnumSet<GateFlaw> planted = flaw == null ? EnumSet.noneOf(GateFlaw.class) : flaw.ofGate();
+        boolean narrow = flaws.equals(WorldSettings.Flaws.NONE) ? seed % NARROW_EVERY_SEEDS == 0 : !planted.isEmpty();
+        return narrow && load.again() == LoadSettings.Again.AT_ONCE
+                ? new GateConfig(4 + Math.floorMod(seed, 9), 5L * Gate.REQUEST_BYTES, planted)
+                : new GateConfig(256, 32 << 20);
+    }
+
+    long refused() {
+        return gate.refused();
+    }
+
+    /** Returns what to call with the answer, or null if the request is refused. */
+    @Nullable
+    Consumer<ClientReply> enter(ClientRequest request) {
+        Caller caller = new Caller(gate);
+        if (!admit(caller)) {
+            return null;
+        }
+        int bytes = Gate.bytesOf(request.key().bytes(), request.operation());
+        caller.begin(bytes);
+        waiting++;
+        waitingBytes += bytes;
+        return reply -> {
+            caller.answered(schedule.nowMs(), bytes, reply);
+            waiting--;
+            waitingBytes -= bytes;
+        };
+    }
+
+    private boolean admit(Caller caller) {
+        long nowMs = schedule.nowMs();
+        boolean many = waiting >= config.clients();
+        boolean relapse = nowMs < mayRefuseUntilMs + Gate.WARY_MS && 4 * waiting >= config.clients();
+        mayRefuseUntilMs = many || relapse ? nowMs + Gate.SHEDDING_MS : mayRefuseUntilMs;
+        boolean admitted = caller.admit(nowMs);
+        if (admitted && many && waitingBytes >= config.queueBytes()) {
+            throw new Violation("overload: admitted to a full queue of " + waitingBytes + " bytes");
+        }
+        if (gate.isShedding(Math.max(nowMs, mayRefuseUntilMs))) {
+            throw new Violation("overload: shedding lasts beyond " + mayRefuseUntilMs + " ms");
+        }
+        if (!admitted && (waiting == 0 || nowMs >= mayRefuseUntilMs)) {
+            throw new Violation("overload: refused without a recent overload, while " + waiting + " clients wait");
+        }
+        return admitted;
+    }
+}

@@ -1,0 +1,22 @@
+package dev.kvorum.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.sim.swarm.Scenario;
+import dev.kvorum.sim.world.Trail;
+import dev.kvorum.sim.world.WorldSettings;
+import org.junit.jupiter.api.Test;
+
+/** Whole clusters behind the narrow gates that every eleventh seed gets. */
+class OverloadSimTest {
+    @Test
+    void narrowGatesRefuseSomeRequestsAndBreakNoPromise() {
+        long refused = 0;
+        for (long seed = 11; seed <= 110; seed += 11) {
+            SeedRun run = new SeedRun(seed, Scenario.SWARM, WorldSettings.Flaws.NONE, Trail.silent());
+            assertThat(run.run()).as("seed %d", seed).isNull();
+            refused += run.refused();
+        }
+        assertThat(refused).isGreaterThan(100);
+    }
+}
