@@ -63,6 +63,17 @@ public final class Main implements Callable<Integer> {
             description = "requests per second whatever the answers; 0: closed loop")
     private int rate;
 
+    @Option(
+            names = "--overload",
+            description = "finds the peak rate of writes, then offers this multiple of it for --seconds")
+    private @Nullable Integer overload;
+
+    @Option(
+            names = "--batch",
+            defaultValue = "50",
+            description = "keys that each command of --overload writes (default: ${DEFAULT-VALUE})")
+    private int batch = 50;
+
     @Option(names = "--json", description = "appends one JSON line per row to this file")
     private @Nullable Path json;
 
@@ -80,6 +91,22 @@ public final class Main implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         List<Workload> workloads = workloads();
+        return overload == null ? measureAll(workloads) : measureOverload(workloads.getFirst(), overload);
+    }
+
+    private int measureOverload(Workload workload, int factor) throws IOException {
+        if (factor < 1 || factor > 100 || batch < 1 || batch > 1_000) {
+            throw new IllegalArgumentException("--overload is 1 to 100, --batch is 1 to 1000");
+        }
+        if (json != null || rate != 0 || values.size() > 1) {
+            throw new IllegalArgumentException("--overload takes one --value, and neither --json nor --rate");
+        }
+        try (Servers servers = servers()) {
+            return new Overload(servers, workload, batch).run(factor, warmUp) ? 0 : FAILED;
+        }
+    }
+
+    private int measureAll(List<Workload> workloads) throws InterruptedException, ExecutionException {
         Vertx vertx = Vertx.vertx(
                 new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(1).setPreferNativeTransport(true));
         boolean clean = true;
@@ -92,18 +119,22 @@ public final class Main implements Callable<Integer> {
                     await(load.fill(workload));
                     filled = workload.valueBytes();
                 }
-                Row row = measure(load, servers, workload);
-                System.out.println(row.line());
-                if (!row.isClean()) {
-                    System.out.println("  " + row.recorder().firstError());
-                }
-                append(row);
-                clean &= row.isClean();
+                clean &= report(measure(load, servers, workload));
             }
         } finally {
             await(vertx.close());
         }
         return clean ? 0 : FAILED;
+    }
+
+    /** Returns whether the row is free of errors. */
+    private boolean report(Row row) {
+        System.out.println(row.line());
+        if (!row.isClean()) {
+            System.out.println("  " + row.recorder().firstError());
+        }
+        append(row);
+        return row.isClean();
     }
 
     private Servers servers() {

@@ -12,6 +12,7 @@ final class Requests {
     private static final int KEY_BYTES = 16;
     private static final byte[] GET_HEAD = ascii("*2\r\n$3\r\nGET\r\n$" + KEY_BYTES + "\r\n");
     private static final byte[] SET_HEAD = ascii("*3\r\n$3\r\nSET\r\n$" + KEY_BYTES + "\r\n");
+    private static final byte[] KEY_HEAD = ascii("$" + KEY_BYTES + "\r\n");
     private static final byte[] END = ascii("\r\n");
 
     private final Workload workload;
@@ -59,6 +60,18 @@ final class Requests {
         append(valueHead);
         append(value);
         append(END);
+    }
+
+    /** Appends one command that writes this many random keys. */
+    void setAny(int count) {
+        append(ascii("*" + (1 + 2 * count) + (count == 1 ? "\r\n$3\r\nSET\r\n" : "\r\n$4\r\nMSET\r\n")));
+        for (int i = 0; i < count; i++) {
+            append(KEY_HEAD);
+            appendKey(random.nextInt(workload.keys()));
+            append(valueHead);
+            append(value);
+            append(END);
+        }
     }
 
     boolean isEmpty() {
