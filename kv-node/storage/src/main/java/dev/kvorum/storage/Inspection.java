@@ -95,18 +95,21 @@ final class Inspection {
         try (RocksStore store = RocksStore.openReadOnly(files.rocksdb(), options)) {
             Optional<BatchMark> last = store.lastBatch();
             return last.isPresent()
-                    ? judge(last.get(), replay)
+                    ? judge(last.get(), FlushedBatches.last(store), replay)
                     : unsound(StoreFiles.ROCKSDB, "does not say whose it is");
         }
     }
 
-    private Finding judge(BatchMark last, LogReplay replay) throws IOException {
+    private Finding judge(BatchMark last, long flushed, LogReplay replay) throws IOException {
         long required = cacheKept ? mark.committed() : mark.synced();
         if (!last.volumeId().equals(starts.owner().volumeId())) {
             return unsound(StoreFiles.ROCKSDB, "belongs to another volume");
         }
         if (last.number() < required) {
             return new Finding.Unsound(whereTheLogEnds(last.number(), required));
+        }
+        if (flushed < required && LoggedBatches.first(files, last.volumeId()) > flushed + 1) {
+            return new Finding.Unsound(gapBehindTables(flushed));
         }
         if (Math.max(last.boot(), mark.boot()) > starts.boot()) {
             return unsound(StoreFiles.STARTS, oldCopy(starts.boot(), Math.max(last.boot(), mark.boot())));
@@ -139,6 +142,12 @@ final class Inspection {
     Damage locate(RocksDBException failure) throws IOException {
         Optional<Damage> scanned = firstDamagedLog();
         return scanned.isPresent() ? scanned.get() : RocksErrors.damage(failure);
+    }
+
+    /** With an old copy of its manifest, RocksDB ignores the newer tables and still replays the newest log. */
+    private Damage gapBehindTables(long flushed) throws IOException {
+        String what = "batch " + (flushed + 1) + " is in no table and no log: the manifest is old, or a log is missing";
+        return firstDamagedLog().orElse(new Damage(StoreFiles.ROCKSDB, what));
     }
 
     private Damage whereTheLogEnds(long reached, long required) throws IOException {

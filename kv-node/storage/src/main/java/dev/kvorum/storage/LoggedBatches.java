@@ -26,6 +26,7 @@ final class LoggedBatches implements LogScan.Visitor {
 
     private final String volumeId;
     private final ByteBuffer end = ByteBuffer.allocate(2 * END_BYTES);
+    private long first;
     private long last;
     private long missing;
 
@@ -46,6 +47,17 @@ final class LoggedBatches implements LogScan.Visitor {
             }
         }
         return Optional.empty();
+    }
+
+    /** The number of the oldest batch in the logs; 0 if they hold none. */
+    static long first(StoreFiles files, String volumeId) throws IOException {
+        LoggedBatches batches = new LoggedBatches(volumeId);
+        for (Path log : files.logs()) {
+            if (batches.first == 0) {
+                LogScan.read(log, batches);
+            }
+        }
+        return batches.first;
     }
 
     @Override
@@ -82,6 +94,7 @@ final class LoggedBatches implements LogScan.Visitor {
         if (missing == 0 && last > 0 && mark.number() > last + 1) {
             missing = last + 1;
         }
+        first = first == 0 ? mark.number() : first;
         last = mark.number();
     }
 }

@@ -142,6 +142,24 @@ class RecoveryIT {
     }
 
     @Test
+    void aManifestFromBeforeTheLastStartIsAmnesia() throws IOException {
+        closing(volume.open(), storage -> Volume.write(storage, 1, 10, Durability.FSYNC));
+        byte[] older = Files.readAllBytes(manifest());
+        closing(volume.open(), storage -> Volume.write(storage, 11, 20, Durability.FSYNC));
+
+        Files.write(manifest(), older);
+
+        assertThat(volume.recover())
+                .isInstanceOfSatisfying(
+                        Recovery.Amnesia.class,
+                        amnesia -> assertThat(amnesia.damage().what()).contains("batch 1 is in no table"));
+    }
+
+    private Path manifest() throws IOException {
+        return new StoreFiles(volume.dataDir()).logsAndManifests().getLast();
+    }
+
+    @Test
     void batchesThatAreMissingBetweenTwoLogsAreAmnesia() throws IOException {
         writeUntilThereAreLogs(3);
         Path middle = files(".log").get(1);

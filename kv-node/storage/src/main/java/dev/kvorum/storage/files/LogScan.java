@@ -11,8 +11,8 @@ import java.util.zip.CRC32C;
 
 /**
  * Reads files in RocksDB's log format: blocks of 32 KiB, each with a row of fragments that carry a masked CRC-32C,
- * length and type. RocksDB itself silently stops at the first damaged record. This class is used only when something
- * seems to be missing, to find the place.
+ * length and type. RocksDB itself silently stops at the first damaged record. This class finds that place, and shows
+ * which batches a log holds.
  */
 public final class LogScan {
 

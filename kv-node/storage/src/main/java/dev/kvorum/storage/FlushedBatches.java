@@ -1,0 +1,42 @@
+package dev.kvorum.storage;
+
+import dev.kvorum.storage.commit.Family;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileReader;
+import org.rocksdb.SstFileReaderIterator;
+
+/** Finds out up to which batch the tables reach that RocksDB's manifest lists, leaving the logs aside. */
+final class FlushedBatches {
+    private FlushedBatches() {}
+
+    /** The highest number of a {@link BatchMark} in a table; 0 if there is none. */
+    static long last(RocksStore store) throws RocksDBException {
+        long last = 0;
+        for (LiveFileMetaData table : store.database().getLiveFilesMetaData()) {
+            if (Arrays.equals(table.columnFamilyName(), Family.META.nameBytes())) {
+                last = Math.max(last, lastIn(Path.of(table.path(), table.fileName())));
+            }
+        }
+        return last;
+    }
+
+    private static long lastIn(Path table) throws RocksDBException {
+        try (Options options = new Options();
+                ReadOptions reading = new ReadOptions();
+                SstFileReader reader = new SstFileReader(options)) {
+            reader.open(table.toString());
+            try (SstFileReaderIterator at = reader.newIterator(reading)) {
+                at.seek(RocksStore.COMMIT_KEY);
+                at.status();
+                return at.isValid() && Arrays.equals(at.key(), RocksStore.COMMIT_KEY)
+                        ? BatchMark.read(at.value()).map(BatchMark::number).orElse(0L)
+                        : 0;
+            }
+        }
+    }
+}
