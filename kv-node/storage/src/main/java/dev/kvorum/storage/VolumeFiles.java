@@ -41,6 +41,10 @@ final class VolumeFiles implements AutoCloseable {
         return new VolumeFiles(names, CommitFile.open(names.commit(), owner, mark), starts);
     }
 
+    StoreFiles names() {
+        return names;
+    }
+
     CommitFile commit() {
         return commit;
     }

@@ -1,0 +1,130 @@
+package dev.kvorum.storage;
+
+import dev.kvorum.storage.commit.Gate;
+import dev.kvorum.storage.files.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileReader;
+
+/**
+ * Background work on the files of an open volume: verifies table files one at a time, and deletes the store that this
+ * one replaced. All methods block, and may be called from any thread, also after the storage was closed.
+ */
+public final class Upkeep {
+    private final OpenStore open;
+    private final Gate gate;
+
+    /** One of RocksDB's table files. It never changes, but a compaction may delete it at any time. */
+    public record Table(Path file, long sizeBytes) {}
+
+    Upkeep(OpenStore open, Gate gate) {
+        this.open = open;
+        this.gate = gate;
+    }
+
+    /** The tables of all column families; none once the storage is closed. */
+    public List<Table> tables() {
+        if (!gate.enter()) {
+            return List.of();
+        }
+        try {
+            return open.store().database().getLiveFilesMetaData().stream()
+                    .map(live -> new Table(Path.of(live.path(), live.fileName()), live.size()))
+                    .toList();
+        } finally {
+            gate.exit();
+        }
+    }
+
+    /**
+     * Reads a table and compares its checksums. Damage is only returned, so that the caller can choose when to {@link
+     * #giveUp} the volume.
+     *
+     * @return empty if the table is intact, or no longer in use
+     * @throws IOException when the disk does not answer, which proves no damage
+     */
+    public Optional<Damage> verify(Table table) throws IOException {
+        Optional<String> flaw;
+        try {
+            flaw = flaw(table);
+        } catch (IOException unread) {
+            if (tables().contains(table)) {
+                throw unread;
+            }
+            return Optional.empty();
+        }
+        return flaw.filter(what -> tables().contains(table))
+                .map(what -> new Damage(StoreFiles.ROCKSDB + "/" + table.file().getFileName(), what));
+    }
+
+    private static Optional<String> flaw(Table table) throws IOException {
+        if (!DurableFiles.exists(table.file())) {
+            return Optional.of("missing");
+        }
+        long sizeBytes = Files.size(table.file());
+        if (sizeBytes != table.sizeBytes()) {
+            return Optional.of("has " + sizeBytes + " bytes instead of " + table.sizeBytes());
+        }
+        try {
+            read(table.file());
+            return Optional.empty();
+        } catch (RocksDBException failure) {
+            if (RocksErrors.isCorruption(failure)) {
+                return Optional.of(RocksErrors.damage(failure).what());
+            }
+            throw new IOException(failure.getMessage(), failure);
+        }
+    }
+
+    /** Bypasses the page cache where the file system allows it, because a cached page says nothing about the disk. */
+    private static void read(Path file) throws RocksDBException {
+        try (Options options = new Options()) {
+            try {
+                read(file, options.setUseDirectReads(true));
+            } catch (RocksDBException failure) {
+                if (RocksErrors.isCorruption(failure)) {
+                    throw failure;
+                }
+                read(file, options.setUseDirectReads(false));
+            }
+        }
+    }
+
+    private static void read(Path file, Options options) throws RocksDBException {
+        try (SstFileReader reader = new SstFileReader(options)) {
+            reader.open(file.toString());
+            reader.verifyChecksum();
+        }
+    }
+
+    /** Records damage as if a read had met it: the next open returns {@link Recovery.Amnesia}. */
+    public void giveUp(Damage damage) {
+        if (gate.enter()) {
+            try {
+                open.damages().meet(damage);
+            } finally {
+                gate.exit();
+            }
+        }
+    }
+
+    /** Deletes the store that this one replaced, and returns whether there was one. */
+    public boolean deleteFormer() throws IOException {
+        if (!gate.enter()) {
+            return false;
+        }
+        try {
+            Path former = open.volume().names().former();
+            boolean existed = DurableFiles.exists(former);
+            DurableFiles.deleteTree(former);
+            return existed;
+        } finally {
+            gate.exit();
+        }
+    }
+}
