@@ -301,6 +301,10 @@ public final class NodeStorage implements AutoCloseable {
         return damage();
     }
 
+    public Upkeep upkeep() {
+        return new Upkeep(open, reading);
+    }
+
     /** What the committer has done so far; never waits for anything. */
     public CommitStats commits() {
         return committer.stats();
