@@ -129,6 +129,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         horizons = found.horizons();
         tell(new NodeInput.Opened(found.standing()));
         homeScan = new HomeScan(vertx, opened, this::isHome);
+        new VolumeWatch(vertx, config.repair(), opened, this).begin();
         identity = new Identity(opened.identity().nodeId(), opened.identity().volumeId());
         return belonging
                 .load(opened)

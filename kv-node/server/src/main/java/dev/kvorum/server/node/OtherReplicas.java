@@ -1,0 +1,46 @@
+package dev.kvorum.server.node;
+
+import dev.kvorum.core.authority.NodeEntry;
+import dev.kvorum.core.authority.ShardState;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.NodeView;
+import java.util.stream.Stream;
+
+/** Tells whether the other nodes could rebuild this node's volume now. For any thread. */
+record OtherReplicas(NodeView node, NodeId self, String volumeId) {
+
+    /** Whether every acknowledged write is on another node too, and all other replicas are complete. */
+    boolean holdEverything() {
+        Founded founded = node.founded();
+        return founded != null
+                && knowsVolume(founded)
+                && founded.state().weakestWrite() > 1
+                && ownShards(founded)
+                        .flatMap(shard -> shard.incomplete().stream())
+                        .allMatch(self::equals);
+    }
+
+    /** Whether, beyond that, all replicas are alive, so that this node would be the only one missing. */
+    boolean canStandIn() {
+        Founded founded = node.founded();
+        return founded != null
+                && holdEverything()
+                && ownShards(founded)
+                        .allMatch(shard -> node.liveReplicas(shard.shard())
+                                >= shard.entry().replicas().size());
+    }
+
+    /** A state from before this volume was registered, such as the bootstrap document's, may miss other losses. */
+    private boolean knowsVolume(Founded founded) {
+        NodeEntry entry = founded.state().node(self);
+        return entry != null
+                && entry.registered() != null
+                && entry.registered().volume().toString().equals(volumeId);
+    }
+
+    private Stream<ShardState> ownShards(Founded founded) {
+        return founded.state().shards().stream()
+                .filter(shard -> shard.entry().replicas().contains(self));
+    }
+}

@@ -1,0 +1,116 @@
+package dev.kvorum.server.node;
+
+import dev.kvorum.server.config.RepairConfig;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.storage.Damage;
+import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.Upkeep;
+import dev.kvorum.storage.Upkeep.Table;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Verifies the table files of a volume in rounds, so that damage in data that nobody reads is healed before a second
+ * replica is hit. Also deletes the store that this one replaced when its space is needed. Both give up data, so both
+ * wait until the other replicas hold everything. Runs on workers, one table at a time, and ends with Vert.x.
+ */
+final class VolumeWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeWatch.class);
+    private static final int LOOK_MS = 1_000;
+
+    private final Vertx vertx;
+    private final RepairConfig config;
+    private final NodeStorage store;
+    private final Upkeep upkeep;
+    private final OtherReplicas others;
+    private final List<Table> unchecked = new ArrayList<>();
+    private long roundBytes;
+    private volatile @Nullable Damage found;
+
+    VolumeWatch(Vertx vertx, RepairConfig config, NodeStorage store, NodeView node) {
+        this.vertx = vertx;
+        this.config = config;
+        this.store = store;
+        this.upkeep = store.upkeep();
+        this.others = new OtherReplicas(
+                node, store.identity().nodeId(), store.identity().volumeId());
+    }
+
+    void begin() {
+        repeat(LOOK_MS, this::look);
+        if (config.fileCheckIntervalMs() > 0) {
+            repeat(LOOK_MS, this::checkNext);
+        }
+    }
+
+    /** Runs a task again and again. It returns the milliseconds until its next run. */
+    private void repeat(long delayMs, Callable<Long> task) {
+        vertx.setTimer(delayMs, due -> Workers.call(vertx, task).onSuccess(nextMs -> repeat(nextMs, task)));
+    }
+
+    private long checkNext() {
+        if (!unchecked.isEmpty()) {
+            verify(unchecked.removeLast());
+        }
+        if (unchecked.isEmpty()) {
+            unchecked.addAll(upkeep.tables());
+            // In a fixed order, a node that restarts often would never reach the last tables.
+            Collections.shuffle(unchecked);
+            roundBytes = unchecked.stream().mapToLong(Table::sizeBytes).sum();
+        }
+        return unchecked.isEmpty()
+                ? config.fileCheckIntervalMs()
+                : restMs(config, unchecked.getLast().sizeBytes(), roundBytes);
+    }
+
+    /** The rest before a table is read: its share of the interval, or more if the rate would be too high. */
+    static long restMs(RepairConfig config, long tableBytes, long roundBytes) {
+        long shareMs = Math.round((double) tableBytes / roundBytes * config.fileCheckIntervalMs());
+        return Math.max(shareMs, Math.ceilDiv(tableBytes * 1_000, config.repairBytesPerSecond()));
+    }
+
+    private void verify(Table table) {
+        try {
+            upkeep.verify(table).ifPresent(damage -> {
+                LOG.error(
+                        "the file check found damage in {}; the volume is given up once"
+                                + " all other replicas are alive and hold all its data",
+                        damage);
+                found = damage;
+            });
+        } catch (IOException unread) {
+            LOG.warn(
+                    "the file check cannot read {}, and tries again in its next round: {}",
+                    table.file(),
+                    unread.toString());
+        }
+    }
+
+    private long look() {
+        Damage damage = found;
+        if (damage != null && others.canStandIn()) {
+            upkeep.giveUp(damage);
+        } else if (store.full() && others.holdEverything()) {
+            makeRoom();
+        }
+        return LOOK_MS;
+    }
+
+    /** A disk that was more than half full cannot hold both the damaged store and its rebuilt successor. */
+    private void makeRoom() {
+        try {
+            if (upkeep.deleteFormer()) {
+                LOG.warn("the disk is full, so store.former was deleted; the other replicas hold its data");
+            }
+        } catch (IOException failed) {
+            LOG.warn("the disk is full, and store.former cannot be deleted: {}", failed.toString());
+        }
+    }
+}
