@@ -103,6 +103,13 @@ final class LoopbackNodes implements AutoCloseable {
         restart(node);
     }
 
+    /** Starts a node again if it has ended itself. */
+    void restartIfEnded(int node) throws Exception {
+        if (ended.remove(node)) {
+            restart(node);
+        }
+    }
+
     /** Until the node shows this state. */
     void awaitState(int node, NodeStanding.State state) {
         awaitTrue(

@@ -120,7 +120,7 @@ class VolumesIT {
         }
     }
 
-    private static Bootstrap founded(LoopbackNodes nodes) throws Exception {
+    static Bootstrap founded(LoopbackNodes nodes) throws Exception {
         nodes.foundAll();
         for (int node = 0; node < 3; node++) {
             AuthorityIT.awaitRegistered(nodes, node);
@@ -147,7 +147,7 @@ class VolumesIT {
         }
     }
 
-    private static boolean isRebuilt(LoopbackNodes nodes, int seer, int node) {
+    static boolean isRebuilt(LoopbackNodes nodes, int seer, int node) {
         AuthorityState state = AuthorityIT.view(nodes, seer).state();
         NodeEntry entry = state.node(id(nodes, node));
         return entry != null
@@ -182,7 +182,7 @@ class VolumesIT {
         return Objects.requireNonNull(nodes.server(node).process().identity()).id();
     }
 
-    private static String volumeId(LoopbackNodes nodes, int node) {
+    static String volumeId(LoopbackNodes nodes, int node) {
         return Objects.requireNonNull(nodes.server(node).process().identity()).volumeId();
     }
 
@@ -197,7 +197,7 @@ class VolumesIT {
         }
     }
 
-    private static void delete(Path tree) throws IOException {
+    static void delete(Path tree) throws IOException {
         try (Stream<Path> files = Files.walk(tree)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
@@ -205,7 +205,7 @@ class VolumesIT {
         }
     }
 
-    private static void copy(Path from, Path to) throws IOException {
+    static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             files.forEach(file -> {
                 try {

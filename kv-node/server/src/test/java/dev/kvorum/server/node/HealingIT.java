@@ -1,0 +1,120 @@
+package dev.kvorum.server.node;
+
+import static dev.kvorum.server.node.HarmedCluster.HARMED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Harms each kind of file in each way, on one of three real nodes, and prints how that was found and healed. The
+ * property {@code kvorum.damage} chooses the rows: {@code all}, or a regular expression. Without it, three rows run.
+ */
+class HealingIT {
+    private static final String FEW = "sst, while running: flipped|log: cut|commit: older";
+    private static final String ROW = "| %-34s | %-11s | %-18s | %-14s | %7s | %12s |%n";
+
+    @TempDir
+    Path directory;
+
+    private record Case(FileKind kind, FileHarm harm, boolean whileRunning) {
+        String file() {
+            return kind.glob() + (whileRunning ? ", while running" : "");
+        }
+
+        String name() {
+            return file() + ": " + harm.words();
+        }
+
+        /** A directory has no bytes, and the note of damage is written only once. */
+        boolean isPossible() {
+            return kind == FileKind.DIRECTORY
+                    ? harm == FileHarm.DELETED || harm == FileHarm.OLDER_COPY
+                    : kind != FileKind.DAMAGE_NOTE || harm != FileHarm.OLDER_COPY;
+        }
+
+        /** The identity does not change from start to start, so its older copy has the same bytes. */
+        boolean matters() {
+            return kind.isNeeded() && (kind != FileKind.IDENTITY || harm != FileHarm.OLDER_COPY);
+        }
+    }
+
+    @Test
+    void harmToAFileIsFoundAndHealedWithoutAPerson() throws Exception {
+        List<Case> cases = chosen(System.getProperty("kvorum.damage", FEW));
+        assertThat(cases).as("rows that kvorum.damage matches").isNotEmpty();
+        StringBuilder table =
+                new StringBuilder(ROW.formatted("file", "harm", "found", "healed", "seconds", "keys missing"));
+        try (HarmedCluster cluster = new HarmedCluster(directory)) {
+            for (Case each : cases) {
+                prepare(cluster, each);
+                table.append(heal(cluster, each));
+            }
+        } finally {
+            System.out.print(table);
+        }
+    }
+
+    private static List<Case> chosen(String wanted) {
+        Pattern names = Pattern.compile(wanted.equals("all") ? "" : wanted);
+        return Stream.concat(
+                        cases(FileKind.TABLE, true),
+                        Stream.of(FileKind.values()).flatMap(kind -> cases(kind, false)))
+                .filter(each -> each.isPossible() && names.matcher(each.name()).find())
+                .toList();
+    }
+
+    private static Stream<Case> cases(FileKind kind, boolean whileRunning) {
+        return Stream.of(FileHarm.values()).map(harm -> new Case(kind, harm, whileRunning));
+    }
+
+    private static void prepare(HarmedCluster cluster, Case harmed) throws Exception {
+        if (harmed.kind() == FileKind.TABLE) {
+            cluster.age();
+        }
+        if (harmed.harm() == FileHarm.OLDER_COPY) {
+            cluster.age();
+        }
+        cluster.write();
+        if (!harmed.whileRunning()) {
+            cluster.nodes.stop(HARMED);
+        }
+    }
+
+    private static String heal(HarmedCluster cluster, Case harmed) throws Exception {
+        String volume = cluster.volumeId();
+        try (LoggedLines log = new LoggedLines()) {
+            cluster.harm(harmed.kind(), harmed.harm());
+            long begunNs = System.nanoTime();
+            if (!harmed.whileRunning()) {
+                cluster.nodes.startAgain(HARMED);
+            }
+            BooleanSupplier rebuilt = () -> !cluster.volumeId().equals(volume);
+            BooleanSupplier merged = () -> log.has("all shards are merged");
+            cluster.awaitWhole(() -> !harmed.matters() || rebuilt.getAsBoolean() || merged.getAsBoolean());
+            String seconds = String.format(Locale.ROOT, "%.1f", (System.nanoTime() - begunNs) / 1e9);
+            long missing = cluster.missing();
+            assertThat(missing).as("keys missing").isZero();
+            String healed = rebuilt.getAsBoolean() ? "rebuilt" : merged.getAsBoolean() ? "merged" : "nothing to do";
+            return ROW.formatted(harmed.file(), harmed.harm().words(), found(log), healed, seconds, missing);
+        } catch (AssertionError failed) {
+            throw new AssertionError(harmed.name() + ": " + failed.getMessage(), failed);
+        }
+    }
+
+    private static String found(LoggedLines log) {
+        if (log.has("the file check found damage")) {
+            return "by the file check";
+        }
+        if (log.has("begins on a new volume")) {
+            return log.has("new volume, since store/rocksdb") ? "by a read" : "by the other nodes";
+        }
+        return log.count("store: ") > log.count("store: Clean") ? "at the start" : "harmless";
+    }
+}

@@ -1,0 +1,59 @@
+package dev.kvorum.server.node;
+
+import static dev.kvorum.server.node.HarmedCluster.HARMED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.authority.Command;
+import dev.kvorum.core.node.NodeStanding.State;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Level;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The file check takes no node away that the cluster cannot spare. */
+class VolumeWatchIT {
+    @TempDir
+    Path directory;
+
+    @Test
+    void damagedVolumeIsKeptUntilTheOtherNodesAreBack() throws Exception {
+        try (HarmedCluster cluster = new HarmedCluster(directory);
+                LoggedLines log = new LoggedLines()) {
+            cluster.age();
+            String volume = cluster.volumeId();
+            cluster.nodes.stop(0);
+            NodeProcess node = cluster.nodes.server(HARMED).process();
+            LoopbackNodes.awaitTrue("the node misses the other one", () -> node.liveReplicas(0) < 3);
+
+            // RocksDB has the table open, so no read notices this.
+            cluster.harm(FileKind.TABLE, FileHarm.DELETED);
+            LoopbackNodes.awaitTrue("five rounds find it", () -> log.count("the file check found damage") >= 5);
+            assertThat(cluster.state()).isEqualTo(State.READY);
+
+            cluster.nodes.startAgain(0);
+            cluster.awaitWhole(() -> !cluster.volumeId().equals(volume));
+            assertThat(cluster.missing()).isZero();
+            assertThat(cluster.nodes.volume(HARMED).resolve("store.former")).exists();
+        }
+    }
+
+    @Test
+    void othersCannotStandInWhereAWriteMayBeOnOneReplicaOnly() throws Exception {
+        try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
+            VolumesIT.founded(nodes);
+            NodeProcess node = nodes.server(0).process();
+            var others = new OtherReplicas(
+                    node, Objects.requireNonNull(node.identity()).id(), VolumesIT.volumeId(nodes, 0));
+            LoopbackNodes.awaitTrue("the others can stand in", others::canStandIn);
+
+            var weak = new BucketSettings(
+                    "weak", BucketSettings.Mode.QUORUM, BucketSettings.Conflict.SIBLINGS, Level.ONE, Level.ONE, false);
+            LoopbackNodes.await(node.belonging().decide(0, new Command.DeclareBucket(weak)));
+
+            LoopbackNodes.awaitTrue("the others may lack a write", () -> !others.holdEverything());
+            assertThat(others.canStandIn()).isFalse();
+        }
+    }
+}
