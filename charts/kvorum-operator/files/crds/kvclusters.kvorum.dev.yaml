@@ -195,8 +195,10 @@ spec:
                         rule: "type(self) == int ? int(self) >= 1 && int(self) <=\
                           \ 7 : self in {'one': 0, 'quorum': 0, 'all': 0}"
                     sloppy:
-                      description: "Whether a hint counts towards W. Not in this release.\
-                        \ Absent: false."
+                      description: "While a replica is away, a hint on a node outside\
+                        \ the replica set counts towards W. Reads may miss such a\
+                        \ write until it is handed over. Not with conflict: lww. Absent:\
+                        \ false."
                       type: "boolean"
                     write:
                       anyOf:
@@ -219,9 +221,10 @@ spec:
                   x-kubernetes-validations:
                   - fieldPath: ".sloppy"
                     messageExpression: "'spec.buckets has sloppy: true for bucket\
-                      \ ' + self.name + ', but this release keeps no hints that could\
-                      \ count towards a quorum; set it to false'"
-                    rule: "!has(self.sloppy) || !self.sloppy"
+                      \ ' + self.name + ', which has conflict: lww; set sloppy to\
+                      \ false, or use a bucket with conflict: siblings'"
+                    rule: "!has(self.sloppy) || !self.sloppy || !has(self.conflict)\
+                      \ || self.conflict != 'lww'"
                 maxItems: 30
                 minItems: 1
                 type: "array"
@@ -1215,6 +1218,40 @@ spec:
               readyReplicas:
                 description: "Nodes that serve."
                 type: "integer"
+              rebuilds:
+                description: "Nodes that copy their shards from other replicas; absent\
+                  \ while none does."
+                items:
+                  properties:
+                    bytes:
+                      description: "Bytes of those keys and their values."
+                      type: "integer"
+                    bytesPerSecond:
+                      description: "Average rate so far."
+                      type: "integer"
+                    keys:
+                      description: "Keys received; one that comes from two replicas\
+                        \ counts twice."
+                      type: "integer"
+                    node:
+                      description: "The node that copies."
+                      maxLength: 63
+                      type: "string"
+                    secondsLeft:
+                      description: "Estimated time left; absent until the first shard\
+                        \ is done."
+                      type: "integer"
+                    shardsDone:
+                      description: "Shards that it has copied."
+                      type: "integer"
+                    shardsLeft:
+                      description: "Shards that it has yet to copy."
+                      type: "integer"
+                  required:
+                  - "node"
+                  type: "object"
+                maxItems: 32
+                type: "array"
               replicas:
                 description: "Nodes asked for in all StatefulSets."
                 type: "integer"

@@ -2,6 +2,7 @@ package dev.kvorum.charts.stand;
 
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.BootstrapDocument.Node;
+import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeAdminException;
@@ -71,6 +72,11 @@ final class StandNodes implements NodeAdmin {
                 "alive",
                 voters.contains(node.id()),
                 voters.getFirst().equals(node.id()));
+    }
+
+    @Override
+    public CopyReport copying(Door door) {
+        throw new AssertionError("only a node that recovers is asked");
     }
 
     @Override

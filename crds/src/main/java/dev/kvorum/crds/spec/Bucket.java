@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param read R of this bucket; absent: that of the cluster
  * @param write W of this bucket; absent: that of the cluster
- * @param sloppy whether a hint counts towards W; refused until nodes keep hints
+ * @param sloppy whether a hint counts towards W while a replica is away
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
-        value = "!has(self.sloppy) || !self.sloppy",
+        value = "!has(self.sloppy) || !self.sloppy || !has(self.conflict) || self.conflict != 'lww'",
         fieldPath = ".sloppy",
-        messageExpression = "'spec.buckets has sloppy: true for bucket ' + self.name + ', but this release keeps no"
-                + " hints that could count towards a quorum; set it to false'")
+        messageExpression = "'spec.buckets has sloppy: true for bucket ' + self.name + ', which has conflict: lww;"
+                + " set sloppy to false, or use a bucket with conflict: siblings'")
 public record Bucket(
         @JsonPropertyDescription("The bucket's name in requests.")
         @Required
@@ -50,7 +50,8 @@ public record Bucket(
         @Nullable
         IntOrString write,
 
-        @JsonPropertyDescription("Whether a hint counts towards W. Not in this release. Absent: false.")
+        @JsonPropertyDescription("While a replica is away, a hint on a node outside the replica set counts towards W."
+                + " Reads may miss such a write until it is handed over. Not with conflict: lww. Absent: false.")
         Boolean sloppy) {
 
     static final Bucket DEFAULT = new Bucket("default", Mode.QUORUM, Conflict.SIBLINGS, null, null, false);

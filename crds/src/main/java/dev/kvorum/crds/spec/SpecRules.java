@@ -97,7 +97,9 @@ public final class SpecRules {
                 isLevel(read) && isLevel(write),
                 "bucket " + bucket.name() + " has levels read " + text(read) + ", write " + text(write)
                         + "; use one, quorum, all or a number up to " + factor());
-        unless(!bucket.sloppy(), "bucket " + bucket.name() + " has sloppy: true; set it to false in this release");
+        unless(
+                !bucket.sloppy() || bucket.conflict() != Bucket.Conflict.LWW,
+                "bucket " + bucket.name() + " has sloppy: true with conflict: lww; set sloppy to false");
         unless(
                 switch (bucket.conflict()) {
                     case SIBLINGS -> true;

@@ -54,6 +54,11 @@ public record KVClusterStatus(
         @JsonPropertyDescription("The ring as its nodes hold it.") @Nullable
         RingStatus ring,
 
+        @JsonPropertyDescription("Nodes that copy their shards from other replicas; absent while none does.")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @Size(max = RebuildStatus.MOST_LISTED)
+        List<RebuildStatus> rebuilds,
+
         @JsonPropertyDescription("What the autoscaler last decided.") @Nullable
         AutoscalerStatus autoscaler,
 
@@ -67,6 +72,7 @@ public record KVClusterStatus(
         List<@Size(max = 256) String> journal) {
 
     public KVClusterStatus {
+        rebuilds = List.copyOf(Objects.requireNonNullElse(rebuilds, List.of()));
         conditions = List.copyOf(Objects.requireNonNullElse(conditions, List.of()));
         journal = List.copyOf(Objects.requireNonNullElse(journal, List.of()));
     }

@@ -40,6 +40,11 @@ public class HttpNodeAdmin implements NodeAdmin {
     }
 
     @Override
+    public CopyReport copying(Door door) {
+        return get(door, "/admin/v1/transitions", Transitions.class).copying();
+    }
+
+    @Override
     public RingReport ring(Door door) {
         return get(door, "/admin/v1/ring", RingReport.class);
     }
@@ -177,4 +182,7 @@ public class HttpNodeAdmin implements NodeAdmin {
 
     @JsonIgnoreProperties(ignoreUnknown = true)
     private record Opened(long session) {}
+
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    private record Transitions(CopyReport copying) {}
 }

@@ -16,6 +16,8 @@ public interface NodeAdmin {
 
     RingReport ring(Door door);
 
+    CopyReport copying(Door door);
+
     /**
      * Opens a session with the authority of the node's cluster. From then on the authority refuses changes that are
      * sent under an earlier session, even if another operator opened it.
@@ -28,7 +30,7 @@ public interface NodeAdmin {
     /** Declares a bucket. Does nothing if a bucket with the same name and settings is declared already. */
     void declareBucket(Door door, long session, BootstrapDocument.Bucket bucket);
 
-    /** Changes how many replicas reads and writes of a declared bucket wait for. */
+    /** Changes how many replicas reads and writes of a declared bucket wait for, and whether hints count. */
     void alterBucket(Door door, long session, BootstrapDocument.Bucket bucket);
 
     /**

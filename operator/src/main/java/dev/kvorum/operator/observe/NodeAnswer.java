@@ -1,13 +1,15 @@
 package dev.kvorum.operator.observe;
 
+import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeReport;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The last answer of the node in a pod. It holds no counters or times, so two answers differ only if the node's state
- * changed.
+ * The last answer of the node in a pod. Only the progress of a copy holds counters. Otherwise two answers differ only
+ * if the node's state changed.
  */
 public sealed interface NodeAnswer {
 
@@ -20,8 +22,14 @@ public sealed interface NodeAnswer {
      */
     record Silent(String why) implements NodeAnswer {}
 
-    /** The node answered. {@code members} is empty while the node belongs to no cluster. */
-    record Answered(NodeReport report, List<MemberReport> members) implements NodeAnswer {
+    /**
+     * The node answered. {@code members} is empty while the node belongs to no cluster, and {@code copying} null unless
+     * it copies shards.
+     */
+    record Answered(
+            NodeReport report,
+            List<MemberReport> members,
+            @Nullable CopyReport copying) implements NodeAnswer {
 
         public Answered {
             members = List.copyOf(members);
@@ -35,5 +43,10 @@ public sealed interface NodeAnswer {
             case Silent _ -> Optional.empty();
             case Answered answered -> Optional.of(answered.report());
         };
+    }
+
+    /** How far the node is with copying its shards; empty if it copies none, or does not say. */
+    default Optional<CopyReport> progress() {
+        return this instanceof Answered answered ? Optional.ofNullable(answered.copying()) : Optional.empty();
     }
 }

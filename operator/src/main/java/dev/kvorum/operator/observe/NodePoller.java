@@ -2,6 +2,7 @@ package dev.kvorum.operator.observe;
 
 import dev.kvorum.operator.config.OperatorSettings;
 import dev.kvorum.operator.desired.ClusterRef;
+import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeAdmin.Door;
@@ -13,6 +14,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Polls the admin API of each node on a virtual thread of its own and keeps the last answer. When an answer differs
@@ -36,8 +39,12 @@ public class NodePoller implements NodeWatch {
 
     private static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(10);
 
+    /** Progress differs at each poll, and each difference costs a pass and a write of the status. */
+    private static final Duration PROGRESS_PAUSE = Duration.ofSeconds(5);
+
     private final NodeAdmin admin;
     private final OperatorSettings settings;
+    private final InstantSource progressClock;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("ask-node-", 0).factory());
     private final Map<Target, Asked> asked = new ConcurrentHashMap<>();
@@ -46,8 +53,13 @@ public class NodePoller implements NodeWatch {
 
     @Inject
     public NodePoller(NodeAdmin admin, OperatorSettings settings) {
+        this(admin, settings, InstantSource.system());
+    }
+
+    NodePoller(NodeAdmin admin, OperatorSettings settings, InstantSource progressClock) {
         this.admin = admin;
         this.settings = settings;
+        this.progressClock = progressClock;
     }
 
     /**
@@ -101,7 +113,7 @@ public class NodePoller implements NodeWatch {
     private void askUntilForgotten(Target target, Asked node) {
         try {
             while (node.watchedAt.isAfter(Instant.now().minus(FORGOTTEN_AFTER))) {
-                NodeAnswer answer = ask(target.door());
+                NodeAnswer answer = ask(target.door(), node);
                 if (!answer.equals(node.answer)) {
                     node.answer = answer;
                     wake.accept(target.cluster());
@@ -115,19 +127,34 @@ public class NodePoller implements NodeWatch {
         }
     }
 
-    private NodeAnswer ask(Door door) {
+    private NodeAnswer ask(Door door, Asked node) {
         try {
             NodeReport report = admin.node(door);
             return switch (report.state()) {
                 case STARTING -> new NodeAnswer.Silent(Objects.requireNonNullElse(report.reason(), "is starting"));
-                case EMPTY -> new NodeAnswer.Answered(report, List.of());
+                case EMPTY -> new NodeAnswer.Answered(report, List.of(), null);
                 case RECOVERING, READY, FENCED, DRAINING -> {
                     learnRing(door, report);
-                    yield new NodeAnswer.Answered(report, sorted(admin.members(door)));
+                    CopyReport copying = report.state() == NodeReport.State.RECOVERING ? copying(door, node) : null;
+                    yield new NodeAnswer.Answered(report, sorted(admin.members(door)), copying);
                 }
             };
         } catch (NodeAdminException e) {
             return new NodeAnswer.Silent(Objects.requireNonNullElse(e.getMessage(), "does not answer"));
+        }
+    }
+
+    private @Nullable CopyReport copying(Door door, Asked node) {
+        Instant now = progressClock.instant();
+        if (now.isBefore(node.progressDueAt)) {
+            return node.answer.progress().orElse(null);
+        }
+        node.progressDueAt = now.plus(PROGRESS_PAUSE);
+        try {
+            return admin.copying(door);
+        } catch (NodeAdminException e) {
+            // Nodes of older versions lack this route, and must not count as silent for that.
+            return null;
         }
     }
 
@@ -147,6 +174,7 @@ public class NodePoller implements NodeWatch {
     private static final class Asked {
         volatile NodeAnswer answer = new NodeAnswer.NotAsked();
         volatile Instant watchedAt = Instant.now();
+        Instant progressDueAt = Instant.MIN;
         volatile Duration pause = Duration.ofSeconds(1);
     }
 }

@@ -31,11 +31,13 @@ final class Remarks {
 
     private final Observed seen;
     private final Design design;
+    private final Rebuilds rebuilds;
     private final List<Finding> findings = new ArrayList<>();
 
     private Remarks(Observed seen, Design design) {
         this.seen = seen;
         this.design = design;
+        this.rebuilds = new Rebuilds(seen, design);
     }
 
     static List<Finding> of(Standing standing, Design design, Instant now) {
@@ -43,9 +45,9 @@ final class Remarks {
         remarks.findings.addAll(paused(standing.seen()));
         remarks.sayNamesTaken();
         remarks.sayFenced();
-        remarks.sayEmptyVolumes();
         remarks.sayNoLeader();
         remarks.sayNodesDown(now);
+        remarks.rebuilds.finding().ifPresent(remarks.findings::add);
         remarks.sayFailing();
         remarks.sayRefusedPods();
         remarks.sayNoHost(now);
@@ -98,34 +100,6 @@ final class Remarks {
                 "");
     }
 
-    /**
-     * Reports nodes that came back with an empty volume while the cluster has data. Such a node has a new id, and only
-     * the authority can admit it to the ring.
-     */
-    private void sayEmptyVolumes() {
-        switch (design.identity()) {
-            case Identity.Fresh _, Identity.Mixture _ -> {
-                // In a new cluster every volume is empty, so there is nothing to report.
-            }
-            case Identity.Known(String clusterId) -> {
-                List<String> named = seen.reports()
-                        .flatMap(report -> report.nodes().stream())
-                        .distinct()
-                        .toList();
-                boolean mayBeNamed = seen.document().isPresent();
-                sayOfPods(
-                        ConditionType.DEGRADED,
-                        Reason.EMPTY_VOLUME,
-                        report -> report.isEmpty()
-                                && !named.contains(report.id())
-                                && !(mayBeNamed && seen.document().orElseThrow().names(report.id())),
-                        "came back with an empty volume: ",
-                        "its place in cluster " + clusterId + " is given to the new volume once the authority has found"
-                                + " nobody at its address who holds the former one");
-            }
-        }
-    }
-
     private void sayNoLeader() {
         if (Charge.lostLeader(seen)) {
             String troubles = Planner.troubles(seen, design.running());
@@ -140,7 +114,7 @@ final class Remarks {
 
     private void sayNodesDown(Instant now) {
         String troubles = Planner.troubles(seen, design.running());
-        if (!troubles.isEmpty() && Served.before(seen.status()) && !isRestarting(now)) {
+        if (!rebuilds.explainAllMissing() && Served.before(seen.status()) && !isRestarting(now)) {
             say(ConditionType.DEGRADED, Reason.NODE_DOWN, troubles);
         }
     }

@@ -18,6 +18,8 @@ final class Served {
         return is(status, ConditionType.READY, Reason.ALL_NODES_SERVE)
                 || is(status, ConditionType.READY, Reason.SPEC_WAITS)
                 || saidDown(status)
+                || saidRebuilding(status)
+                || is(status, ConditionType.DEGRADED, Reason.NO_DATA_TO_COPY)
                 || isRolling(status);
     }
 
@@ -27,6 +29,10 @@ final class Served {
      */
     static boolean saidDown(@Nullable KVClusterStatus status) {
         return is(status, ConditionType.DEGRADED, Reason.NODE_DOWN);
+    }
+
+    static boolean saidRebuilding(@Nullable KVClusterStatus status) {
+        return is(status, ConditionType.DEGRADED, Reason.REBUILDING);
     }
 
     static boolean isRolling(@Nullable KVClusterStatus status) {

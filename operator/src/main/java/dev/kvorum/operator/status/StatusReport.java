@@ -3,10 +3,12 @@ package dev.kvorum.operator.status;
 import dev.kvorum.crds.status.AutoscalerStatus;
 import dev.kvorum.crds.status.Endpoints;
 import dev.kvorum.crds.status.KVClusterStatus;
+import dev.kvorum.crds.status.RebuildStatus;
 import dev.kvorum.crds.status.RingStatus;
 import dev.kvorum.crds.status.RingStatus.ZoneNodes;
 import dev.kvorum.operator.act.Outcome;
 import dev.kvorum.operator.desired.Doors;
+import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.NodeAnswer;
@@ -63,6 +65,7 @@ public final class StatusReport {
                 version(),
                 selector(),
                 ringStatus(),
+                rebuilds(),
                 autoscaler(),
                 endpoints(),
                 conditions.all(),
@@ -275,6 +278,24 @@ public final class StatusReport {
                         .toList())
                 .filter(names -> !names.isEmpty())
                 .findFirst();
+    }
+
+    private List<RebuildStatus> rebuilds() {
+        return seen.pods().stream()
+                .flatMap(pod -> pod.answer().progress().map(copy -> rebuild(pod.name(), copy)).stream())
+                .limit(RebuildStatus.MOST_LISTED)
+                .toList();
+    }
+
+    private static RebuildStatus rebuild(String node, CopyReport copy) {
+        return new RebuildStatus(
+                node,
+                copy.shardsDone(),
+                copy.shardsLeft(),
+                copy.keys(),
+                copy.bytes(),
+                copy.bytesPerSecond(),
+                copy.secondsLeft());
     }
 
     private @Nullable AutoscalerStatus autoscaler() {

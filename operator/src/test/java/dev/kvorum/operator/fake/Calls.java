@@ -3,6 +3,7 @@ package dev.kvorum.operator.fake;
 import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.act.Api;
 import dev.kvorum.operator.node.BootstrapDocument;
+import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeReport;
@@ -135,6 +136,11 @@ public final class Calls implements Api, NodeAdmin {
     @Override
     public List<MemberReport> members(Door door) {
         return nodes.members(door);
+    }
+
+    @Override
+    public CopyReport copying(Door door) {
+        return nodes.copying(door);
     }
 
     @Override

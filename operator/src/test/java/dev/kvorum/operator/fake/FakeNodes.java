@@ -4,6 +4,7 @@ import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.node.BootstrapDocument.Node;
+import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeAdminException;
@@ -55,6 +56,11 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
         Objects.requireNonNull(volumes.get(claimUid)).fenced = reason;
     }
 
+    /** The node is so far with copying its shards; null when it is done. */
+    public void copy(String address, @Nullable CopyReport progress) {
+        volume(address).copying = progress;
+    }
+
     /** No cluster's authority ever finds one. */
     public void loseLeaders() {
         isLed = false;
@@ -71,8 +77,7 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
     public boolean isServing(String address) {
         return !down.contains(address)
                 && claimByAddress.containsKey(address)
-                && volume(address).document != null
-                && volume(address).fenced == null;
+                && volume(address).state() == State.READY;
     }
 
     /** Documents that nodes accepted, by claim. */
@@ -100,7 +105,7 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
                 volume.id,
                 volume.pod,
                 "zone",
-                document == null ? State.EMPTY : volume.fenced == null ? State.READY : State.FENCED,
+                volume.state(),
                 volume.fenced,
                 document == null ? null : document.clusterId(),
                 document == null ? 0 : 1,
@@ -137,6 +142,12 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
                         && isLed
                         && voters.indexOf(volume.id) == 0
                         && authority(document).isLed());
+    }
+
+    @Override
+    public CopyReport copying(Door door) {
+        reach(door);
+        return Objects.requireNonNull(volume(door.host()).copying);
     }
 
     @Override
@@ -230,7 +241,8 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
     private NodeAnswer ask(Door door) {
         try {
             NodeReport report = node(door);
-            return new NodeAnswer.Answered(report, report.isEmpty() ? List.of() : members(door));
+            return new NodeAnswer.Answered(
+                    report, report.isEmpty() ? List.of() : members(door), volume(door.host()).copying);
         } catch (NodeAdminException e) {
             return new NodeAnswer.Silent("does not answer");
         }
@@ -280,11 +292,22 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
         private final String pod;
         private @Nullable BootstrapDocument document;
         private @Nullable String fenced;
+        private @Nullable CopyReport copying;
         private final Map<String, @Nullable String> settings = new TreeMap<>();
 
         private Volume(String id, String pod) {
             this.id = id;
             this.pod = pod;
+        }
+
+        private State state() {
+            if (document == null) {
+                return State.EMPTY;
+            }
+            if (fenced != null) {
+                return State.FENCED;
+            }
+            return copying == null ? State.READY : State.RECOVERING;
         }
     }
 }

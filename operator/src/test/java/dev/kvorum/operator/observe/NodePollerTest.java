@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.fake.FakeSettings;
 import dev.kvorum.operator.node.BootstrapDocument;
+import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeAdmin.Door;
@@ -15,6 +16,7 @@ import dev.kvorum.operator.node.NodeReport.State;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.observe.NodeWatch.Pace;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,7 +35,8 @@ class NodePollerTest {
     private static final Door THERE = new Door("10.0.0.2", 9600, "token");
 
     private final Node node = new Node();
-    private final NodePoller poller = new NodePoller(node, new FakeSettings(Duration.ofMillis(1)));
+    private volatile Instant now = Instant.EPOCH;
+    private final NodePoller poller = new NodePoller(node, new FakeSettings(Duration.ofMillis(1)), () -> now);
     private final ConcurrentLinkedQueue<ClusterRef> woken = new ConcurrentLinkedQueue<>();
 
     NodePollerTest() {
@@ -91,6 +94,33 @@ class NodePollerTest {
         await().until(() -> answer(THERE).heard().isPresent());
     }
 
+    @Test
+    void progressOfACopyWakesTheClusterOnceInFiveSeconds() {
+        node.state = State.RECOVERING;
+        answer(HERE);
+        await().until(() -> node.asked.get() >= 20);
+        assertThat(woken).hasSize(1);
+
+        now = Instant.EPOCH.plusSeconds(5);
+        await().until(() -> woken.size() == 2);
+        assertThat(answer(HERE).progress()).map(CopyReport::keys).contains(2L);
+
+        node.state = State.READY;
+        await().until(() -> woken.size() == 3);
+        assertThat(answer(HERE).progress()).isEmpty();
+        assertThat(node.askedForProgress).hasValue(2);
+    }
+
+    @Test
+    void olderNodeThatTellsNoProgressIsStillHeard() {
+        node.state = State.RECOVERING;
+        node.isOld = true;
+
+        await().until(() -> answer(HERE).heard().isPresent());
+
+        assertThat(answer(HERE).progress()).isEmpty();
+    }
+
     private NodeAnswer answer(Door door) {
         return Objects.requireNonNull(
                 poller.watch(DEMO, Map.of("demo-zone-a-0", door), Pace.SETTLING).get("demo-zone-a-0"));
@@ -102,6 +132,8 @@ class NodePollerTest {
         private final Map<Door, CountDownLatch> heldBack = new ConcurrentHashMap<>();
         private volatile State state = State.EMPTY;
         private volatile boolean silent;
+        private volatile boolean isOld;
+        private final AtomicInteger askedForProgress = new AtomicInteger();
 
         /** Behind this door no answer comes before the latch is open. */
         CountDownLatch holdBack(Door door) {
@@ -167,6 +199,15 @@ class NodePollerTest {
         @Override
         public void declareBucket(Door door, long session, BootstrapDocument.Bucket bucket) {
             throw new AssertionError("a poller only asks");
+        }
+
+        @Override
+        public CopyReport copying(Door door) {
+            int times = askedForProgress.incrementAndGet();
+            if (isOld) {
+                throw new NodeAdminException("no such route", 404);
+            }
+            return new CopyReport(1, 63, times, times, times, null);
         }
 
         @Override

@@ -122,7 +122,7 @@ class AdoptionTest {
                 .forEach(pod -> ground.nodes.empty(ground.claimUid(pod)));
         ground.settle();
 
-        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("EmptyVolume");
+        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("NoDataToCopy");
         assertThat(ground.nodes.accepted()).isEmpty();
     }
 

@@ -1,0 +1,64 @@
+package dev.kvorum.operator.plan;
+
+import dev.kvorum.operator.node.NodeReport;
+import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.observe.PodSeen;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Finds the nodes that have to copy their data from other replicas, after a lost volume or a restart of the kernel. */
+record Rebuilds(Observed seen, Design design) {
+
+    /** Empty if there is no such node. The message has no figures, so it stays the same during a copy. */
+    Optional<Finding> finding() {
+        List<PodSeen> pods = seen.pods().stream().filter(this::includes).toList();
+        if (pods.isEmpty()) {
+            return Optional.empty();
+        }
+        String who = pods.stream().map(this::words).collect(Collectors.joining("; "));
+        return Optional.of(
+                seen.reports().anyMatch(report -> report.clusterId() != null)
+                        ? new Finding(
+                                ConditionType.DEGRADED, Reason.REBUILDING, who + "; status.rebuilds shows the progress")
+                        : new Finding(
+                                ConditionType.DEGRADED,
+                                Reason.NO_DATA_TO_COPY,
+                                who + "; no node that answers has data; bring the others back with their volumes"));
+    }
+
+    /** Whether every node that does not serve is one of these. */
+    boolean explainAllMissing() {
+        return design.running().pods(seen.cluster()).stream()
+                .allMatch(name -> seen.pod(name)
+                        .filter(pod -> pod.ready() || includes(pod))
+                        .isPresent());
+    }
+
+    private boolean includes(PodSeen pod) {
+        return pod.answer()
+                .heard()
+                .filter(report -> switch (report.state()) {
+                    case EMPTY -> hasLostItsVolume(report);
+                    case RECOVERING -> true;
+                    // The pod turns ready only with the kubelet's next probe.
+                    case READY -> !pod.ready() && Served.saidRebuilding(seen.status());
+                    case STARTING, FENCED, DRAINING -> false;
+                })
+                .isPresent();
+    }
+
+    /** An empty node whose id the cluster knows may just be waiting for the end of the founding. */
+    private boolean hasLostItsVolume(NodeReport empty) {
+        return design.identity() instanceof Identity.Known
+                && seen.reports().noneMatch(report -> report.nodes().contains(empty.id()))
+                && seen.document()
+                        .filter(document -> document.names(empty.id()))
+                        .isEmpty();
+    }
+
+    private String words(PodSeen pod) {
+        boolean isEmpty = pod.answer().heard().filter(NodeReport::isEmpty).isPresent();
+        return pod.name() + (isEmpty ? " came back with an empty volume: " : " ") + pod.trouble();
+    }
+}

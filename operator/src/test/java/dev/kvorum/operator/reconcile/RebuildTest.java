@@ -1,0 +1,59 @@
+package dev.kvorum.operator.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.crds.status.RebuildStatus;
+import dev.kvorum.operator.fake.Ground;
+import dev.kvorum.operator.node.CopyReport;
+import dev.kvorum.operator.plan.ConditionType;
+import org.junit.jupiter.api.Test;
+
+/** What the status says while a node copies its data from the others. */
+class RebuildTest {
+    private static final String POD = "demo-zone-b-0";
+
+    private final Ground ground = Ground.ofThree().settle();
+
+    @Test
+    void progressIsShownUntilTheNodeServes() {
+        copy(16);
+        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("Rebuilding");
+        assertThat(ground.cluster().getStatus().rebuilds())
+                .containsExactly(new RebuildStatus(POD, 16, 48, 1_000, 50_000, 5_000, 30L));
+
+        ground.nodes.copy(ground.address(POD), null);
+        ground.passOnce();
+        ground.settle();
+
+        assertThat(ground.cluster().getStatus().rebuilds()).isEmpty();
+        assertThat(ground.cluster().getStatus().phase()).isEqualTo("Ready");
+        assertThat(ground.cluster().getStatus().journal()).noneMatch(line -> line.contains("NodeDown"));
+    }
+
+    @Test
+    void onlyNewProgressIsWrittenAndMakesNoEvent() {
+        copy(16);
+        int calls = ground.calls().count();
+
+        copy(16);
+        copy(17);
+
+        assertThat(ground.calls().count() - calls).isOne();
+    }
+
+    @Test
+    void rebuildDoesNotHideAnotherNodeThatIsDown() {
+        copy(16);
+
+        ground.nodes.stop(ground.address("demo-zone-c-0"));
+        ground.settle();
+
+        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("NodeDown");
+        assertThat(ground.cluster().getStatus().rebuilds()).hasSize(1);
+    }
+
+    private void copy(int shards) {
+        ground.nodes.copy(ground.address(POD), new CopyReport(shards, 64 - shards, 1_000, 50_000, 5_000, 30L));
+        ground.settle();
+    }
+}
