@@ -36,7 +36,7 @@ import org.jboss.logging.Logger;
 
 /**
  * Carries out the actions of a plan, in order, while this operator is the leader. It stops at the first action that
- * fails; the next pass plans again. Only a setting that a node refuses stops nothing else.
+ * fails; the next pass plans again. Only a refused setting or bucket stops nothing else.
  */
 @Singleton
 public class Actor {
@@ -88,12 +88,21 @@ public class Actor {
                 break;
             } catch (NodeAdminException e) {
                 failure = Optional.of(refused(action, e));
-                if (!(action instanceof Action.ChangeSettings)) {
+                if (!stopsNothingElse(action, e)) {
                     break;
                 }
             }
         }
         return new Outcome(deeds(done), failure);
+    }
+
+    /** Nodes of an older version refuse a sloppy bucket. That must not hold up the restarts that update them. */
+    private static boolean stopsNothingElse(Action action, NodeAdminException e) {
+        return action instanceof Action.ChangeSettings
+                || (action instanceof Action.DeclareBucket
+                        && e.isRefusal()
+                        && !e.isSuperseded()
+                        && !e.isSessionUnknown());
     }
 
     private static List<Deed> deeds(Map<Reason, List<String>> done) {

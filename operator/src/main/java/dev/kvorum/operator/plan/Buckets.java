@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares the buckets of the spec with those that the nodes hold: which are new, which get other read or write levels,
+ * Compares the buckets of the spec with those that the nodes hold: which are new, which get other settings,
  * and which differences cannot be resolved.
  */
 final class Buckets {
@@ -45,8 +45,8 @@ final class Buckets {
     }
 
     /**
-     * Buckets whose read or write level changes. A write level can only be lowered: values that were written before are
-     * on too few replicas for a higher one.
+     * Buckets whose read level, write level or {@code sloppy} changes. A write level can only be lowered: values that
+     * were written before are on too few replicas for a higher one.
      */
     static List<Bucket> altered(Observed seen) {
         Map<String, Bucket> held = held(seen);
@@ -61,7 +61,6 @@ final class Buckets {
         return isOther
                 && !isOther(Bucket::mode, held, asked)
                 && !isOther(Bucket::conflict, held, asked)
-                && !isOther(Bucket::sloppy, held, asked)
                 && isAtMost(asked.write(), held.write(), factor);
     }
 

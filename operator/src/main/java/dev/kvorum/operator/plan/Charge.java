@@ -55,7 +55,7 @@ final class Charge {
         return door(seen).map(node -> new Action.OpenSession(node.name(), address(node), clusterId(node)));
     }
 
-    /** Declares the buckets that are new in the spec, and changes the read and write levels of existing ones. */
+    /** Declares the buckets that are new in the spec, and changes the settings of existing ones. */
     static Step declareBuckets(Observed seen, Design design) {
         List<Bucket> fresh = Buckets.fresh(seen);
         List<Bucket> altered = Buckets.altered(seen);

@@ -11,6 +11,7 @@ public final class FakeAuthority {
     private final List<Bucket> buckets;
     private final List<String> operators = new ArrayList<>();
     private boolean isSilent;
+    private boolean knowsSloppy = true;
     private boolean isLed = true;
 
     FakeAuthority(List<Bucket> founding) {
@@ -41,6 +42,9 @@ public final class FakeAuthority {
     void alter(long session, Bucket bucket) {
         answer();
         judge(session);
+        if (bucket.sloppy() && !knowsSloppy) {
+            throw new NodeAdminException("sloppy needs a higher feature level", 409, "build_too_old");
+        }
         put(bucket);
     }
 
@@ -69,6 +73,15 @@ public final class FakeAuthority {
     /** Without the sessions, as after a recovery from a state that had not seen them. */
     public void forgetSessions() {
         operators.clear();
+    }
+
+    /** As in a cluster that an older version founded. */
+    public void lowerFeatureLevel() {
+        knowsSloppy = false;
+    }
+
+    public void raiseFeatureLevel() {
+        knowsSloppy = true;
     }
 
     /** As when a person asks. */

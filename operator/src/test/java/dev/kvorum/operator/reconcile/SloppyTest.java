@@ -1,0 +1,53 @@
+package dev.kvorum.operator.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.operator.fake.Ground;
+import dev.kvorum.operator.node.BootstrapDocument.Bucket;
+import dev.kvorum.operator.plan.ConditionType;
+import io.fabric8.kubernetes.api.model.Pod;
+import org.junit.jupiter.api.Test;
+
+/** How {@code sloppy} of a bucket reaches the nodes. */
+class SloppyTest {
+    private static final String SLOPPY = "buckets: [{name: default, sloppy: true}]";
+
+    private final Ground ground = Ground.ofThree();
+
+    @Test
+    void bucketsAreFoundedDeclaredAndAlteredWithIt() {
+        ground.change(SLOPPY);
+        ground.settle();
+        assertThat(ground.nodes.accepted().values())
+                .hasSize(3)
+                .allMatch(document -> document.buckets().getFirst().sloppy());
+
+        ground.change("buckets: [{name: default}, {name: carts, sloppy: true}]");
+        ground.settle();
+
+        assertThat(ground.nodes.authority().buckets())
+                .filteredOn(Bucket::sloppy)
+                .extracting(Bucket::name)
+                .containsExactly("carts");
+    }
+
+    @Test
+    void refusalHoldsUpNoUpdateAndEndsWithTheFeatureLevel() {
+        ground.settle().nodes.authority().lowerFeatureLevel();
+
+        ground.change(SLOPPY + "\nimage: kvorum/kv-node:9.9.9");
+        for (int pass = 0; pass < 40; pass++) {
+            ground.runOnce();
+        }
+        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("AuthorityRefused");
+        assertThat(ground.api.all(Pod.class))
+                .hasSize(3)
+                .allMatch(pod ->
+                        pod.getSpec().getContainers().getFirst().getImage().endsWith("9.9.9"));
+
+        ground.nodes.authority().raiseFeatureLevel();
+        ground.settle();
+        assertThat(ground.nodes.authority().buckets()).allMatch(Bucket::sloppy);
+        assertThat(ground.cluster().getStatus().phase()).isEqualTo("Ready");
+    }
+}
