@@ -17,8 +17,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts operations at a fixed rate whatever becomes of the earlier ones, half writes and half reads, and keeps a ledger of
- * what was acknowledged. Each key has one writer at a time, so that every read has a range of right answers.
+ * Starts operations at a fixed rate whatever becomes of the earlier ones, half writes and half reads, and keeps a
+ * ledger of what was acknowledged. Each key has one writer at a time, so that every read has a range of right answers.
  */
 final class OpenLoad implements AutoCloseable {
 
@@ -50,6 +50,8 @@ final class OpenLoad implements AutoCloseable {
     private final AtomicBoolean running = new AtomicBoolean(true);
     private final LongAdder succeeded = new LongAdder();
     private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
+    private final LongAdder failedTwice = new LongAdder();
+    private final Latencies latencies = new Latencies();
     private final Thread starter;
 
     OpenLoad(RetryingClient client, String prefix, int keys, int perSecond, long seed) {
@@ -69,19 +71,19 @@ final class OpenLoad implements AutoCloseable {
             int node = random.nextInt(1 << 20);
             boolean write = random.nextBoolean();
             inFlight.acquireUninterruptibly();
-            threads.execute(() -> {
-                try {
-                    if (write) {
-                        write(key, node);
-                    } else {
-                        read(key, node);
-                    }
-                } finally {
-                    inFlight.release();
-                }
-            });
+            long ownDueNs = dueNs;
+            threads.execute(() -> run(write ? () -> write(key, node) : () -> read(key, node), ownDueNs));
             dueNs += intervalNs;
             LockSupport.parkNanos(dueNs - System.nanoTime());
+        }
+    }
+
+    private void run(Runnable operation, long dueNs) {
+        try {
+            operation.run();
+            latencies.ended(dueNs);
+        } finally {
+            inFlight.release();
         }
     }
 
@@ -124,9 +126,19 @@ final class OpenLoad implements AutoCloseable {
     }
 
     private void failed(String operation, IOException why) {
+        failedTwice.increment();
         if (failures.size() < MOST_FAILURES_KEPT) {
             failures.add(operation + ": " + why.getMessage());
         }
+    }
+
+    /** How many requests failed although they were tried again; {@link #failures} names only the first ones. */
+    long failedTwice() {
+        return failedTwice.sum();
+    }
+
+    Latencies latencies() {
+        return latencies;
     }
 
     long succeeded() {

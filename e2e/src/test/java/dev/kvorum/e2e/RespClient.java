@@ -1,6 +1,7 @@
 package dev.kvorum.e2e;
 
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** One RESP connection, one command at a time. Blocks; a virtual thread each. */
+/** One RESP connection. Blocks; a virtual thread each. */
 final class RespClient implements AutoCloseable {
 
     static final int PORT = 6379;
@@ -35,12 +36,18 @@ final class RespClient implements AutoCloseable {
         socket.setSoTimeout((int) timeout.toMillis());
         socket.connect(new InetSocketAddress(host, PORT), (int) timeout.toMillis());
         in = new BufferedInputStream(socket.getInputStream());
-        out = socket.getOutputStream();
+        out = new BufferedOutputStream(socket.getOutputStream());
     }
 
     /** The reply as text; null for a null reply. */
     @Nullable
     String call(String... words) throws IOException {
+        send(words);
+        return reply();
+    }
+
+    /** Sends a command without waiting for its {@link #reply}. */
+    void send(String... words) throws IOException {
         StringBuilder request = new StringBuilder("*").append(words.length).append("\r\n");
         for (String word : words) {
             request.append('$')
@@ -50,11 +57,12 @@ final class RespClient implements AutoCloseable {
                     .append("\r\n");
         }
         out.write(request.toString().getBytes(StandardCharsets.UTF_8));
-        out.flush();
-        return reply();
     }
 
-    private @Nullable String reply() throws IOException {
+    /** The reply to the oldest command that has none yet. */
+    @Nullable
+    String reply() throws IOException {
+        out.flush();
         String line = line();
         return switch (line.charAt(0)) {
             case '+', ':' -> line.substring(1);
