@@ -140,6 +140,10 @@ public class Observer {
     }
 
     private static Pace pace(@Nullable KVClusterStatus status) {
+        if (status != null && !status.rebuilds().isEmpty()) {
+            // Each rebuilt shard raises the ring's epoch, so every quick poll would cause a write of the status.
+            return Pace.AT_REST;
+        }
         return Stream.ofNullable(status)
                         .flatMap(last -> last.conditions().stream())
                         .anyMatch(condition -> condition.type().equals("Progressing")

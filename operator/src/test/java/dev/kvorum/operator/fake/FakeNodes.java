@@ -33,6 +33,7 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
     private final Map<String, FakeAuthority> authorities = new TreeMap<>();
     private boolean isLed = true;
     private int sent;
+    private Pace pace = Pace.SETTLING;
 
     /** A pod starts on the volume of its claim; a claim never seen before has an empty volume with a new id. */
     void start(String claimUid, String pod, String address) {
@@ -89,6 +90,11 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
             }
         });
         return documents;
+    }
+
+    /** How often the last pass wanted the nodes to be polled. */
+    public Pace pace() {
+        return pace;
     }
 
     public int sent() {
@@ -224,6 +230,7 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
 
     @Override
     public Map<String, NodeAnswer> watch(ClusterRef cluster, Map<String, Door> doors, Pace pace) {
+        this.pace = pace;
         var answers = new TreeMap<String, NodeAnswer>();
         doors.forEach((pod, door) -> answers.put(pod, ask(door)));
         return answers;

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.crds.status.RebuildStatus;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.node.CopyReport;
+import dev.kvorum.operator.observe.NodeWatch.Pace;
 import dev.kvorum.operator.plan.ConditionType;
 import org.junit.jupiter.api.Test;
 
 /** What the status says while a node copies its data from the others. */
-class RebuildTest {
+class RebuildStatusTest {
     private static final String POD = "demo-zone-b-0";
 
     private final Ground ground = Ground.ofThree().settle();
@@ -39,6 +40,7 @@ class RebuildTest {
         copy(17);
 
         assertThat(ground.calls().count() - calls).isOne();
+        assertThat(ground.nodes.pace()).isEqualTo(Pace.AT_REST);
     }
 
     @Test
