@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The part of a {@link Recovery} that the nodes must do by themselves. Nobody reads, because a read would repair its key. */
+/**
+ * The part of a {@link Recovery} that the nodes must do by themselves. Nobody reads, because a read would repair its
+ * key.
+ */
 final class Convergence {
     private static final long STEP_US = 250_000;
 
@@ -88,7 +91,8 @@ final class Convergence {
                     STEP_US,
                     () -> voters.apply(key).stream()
                             .allMatch(node -> node.disk().newest(key).deadSinceMs() > nowMs));
-            if (checker.lastRemoved(key) instanceof KvObject removed) {
+            KvObject removed = checker.lastRemoved(key);
+            if (removed != null) {
                 awaitRead(key, removed);
             }
         }

@@ -65,23 +65,23 @@ final class RocksSink implements CommitSink, AutoCloseable {
                 case Change.Delete(Family family, byte[] key) -> batch.delete(store.family(family), key);
                 case Change.DeleteRange(Family family, byte[] from, byte[] to) ->
                     batch.deleteRange(store.family(family), from, to);
-                case Change.Together(List<Change> changes) -> {
-                    for (Change each : changes) {
-                        add(each);
-                    }
-                }
+                case Change.Together(List<Change> changes) -> addAll(changes);
             }
         } catch (RocksDBException failure) {
             throw new IOException("the write batch took no " + change.getClass().getSimpleName(), failure);
         }
     }
 
+    private void addAll(List<Change> changes) throws IOException {
+        for (Change change : changes) {
+            add(change);
+        }
+    }
+
     @Override
     public void commit(long number, Durability durability) throws IOException {
         try {
-            for (Change seen : witnesses.changes()) {
-                add(seen);
-            }
+            addAll(witnesses.changes());
             add(tree.seal(number));
             BatchMark.number(mark, number);
             batch.put(store.family(Family.META), RocksStore.COMMIT_KEY, mark);

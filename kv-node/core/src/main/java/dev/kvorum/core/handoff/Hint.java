@@ -9,8 +9,8 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 
 /**
- * A write that this node keeps for a replica. As a note, its name is: kind, lane, replica, time, process, number. So the
- * hints for one replica lie together, the oldest first. The content is the key and the object.
+ * A write that this node keeps for a replica. As a note, its name is: kind, lane, replica, time, process, number. So
+ * the hints for one replica lie together, the oldest first. The content is the key and the object.
  *
  * @param session of the process that wrote the hint
  * @param object absent if this node is a replica itself, and sends what it has at the time

@@ -23,9 +23,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hinted handoff: keeps on the disk the writes that a replica has missed, until its {@link Mailbox} has handed them over.
- * As a fallback, this node keeps whole objects. As the home, it notes the keys of writes that neither the replica nor a
- * fallback has acknowledged. Hints are bounded in bytes and age; anti-entropy finds what was dropped.
+ * Hinted handoff: keeps on the disk the writes that a replica has missed, until its {@link Mailbox} has handed them
+ * over. As a fallback, this node keeps whole objects. As the home, it notes the keys of writes that neither the replica
+ * nor a fallback has acknowledged. Hints are bounded in bytes and age; anti-entropy finds what was dropped.
  */
 public final class Hints {
     /** How long a replica or its fallback may take to acknowledge a write before it counts as missing there. */
@@ -203,20 +203,23 @@ public final class Hints {
 
     public void onAck(NodeId from, long id) {
         late.onServed(from, id);
-        if (mailboxes.get(from) instanceof Mailbox mailbox) {
+        Mailbox mailbox = mailboxes.get(from);
+        if (mailbox != null) {
             mailbox.onAck(id);
         }
     }
 
     public void onRefused(NodeId from, Refused refused) {
-        if (mailboxes.get(from) instanceof Mailbox mailbox) {
+        Mailbox mailbox = mailboxes.get(from);
+        if (mailbox != null) {
             mailbox.onRefused(refused);
         }
     }
 
     /** The present object of a key that the replica lacks is there, and durable. */
     public void onSeen(Look.ForHint look, KvObject object) {
-        if (mailboxes.get(look.replica()) instanceof Mailbox mailbox) {
+        Mailbox mailbox = mailboxes.get(look.replica());
+        if (mailbox != null) {
             mailbox.onSeen(look, object);
         }
     }

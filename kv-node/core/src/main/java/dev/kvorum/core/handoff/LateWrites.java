@@ -31,10 +31,13 @@ final class LateWrites {
         }
     }
 
-    /** Lets go of acknowledged writes before their time. There is one for each write, and the collector would copy them all. */
+    /**
+     * Lets go of acknowledged writes before their time. There is one for each write, and the collector would copy them
+     * all.
+     */
     void onTick(long nowMs, BiConsumer<NodeId, Key> missed) {
-        while (inOrder.peek() instanceof Late late && (late.missing.isEmpty() || late.untilMs <= nowMs)) {
-            inOrder.remove();
+        while (!inOrder.isEmpty() && (inOrder.element().missing.isEmpty() || inOrder.element().untilMs <= nowMs)) {
+            Late late = inOrder.remove();
             byId.remove(late.id);
             for (NodeId replica : late.missing) {
                 missed.accept(replica, late.key);

@@ -76,7 +76,7 @@ public sealed interface ReplicationInput {
 
     record NotesWritten(long id) implements OfNotes {}
 
-    /** @param notes the first of the range, in order; none only if the range is empty */
+    /** The first notes of the range, in order; none only if the range is empty. */
     record NotesRead(long id, List<Note> notes) implements OfNotes {}
 
     /** The notes could not be read, or may not have been written. */

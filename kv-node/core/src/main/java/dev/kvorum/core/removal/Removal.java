@@ -26,8 +26,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the shards of one lane are swept, one at a time. A shard is read only if a key of it may have been dead for
- * long enough. This node knows that from its last sweep and the writes since; after a start it reads each shard once.
+ * Decides when the shards of one lane are swept, one at a time. A shard is read only if a key of it may have been dead
+ * for long enough. This node knows that from its last sweep and the writes since; after a start it reads each shard
+ * once.
  */
 public final class Removal {
     private static final int LOOK_EVERY_MS = 250;

@@ -125,13 +125,15 @@ public final class Steps {
     }
 
     public void onDurable(long stepId) {
-        if (steps.get(stepId) instanceof Step step) {
+        Step step = steps.get(stepId);
+        if (step != null) {
             step.unfinished--;
         }
     }
 
     public void onFailed(long stepId) {
-        if (steps.get(stepId) instanceof Step step) {
+        Step step = steps.get(stepId);
+        if (step != null) {
             refuse(step, Refused.Reason.STORE_FAILED);
         }
     }

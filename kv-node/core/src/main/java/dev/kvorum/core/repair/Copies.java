@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * from as many complete replicas as together hold every acknowledged write. A replica can be copied from even if it is
  * merging itself: only what it holds on its disk counts.
  *
- * <p>With each question this node sends the hashes of what it has, and gets only the other objects. So the second replica
- * sends next to nothing, and a copy that a crash has interrupted costs only reading until it reaches new keys.
+ * <p>With each question this node sends the hashes of what it has, and gets only the other objects. So the second
+ * replica sends next to nothing, and a copy that a crash has interrupted costs only reading until it reaches new keys.
  */
 final class Copies {
 
@@ -252,7 +252,10 @@ final class Copies {
         }
     }
 
-    /** Also a horizon of 0 is written. Its sync makes those objects durable that were not sent because this node had them. */
+    /**
+     * Also a horizon of 0 is written. Its sync makes those objects durable that were not sent because this node had
+     * them.
+     */
     private void keepHorizon(Stream stream, long horizonMs) {
         stream.unmerged++;
         Note note =

@@ -94,7 +94,9 @@ final class Fallbacks {
         return isSloppy(write) ? with(replicas, choose(write).stream()) : replicas;
     }
 
-    /** These replicas, and the fallbacks that count for the others. One replica must hold the write: hints are dropped. */
+    /**
+     * These replicas, and the fallbacks that count for the others. One replica must hold the write: hints are dropped.
+     */
     List<NodeId> withKept(List<NodeId> replicas, WriteOperation write) {
         boolean counts =
                 isSloppy(write) && replicas.stream().anyMatch(here.table().row(write.shard)::isComplete);

@@ -277,8 +277,8 @@ final class Gathers {
     }
 
     /**
-     * The best replica to coordinate a read in place of this node; null if none can vote. Even a silent one is better than
-     * a node that is no replica, because the removal of tombstones waits only for the reads of replicas.
+     * The best replica to coordinate a read in place of this node; null if none can vote. Even a silent one is better
+     * than a node that is no replica, because the removal of tombstones waits only for the reads of replicas.
      */
     @Nullable
     NodeId bestReplica(int shard, List<NodeId> except) {

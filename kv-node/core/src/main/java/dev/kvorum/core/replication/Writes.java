@@ -255,8 +255,8 @@ final class Writes {
     }
 
     /**
-     * The next write of the key may not find this one, neither here nor on the replicas to which it is on its way. If these
-     * could still acknowledge an increment, two clients would get one number.
+     * The next write of the key may not find this one, neither here nor on the replicas to which it is on its way. If
+     * these could still acknowledge an increment, two clients would get one number.
      */
     void onSelfNotStored(WriteOperation lead) {
         for (WriteOperation write = lead; lead.isDependent && write != null; write = write.next) {
@@ -291,7 +291,8 @@ final class Writes {
     private void answerIfHeld(WriteOperation lead) {
         for (WriteOperation write = lead; write != null; write = write.next) {
             ClientReply.Written reply = write.reply;
-            if (reply != null && !write.isAnswered() && quorums.achieved(write) instanceof Achieved achieved) {
+            Achieved achieved = reply == null || write.isAnswered() ? null : quorums.achieved(write);
+            if (reply != null && achieved != null) {
                 end(write, reply.with(achieved));
             }
         }

@@ -107,8 +107,8 @@ public final class Claims {
     }
 
     /**
-     * Increments keep the time at which their key was last read from other replicas. After one more read, they are later
-     * than all that the former home stored before it noticed that it was left.
+     * Increments keep the time at which their key was last read from other replicas. After one more read, they are
+     * later than all that the former home stored before it noticed that it was left.
      */
     private void readAgainIfUndisputed(int shard) {
         if (here.nowMs() >= undisputedMs.getOrDefault(shard, 0L)) {

@@ -69,8 +69,8 @@ public final class KvObject {
     }
 
     /**
-     * From when on all siblings are written, and deleted or expired, in milliseconds since 1970. {@link Long#MAX_VALUE} if
-     * one stays for ever, or if there is none.
+     * From when on all siblings are written, and deleted or expired, in milliseconds since 1970. {@link Long#MAX_VALUE}
+     * if one stays for ever, or if there is none.
      */
     public long deadSinceMs() {
         long sinceMs = siblings.length == 0 ? Long.MAX_VALUE : 0;

@@ -4,14 +4,13 @@ package dev.kvorum.server.config;
  * What a node does in the background to keep replicas equal.
  *
  * @param repairBytesPerSecond the most that a node copies to a new volume, compares with other replicas, hands over,
- *     and reads for checks and removal.
- *     It goes slower by itself while clients keep it busy. The copying after a restart of the kernel is not
- *     limited, because reads may have to wait for it.
+ *     and reads for checks and removal. It goes slower by itself while clients keep it busy. The copying after a
+ *     restart of the kernel is not limited, because reads may have to wait for it.
  * @param hintBytes the most that a node keeps on its disk for replicas that are away; 0 for nothing. Anti-entropy
  *     brings them the rest.
  * @param hintMs for how long a node keeps a write for a replica that is away.
- * @param removeAfterMs how long a deleted or expired key stays on the disks at least. It goes only when all its replicas
- *     are there, so a short time cannot bring it back, but shards are read more often.
+ * @param removeAfterMs how long a deleted or expired key stays on the disks at least. It goes only when all its
+ *     replicas are there, so a short time cannot bring it back, but shards are read more often.
  * @param fileCheckIntervalMs in this time a node reads all its table files once, to find damage in data that nobody
  *     asks for. It takes longer where it would exceed {@code repairBytesPerSecond}. 0 switches the check off.
  */

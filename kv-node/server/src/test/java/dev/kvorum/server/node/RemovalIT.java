@@ -27,11 +27,7 @@ class RemovalIT {
             }
             awaitObjects(nodes, KEYS);
             nodes.stop(2);
-            for (int key = 0; key < KEYS; key += 3) {
-                assertThat(Redis.call(nodes.host(0), "DEL", "k" + key)).isEqualTo(":1\r\n");
-                assertThat(Redis.call(nodes.host(1), "PEXPIRE", "k" + (key + 1), "100"))
-                        .isEqualTo(":1\r\n");
-            }
+            deleteAndExpire(nodes);
             LoopbackNodes.awaitTrue(
                     "node 0 says why it removes nothing",
                     () -> nodes.machines(0)
@@ -79,5 +75,13 @@ class RemovalIT {
 
     private static long objects(LoopbackNodes nodes, int node) {
         return ((Count.Counted) nodes.server(node).process().store().count(0, Slots.COUNT)).keys();
+    }
+
+    private static void deleteAndExpire(LoopbackNodes nodes) throws Exception {
+        for (int key = 0; key < KEYS; key += 3) {
+            assertThat(Redis.call(nodes.host(0), "DEL", "k" + key)).isEqualTo(":1\r\n");
+            assertThat(Redis.call(nodes.host(1), "PEXPIRE", "k" + (key + 1), "100"))
+                    .isEqualTo(":1\r\n");
+        }
     }
 }

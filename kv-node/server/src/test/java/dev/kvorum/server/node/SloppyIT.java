@@ -34,11 +34,7 @@ class SloppyIT {
                     .isEqualTo(503);
             assertThat(sloppyHeader(nodes, home, "carts/keys/k")).contains("true");
 
-            nodes.stop(home);
-            nodes.restart(preference.get(3));
-            nodes.restart(preference.get(4));
-            nodes.startAgain(preference.get(1));
-            nodes.startAgain(preference.get(2));
+            swapHomeForReplicas(nodes, preference);
             LoopbackNodes.awaitTrue(
                     "the replicas have the write",
                     () -> nodes.http(preference.get(1), "GET", "carts/keys/k?r=1")
@@ -69,5 +65,13 @@ class SloppyIT {
         HttpResponse<String> answer = nodes.http(node, "PUT", path);
         assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 204);
         return answer.headers().firstValue("Kvorum-Sloppy");
+    }
+
+    private static void swapHomeForReplicas(LoopbackNodes nodes, List<Integer> preference) throws Exception {
+        nodes.stop(preference.get(0));
+        nodes.restart(preference.get(3));
+        nodes.restart(preference.get(4));
+        nodes.startAgain(preference.get(1));
+        nodes.startAgain(preference.get(2));
     }
 }

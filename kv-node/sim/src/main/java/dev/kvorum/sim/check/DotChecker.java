@@ -1,6 +1,5 @@
 package dev.kvorum.sim.check;
 
-import java.util.HashSet;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.Change;
 import dev.kvorum.core.request.ClientReply;
@@ -13,6 +12,7 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.version.Version;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,10 @@ public final class DotChecker {
          */
         int write(Key key);
 
-        /** Whether hints may count towards W for this key, and its home may overwrite it without reading enough replicas. */
+        /**
+         * Whether hints may count towards W for this key, and its home may overwrite it without reading enough
+         * replicas.
+         */
         default boolean isSloppy(Key key) {
             return false;
         }
@@ -336,7 +339,8 @@ public final class DotChecker {
      */
     private boolean isVoid(Key key, Promise promise) {
         // A value that a client was shown before W replicas held it may have been on a lost volume only.
-        boolean isGone = (promise.holders() < terms.write(key) || belowW.contains(promise)) && promise.sinceUs() < terms.volumeLostUs();
+        boolean isGone = (promise.holders() < terms.write(key) || belowW.contains(promise))
+                && promise.sinceUs() < terms.volumeLostUs();
         if (isGone || promise.sinceUs() < terms.excusedUntilUs(key)) {
             return true;
         }

@@ -10,8 +10,8 @@ import java.util.Locale;
  * the authority's rules. In {@link #MOVES} nothing fails, but nodes restart in an orderly way, so that others take over
  * the coordination of writes.
  *
- * <p>{@link #HINTS} and {@link #REPAIR} have nodes outside the replica sets, and clients that delete much. In the first,
- * nodes are away for a while. The second has lost volumes together with all other faults. Every fourth seed of
+ * <p>{@link #HINTS} and {@link #REPAIR} have nodes outside the replica sets, and clients that delete much. In the
+ * first, nodes are away for a while. The second has lost volumes together with all other faults. Every fourth seed of
  * {@link #SWARM} runs it.
  *
  * <p>The last three have faults of their own and simulate no cluster with client data: {@link #CONSENSUS} and {@link

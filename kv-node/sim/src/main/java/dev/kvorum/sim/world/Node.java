@@ -280,10 +280,9 @@ public final class Node implements Victim {
 
     /** The process leaves the membership and coordinates nothing new. The caller ends the process later. */
     public void drain() {
-        Gossiper control = gossiper;
-        if (shell.standing() == Standing.VOTING && !life.isPaused() && control != null) {
+        if (shell.standing() == Standing.VOTING && !life.isPaused() && gossiper != null) {
             take(new NodeInput.Draining());
-            control.leave();
+            gossiper.leave();
         }
     }
 

@@ -119,7 +119,9 @@ public final class World {
         return counts.getOrDefault(event, 0);
     }
 
-    /** Whether a crash may have come between a write and its hints, so that hints alone need not make replicas equal. */
+    /**
+     * Whether a crash may have come between a write and its hints, so that hints alone need not make replicas equal.
+     */
     public boolean mayLackHints() {
         return mayLackHints || count(Event.HINT_DROPPED) > 0 || count(Event.ACTOR_RENEWED) > 0;
     }
