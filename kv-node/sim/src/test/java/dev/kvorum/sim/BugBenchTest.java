@@ -20,6 +20,8 @@ class BugBenchTest {
             "replication.TORN_TAIL_VOTES",
             "replication.ACTOR_OUTLIVES_FAILED_STORE",
             "replication.FALLEN_LEVEL_UNNOTICED",
+            "replication.HINT_NOTED_ONCE",
+            "shell.TORN_TAIL_VOTES",
             "shell.OPENED_WITHOUT_SYNC",
             "shell.NEW_VOLUME_UNDER_OLD_ROWS",
             "shell.ABSENCE_UNNOTICED",
