@@ -28,8 +28,8 @@ class RepairE2E {
     private static final int KEYS = 20_000;
     private static final int CLIENTS = 8;
 
-/** Eight lanes compare with two nodes, and a difference shows when it was seen twice. */
-private static final int TWO_ROUNDS = 32;
+    /** Eight lanes compare with two nodes, and a difference shows when it was seen twice. */
+    private static final int TWO_ROUNDS = 32;
 
     private static final Duration AWAY = Duration.ofMinutes(2);
     private static final Duration EQUAL_LIMIT = Duration.ofSeconds(30);
@@ -91,13 +91,14 @@ private static final int TWO_ROUNDS = 32;
             Awaitility.await().atMost(READY_LIMIT).until(() -> admin.isReady(node));
             Awaitility.await()
                     .atMost(EQUAL_LIMIT)
-.during(Duration.ofSeconds(3))
+                    .during(Duration.ofSeconds(3))
                     .until(
                             () -> admin.get(node, "/admin/v1/repair").body(),
                             shown -> shown.path("comparisons").asLong() >= TWO_ROUNDS
                                     && shown.path("differingSlots").asInt() == 0);
         }
-        System.out.println("equal for three seconds " + (System.currentTimeMillis() - ground.startedMs(node)) + " ms after its start");
+        System.out.println("equal for three seconds " + (System.currentTimeMillis() - ground.startedMs(node))
+                + " ms after its start");
     }
 
     /** A read of one replica shows what the node holds, and repairs nothing. */
