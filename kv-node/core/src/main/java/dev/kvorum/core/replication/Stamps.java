@@ -9,7 +9,7 @@ import dev.kvorum.core.version.Sibling;
  *
  * <p>A home that is cut off may store increments that nobody acknowledges. If these counted as newer than those of the
  * next home, the counter would go back when the two nodes meet again. So a write that carries the present value on gets
- * the lowest timestamp that it can have, and the next home leaps over a whole run of them, whatever its clock says.
+ * the lowest timestamp that it can have. The next home leaps over a whole run of them, whatever its clock says.
  *
  * @param now for a write that replaces the value: the time of the cluster's clock
  * @param derived for an increment, an append or a new expiry: the timestamp after that of the present value. If the
