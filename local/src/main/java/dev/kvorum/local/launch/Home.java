@@ -5,6 +5,7 @@ import dev.kvorum.local.kubelet.Layout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 
 /**
  * The files and directories of the local cluster.
@@ -71,7 +72,9 @@ record Home(Path checkout) {
 
     void remember(int port) throws IOException {
         Files.createDirectories(state());
-        Files.writeString(portFile(), port + "\n");
+        // The launcher polls the file, and must not find it empty.
+        Path next = Files.writeString(state().resolve("port.next"), port + "\n");
+        Files.move(next, portFile(), StandardCopyOption.ATOMIC_MOVE);
         Files.writeString(kubeconfig(), """
                 apiVersion: v1
                 kind: Config
