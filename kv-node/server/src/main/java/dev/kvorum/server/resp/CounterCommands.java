@@ -60,8 +60,7 @@ final class CounterCommands {
         switch (change) {
             case Change.Made made -> out.number(made.shown());
             case Change.WrongKind() -> out.error(ErrorLines.WRONG_TYPE);
-            case Change.NoNumber() ->
-                out.error("ERR value is not an integer or out of range: the key holds other text");
+            case Change.NoNumber() -> out.error("ERR value is not an integer or out of range");
             case Change.Overflow() -> out.error("ERR increment or decrement would overflow");
             case Change.TooLarge(int sizeBytes, int mostBytes) ->
                 out.error("ERR value_too_large the value would have " + sizeBytes

@@ -39,7 +39,7 @@ class ChangeCommandsIT extends RespTalk {
     @CsvSource({"x", "1.5", "007", "+1", "9223372036854775808", "' 1'", "-0"})
     void whatIsNoNumberIsNotCounted(String value) {
         says("SET n \"" + value + "\"", "+OK\r\n");
-        says("INCR n", "-ERR value is not an integer or out of range: the key holds other text\r\n");
+        says("INCR n", "-ERR value is not an integer or out of range\r\n");
         says("GET n", "$" + value.length() + "\r\n" + value + "\r\n");
     }
 
