@@ -38,6 +38,8 @@ class SeedsSimTest {
             CLOCK, 863, the same
             SWARM, 7383, an increment left on a former home had a later timestamp than those of the next one
             SWARM, 5538, replicas acknowledged an increment that its home had failed to store and had made anew
+            SWARM, 20261225518, a sweep missed a tombstone that was on its way to the disk
+            SWARM, 20261227702, the same
             SWARM, 17642, nodes that merged did not rebuild and waited for each other to become complete
             SWARM, 4194, the judge wanted a context covered whose only copy was lost before the horizon
             SWARM, 10694, the judge took a value that had expired before the horizon for one that was back

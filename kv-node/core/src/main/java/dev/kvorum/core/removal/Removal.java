@@ -54,6 +54,7 @@ public final class Removal {
     public final Steps steps;
     private final Surroundings here;
     private final Lane lane;
+    private final Settling settling;
     private final TreeMap<Integer, Shard> shards = new TreeMap<>();
     private @Nullable Sweep sweep;
     private long nextLookMs = Long.MIN_VALUE;
@@ -62,6 +63,7 @@ public final class Removal {
     public Removal(Surroundings here, LocalObjects objects, Settling settling, Fetching fetching, Lane lane) {
         this.here = here;
         this.lane = lane;
+        this.settling = settling;
         this.steps = new Steps(here, objects, settling, fetching, this::answer);
     }
 
@@ -117,7 +119,7 @@ public final class Removal {
         obstacles = found;
         if (next >= 0) {
             shard(next).firstDeathMs = Long.MAX_VALUE;
-            sweep = new Sweep(here, steps, next, horizonMs);
+            sweep = new Sweep(here, steps, settling, next, horizonMs);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.kvorum.core.lane.ReplicationMessage.SweepStep;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.shard.Settling;
 import dev.kvorum.core.shard.Surroundings;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,12 +27,16 @@ final class Sweep {
     final int shard;
     private final Surroundings here;
     private final Steps own;
+    private final Settling settling;
     private final long horizonMs;
     private final List<DeadKey> batch = new ArrayList<>();
     private final List<NodeId> awaited = new ArrayList<>();
     private SweepStep.Stage stage = SweepStep.Stage.CONFIRM;
     private @Nullable Key after;
     private boolean isRead;
+
+    /** Reading begins when this has ended, or it would miss a tombstone that is on its way to the disk. */
+    private final Settling.Round earlierWork;
 
     /** The scan or step whose answers are awaited; 0 if there is none. */
     long questionId;
@@ -42,9 +47,11 @@ final class Sweep {
     /** From when on the first of the keys that stay is dead. */
     long nextDeathMs = Long.MAX_VALUE;
 
-    Sweep(Surroundings here, Steps own, int shard, long horizonMs) {
+    Sweep(Surroundings here, Steps own, Settling settling, int shard, long horizonMs) {
         this.here = here;
         this.own = own;
+        this.settling = settling;
+        this.earlierWork = settling.watch(shard);
         this.shard = shard;
         this.horizonMs = horizonMs;
     }
@@ -54,7 +61,7 @@ final class Sweep {
     }
 
     void goOn() {
-        if (questionId == 0 && !isRead && here.throttle.isOpen(here.nowMs())) {
+        if (questionId == 0 && !isRead && here.throttle.isOpen(here.nowMs()) && settling.isOver(earlierWork)) {
             here.emit(new ReplicationEffect.Scan(nextQuestion(), SlotRange.of(here.ring(), shard), after));
         }
     }
