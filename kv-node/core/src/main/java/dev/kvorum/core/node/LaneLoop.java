@@ -117,7 +117,7 @@ public final class LaneLoop {
     /** Handles what another loop of the node handed over. */
     public void take(long now, LoopInput input) {
         switch (input) {
-            case LoopInput.ForLane(ReplicationInput forLane) -> take(now, forLane);
+            case LoopInput.ForLane handed -> take(now, handed.aged(now));
             case LoopInput.Answer(long requestId, ClientReply reply) -> {
                 if (elsewhere.end(requestId)) {
                     shell.answer(requestId, reply);
@@ -195,7 +195,7 @@ public final class LaneLoop {
         if (input instanceof Submit(long tag, ClientRequest request) && tag % MOST_LOOPS == number) {
             elsewhere.add(nowMs, tag / MOST_LOOPS, request);
         }
-        shell.hand(lanes.loopOf(lane), new LoopInput.ForLane(input));
+        shell.hand(lanes.loopOf(lane), new LoopInput.ForLane(input, nowMs));
     }
 
     /**

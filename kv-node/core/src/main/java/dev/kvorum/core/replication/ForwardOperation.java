@@ -29,10 +29,7 @@ final class ForwardOperation extends ClientOperation {
      */
     final List<NodeId> refusers = new ArrayList<>(0);
 
-    /** Whether the link to the target was closed after the request was sent. Then the answer is lost. */
-    boolean cutOff;
-
-    /** When to tell the client that the outcome of its write is unknown, unless the target is live again by then. */
+    /** When to tell the client that the outcome of its write is unknown, because the link to the target closed. */
     long givenUpAtMs = NEVER;
 
     final int redirections;

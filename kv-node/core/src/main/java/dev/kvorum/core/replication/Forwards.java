@@ -129,15 +129,15 @@ final class Forwards {
                         : new Way(forward.target, redirections, Detour.ALLOWED)));
     }
 
+    /**
+     * A write is given up early only if the link has closed. A home that is merely silent may still apply it until its
+     * deadline. If the client were told sooner, that could happen after the client's next write, and replace it.
+     */
     void onViewChanged(ForwardOperation forward) {
-        forward.cutOff |= !here.view().isOpen(forward.target);
-        if (here.view().isLive(forward.target)) {
-            // The target was only slow. But if the link has been closed meanwhile, its answer is lost.
-            forward.givenUpAtMs = forward.cutOff ? forward.givenUpAtMs : ForwardOperation.NEVER;
-        } else if (forward.isRead()) {
+        if (forward.isRead() && !here.view().isLive(forward.target)) {
             forward.refusers.add(forward.target);
             again(forward, "node " + forward.target.shortName() + " is gone");
-        } else if (forward.givenUpAtMs == ForwardOperation.NEVER) {
+        } else if (!here.view().isOpen(forward.target) && forward.givenUpAtMs == ForwardOperation.NEVER) {
             forward.givenUpAtMs = here.nowMs() + here.config.holdMs();
             here.timers.at(forward.givenUpAtMs, forward.id, Timers.Cause.HOLD);
         }
@@ -175,7 +175,7 @@ final class Forwards {
             return;
         }
         forward.target = next;
-        forward.cutOff = false;
+        forward.givenUpAtMs = ForwardOperation.NEVER;
         here.trace(Event.FORWARDED_AGAIN, forward.shard);
         send(forward);
     }

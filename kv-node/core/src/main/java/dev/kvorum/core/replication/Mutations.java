@@ -63,6 +63,10 @@ final class Mutations {
     }
 
     Result apply(WriteOperation write) {
+        if (here.remainingMs(write.deadlineMs) == 0) {
+            // The timer may be late. The client may have given up and written again, and must not be overtaken.
+            return refused(ErrorCode.TIMEOUT, "the deadline passed before the write's turn");
+        }
         long shownHlc = write.request.contextHlc();
         if (Hlc.millis(shownHlc) > here.wallMs() + MAX_AHEAD_MS) {
             return refused(ErrorCode.BAD_REQUEST, "context: its time is hours ahead of this cluster's");

@@ -66,10 +66,13 @@ class ForwardsTest {
     }
 
     @Test
-    void writeIsUnknownWhenTheHomeStaysSilent() {
+    void writeIsUnknownOnlyWhenASilentHomeCanNoLongerApplyIt() {
         long write = forwardedWrite();
+
         home.deaf.add(id(1));
-        home.run(Links.SILENT_MS + 2 * ReplicationConfig.standard().holdMs());
+        home.run(2_000);
+        assertThat(home.replyTo(write)).isNull();
+        home.run(100);
         assertThat(home.replyTo(write)).isInstanceOf(ClientReply.Failed.class);
     }
 

@@ -259,4 +259,26 @@ class GroupsTest {
         assertThat(home.stored().siblingCount()).isEqualTo(1);
         assertThat(home.stored().newest(0)).isNull();
     }
+
+    @Test
+    void writeWhoseDeadlineHasPassedIsNotAppliedEvenIfNoTickHasSaidSo() {
+        long late = ask(INCREMENT, 2, 100);
+
+        home.pass(150);
+        finishStores(2);
+
+        assertThat(reply(late, ClientReply.Failed.class).outcome()).isEqualTo(Outcome.NOT_APPLIED);
+        assertThat(text(home.stored())).isEqualTo("10");
+    }
+
+    @Test
+    void incrementThatTheHomeFailedToStoreIsUnknownThoughBothOthersHaveIt() {
+        home.storesFail = true;
+        long increment = ask(INCREMENT);
+
+        finishStores(3);
+        home.acknowledgeWrites();
+
+        assertThat(reply(increment, ClientReply.Failed.class).outcome()).isEqualTo(Outcome.UNKNOWN);
+    }
 }

@@ -114,7 +114,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         lastHandedUs = Math.max(lastHandedUs, nowUs + node.handUs());
         node.later(lastHandedUs - nowUs, () -> {
             switch (input) {
-                case LoopInput.ForLane(ReplicationInput forLane) -> step(forLane);
+                case LoopInput.ForLane handed -> step(handed.aged(node.nowMs()));
                 case LoopInput.Answer ignored -> data.take(node.nowMs(), input);
             }
         });
