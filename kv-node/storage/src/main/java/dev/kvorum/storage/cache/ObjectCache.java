@@ -133,8 +133,15 @@ public final class ObjectCache {
             }
             return;
         }
-        long position = log.append(key, value);
-        words[former >= 0 ? former : placeFor(hash)] = word(hash, position);
+        if (former < 0 || !replaces(words[former] & POSITION_MASK, value)) {
+            long position = log.append(key, value);
+            words[former >= 0 ? former : placeFor(hash)] = word(hash, position);
+        }
+    }
+
+    /** A value is replaced in place where it can be. Otherwise overwrites would push other keys out of the log. */
+    private boolean replaces(long position, byte[] value) {
+        return !log.isAging(position) && log.replace(position, value);
     }
 
     /** The index in the table of the word for this key; −1 if the key is not cached. */

@@ -110,6 +110,17 @@ final class RecordLog {
         return value;
     }
 
+    /** Overwrites the value of a record that is still there, if the new one is as long. Returns whether it is. */
+    boolean replace(long position, byte[] value) {
+        ByteBuffer chunk = chunk(position);
+        int at = at(position);
+        if (chunk.getInt(at + Integer.BYTES) != value.length) {
+            return false;
+        }
+        chunk.put(at + HEAD_BYTES + chunk.getInt(at), value);
+        return true;
+    }
+
     private static int at(long position) {
         return (int) (position % CHUNK_UNITS) * UNIT_BYTES;
     }

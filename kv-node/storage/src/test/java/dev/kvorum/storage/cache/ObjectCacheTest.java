@@ -33,6 +33,16 @@ class ObjectCacheTest {
     }
 
     @Test
+    void overwritesOfEqualLengthPushNothingOut() {
+        cache.put(new byte[] {1}, new byte[] {7});
+        for (long bytes = 0; bytes < 2 * cache.sizeBytes(); bytes += 10_000) {
+            cache.put(new byte[] {2}, new byte[10_000]);
+        }
+
+        assertThat(cache.get(new byte[] {1})).containsExactly(7);
+    }
+
+    @Test
     void anEmptyValueIsNoAbsentOne() {
         cache.put(key(1), new byte[0]);
 
