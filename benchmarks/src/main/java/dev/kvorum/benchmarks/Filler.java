@@ -9,6 +9,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Writes a part of all keys over one connection, several at a time, so that later measurements find every key. */
 final class Filler implements Replies.Listener {
 
+    /** On a busy machine writes can time out. A batch is sent at most so often. */
+    private static final int MOST_TRIES = 5;
+
     private final NetSocket socket;
     private final Workload workload;
     private final AtomicInteger nextKey;
@@ -17,6 +20,9 @@ final class Filler implements Replies.Listener {
     private final Requests requests;
     private final Replies replies = new Replies();
     private int waiting;
+    private int from;
+    private int tries;
+    private boolean hasFailed;
 
     Filler(NetSocket socket, Workload workload, AtomicInteger nextKey, int batch, Promise<Void> done) {
         this.socket = socket;
@@ -30,12 +36,19 @@ final class Filler implements Replies.Listener {
     }
 
     void next() {
-        int from = nextKey.getAndAdd(batch);
+        from = nextKey.getAndAdd(batch);
+        tries = 0;
         if (from >= workload.keys()) {
             done.tryComplete();
             socket.close();
             return;
         }
+        send();
+    }
+
+    private void send() {
+        tries++;
+        hasFailed = false;
         for (int key = from; key < Math.min(workload.keys(), from + batch); key++) {
             requests.set(key);
             waiting++;
@@ -45,7 +58,12 @@ final class Filler implements Replies.Listener {
 
     @Override
     public void onValue() {
-        if (--waiting == 0) {
+        if (--waiting > 0) {
+            return;
+        }
+        if (hasFailed) {
+            send();
+        } else {
             next();
         }
     }
@@ -57,6 +75,11 @@ final class Filler implements Replies.Listener {
 
     @Override
     public void onError(String message) {
-        done.tryFail("a key could not be written: " + message);
+        if (tries == MOST_TRIES) {
+            done.tryFail("a key could not be written: " + message);
+        } else {
+            hasFailed = true;
+            onValue();
+        }
     }
 }
