@@ -89,7 +89,7 @@ final class Layers {
     static final ArchRule SIM_STANDS_ON_CORE_ALONE = classes()
             .that(resideInAPackage(SIM))
             .should()
-            .onlyDependOnClassesThat(resideInAnyPackage(SIM, CORE, "java..", "org.jspecify.."))
+            .onlyDependOnClassesThat(resideInAnyPackage(SIM, CORE, "java..", "javax.tools..", "org.jspecify.."))
             .because("it is the second shell around the same machines")
             .allowEmptyShould(true);
 
