@@ -1,118 +1,108 @@
 package dev.kvorum.sim;
 
-import dev.kvorum.core.authority.AuthorityFlaw;
-import dev.kvorum.core.consensus.ConsensusFlaw;
-import dev.kvorum.core.lane.ReplicationFlaw;
-import dev.kvorum.core.node.LoopFlaw;
 import dev.kvorum.sim.authority.AuthorityRun;
 import dev.kvorum.sim.course.Course;
-import dev.kvorum.sim.group.GroupFlaws;
 import dev.kvorum.sim.group.GroupRun;
 import dev.kvorum.sim.group.GroupShellFlaw;
+import dev.kvorum.sim.plant.Mutant;
+import dev.kvorum.sim.plant.Patch;
 import dev.kvorum.sim.swarm.Scenario;
 import dev.kvorum.sim.world.Dice;
 import dev.kvorum.sim.world.Healing;
 import dev.kvorum.sim.world.ShellFlaw;
 import dev.kvorum.sim.world.Trail;
+import dev.kvorum.sim.world.WorldSettings.Area;
 import dev.kvorum.sim.world.WorldSettings.Flaws;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A known bug to plant into a run, and the scenarios in which to look for it. The simulator plants such bugs one at a
- * time to prove that its checkers find them (mutation testing). At most one of the three fields holds a bug; in a
- * normal run none does.
+ * time to prove that its checkers find them (mutation testing). A bug in the core is a {@link Patch}; a bug in the
+ * simulator's own shell is a switch.
+ *
+ * @param scenarios the scenarios that take turns, seed by seed
  */
-record Bug(Flaws flaws, GroupFlaws group, @Nullable AuthorityFlaw authority) {
+record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenario> scenarios) {
 
-    /**
-     * Bugs that only show when a replica comes back without its data, or when R or W of a bucket changes.
-     */
-    private static final List<ReplicationFlaw> OF_ROWS = List.of(
-            ReplicationFlaw.INCOMPLETE_VOTES,
-            ReplicationFlaw.INCOMPLETE_HOME,
-            ReplicationFlaw.TAKE_OVER_COUNTS_INCOMPLETE,
-            ReplicationFlaw.SETTLED_AT_ONCE,
-            ReplicationFlaw.EQUAL_EPOCH_IGNORED,
-            ReplicationFlaw.FORMER_ACKS_COUNT,
-            ReplicationFlaw.LOSS_UNNOTICED,
-            ReplicationFlaw.FALLEN_LEVEL_UNNOTICED,
-            ReplicationFlaw.HELD_BY_INCOMPLETE,
-            ReplicationFlaw.REBUILT_BEFORE_BARRIER,
-            ReplicationFlaw.REBUILT_FROM_ONE);
+    static final Bug NONE = new Bug("none", Flaws.NONE, null, Scenario.ofData());
 
-    /**
-     * Bugs that let two nodes coordinate writes of one shard at the same time. That is allowed while nodes or links
-     * fail. So only the scenario {@link Scenario#MOVES}, in which nothing fails, can find them.
-     */
-    private static final List<ReplicationFlaw> OF_MOVES = List.of(
-            ReplicationFlaw.NOBODY_YIELDS, ReplicationFlaw.FORMER_HOME_GOES_ON, ReplicationFlaw.ANYBODY_IS_HOME);
+    private static final List<Scenario> OF_RAFT = List.of(Scenario.CONSENSUS, Scenario.ADVERSARY);
 
-    /** Bugs by which two nodes act as the home of a shard while a link is broken. */
-    private static final List<ReplicationFlaw> OF_PARTITIONS =
-            List.of(ReplicationFlaw.BACKS_TWO_HOMES, ReplicationFlaw.ANY_ACK_COUNTS);
-
-    /** Bugs of anti-entropy. */
-    private static final EnumSet<ReplicationFlaw> OF_TREES =
-            EnumSet.range(ReplicationFlaw.TREE_KEEPS_FORMER, ReplicationFlaw.FETCH_SKIPS_TOMBSTONES);
-
-    private static final EnumSet<ReplicationFlaw> OF_REMOVAL =
-            EnumSet.range(ReplicationFlaw.REMOVED_UNCONFIRMED, ReplicationFlaw.HORIZON_NOT_COPIED);
-
-    private static final EnumSet<ReplicationFlaw> OF_HINTS =
-            EnumSet.range(ReplicationFlaw.HINT_DELETED_WHEN_SENT, ReplicationFlaw.SLOPPY_UNSAID);
-
-    static final Bug NONE = new Bug(Flaws.NONE, GroupFlaws.NONE, null);
-
-    /** Every bug that the simulator can plant. */
+    /** Every bug that the simulator looks for. */
     static List<Bug> planted() {
         List<Bug> planted = new ArrayList<>();
-        for (ReplicationFlaw flaw : ReplicationFlaw.values()) {
-            planted.add(new Bug(new Flaws(flaw, null, null, null), GroupFlaws.NONE, null));
-        }
-        for (LoopFlaw flaw : LoopFlaw.values()) {
-            planted.add(new Bug(new Flaws(null, null, flaw, null), GroupFlaws.NONE, null));
+        for (String directory : List.of("replication", "loop", "consensus", "authority")) {
+            Patch.namesIn(directory).forEach(name -> planted.add(ofPatch(name)));
         }
         for (ShellFlaw flaw : ShellFlaw.values()) {
-            planted.add(new Bug(new Flaws(null, null, null, flaw), GroupFlaws.NONE, null));
-        }
-        for (ConsensusFlaw flaw : ConsensusFlaw.values()) {
-            planted.add(new Bug(Flaws.NONE, new GroupFlaws(flaw, null), null));
+            var scenarios = flaw == ShellFlaw.NEW_VOLUME_UNDER_OLD_ROWS ? List.of(Scenario.ROWS) : Scenario.ofData();
+            planted.add(new Bug("shell." + flaw, new Flaws(Area.OTHER, flaw), null, scenarios));
         }
         for (GroupShellFlaw flaw : GroupShellFlaw.values()) {
-            planted.add(new Bug(Flaws.NONE, new GroupFlaws(null, flaw), null));
-        }
-        for (AuthorityFlaw flaw : AuthorityFlaw.values()) {
-            planted.add(new Bug(Flaws.NONE, GroupFlaws.NONE, flaw));
+            planted.add(new Bug("group." + flaw, Flaws.NONE, flaw, OF_RAFT));
         }
         return planted;
     }
 
+    private static Bug ofPatch(String name) {
+        Patch patch = Patch.named(name);
+        Area area = Area.valueOf(patch.header("area").orElse("other").toUpperCase(Locale.ROOT));
+        List<Scenario> scenarios = patch.header("scenario")
+                .map(word -> List.of(Scenario.valueOf(word.toUpperCase(Locale.ROOT))))
+                .orElseGet(() -> usualScenarios(name));
+        return new Bug(name, new Flaws(area, null), null, scenarios);
+    }
+
+    private static List<Scenario> usualScenarios(String name) {
+        if (name.startsWith("authority.")) {
+            return List.of(Scenario.AUTHORITY);
+        }
+        return name.startsWith("consensus.") ? OF_RAFT : Scenario.ofData();
+    }
+
     /** Bugs are looked for with as little healing as they need, because more would hide them. */
     static Healing healing(Flaws flaws, Dice dice) {
-        if (flaws.equals(Flaws.NONE)) {
-            return Healing.any(dice);
+        return switch (flaws.area()) {
+            case NONE -> Healing.any(dice);
+            case REMOVAL -> Healing.all(dice);
+            case HINTS -> Healing.hintsAlone(dice);
+            case TREES -> Healing.antiEntropyAlone(dice);
+            case GATE, OTHER -> Healing.LEAST;
+        };
+    }
+
+    /** Plants this bug, and returns a function that runs a seed with it. */
+    LongFunction<Verdict> plant() {
+        if (flaws.shell() != null || group != null) {
+            return this::runSilently;
         }
-        if (OF_REMOVAL.contains(flaws.replication())) {
-            return Healing.all(dice);
-        }
-        if (OF_HINTS.contains(flaws.replication())) {
-            return Healing.hintsAlone(dice);
-        }
-        return OF_TREES.contains(flaws.replication()) ? Healing.antiEntropyAlone(dice) : Healing.LEAST;
+        Mutant mutant = Mutant.of(name).sharing(Verdict.class);
+        return seed -> (Verdict) mutant.call(Bug.class.getName(), "runInMutant", name, seed);
+    }
+
+    static Verdict runInMutant(String name, long seed) {
+        return ofPatch(name).runSilently(seed);
+    }
+
+    private Verdict runSilently(long seed) {
+        return run(seed, scenarioOf(seed), Trail.silent());
     }
 
     Verdict run(long seed, Scenario scenario, Trail trail) {
-        return Verdict.of(seed, course(seed, scenario, trail), trail);
+        Course course = course(seed, scenario, trail);
+        String failure = course.run();
+        return new Verdict(seed, failure, trail.hash(), course.virtualMs(), course.answered(), trail.lines());
     }
 
     private Course course(long seed, Scenario scenario, Trail trail) {
         return switch (scenario) {
             case CONSENSUS -> GroupRun.consensus(seed, group, trail);
             case ADVERSARY -> GroupRun.adversary(seed, group, trail);
-            case AUTHORITY -> new AuthorityRun(seed, authority, trail);
+            case AUTHORITY -> new AuthorityRun(seed, trail);
             case CALM,
                     CRASH,
                     RESTART,
@@ -135,32 +125,11 @@ record Bug(Flaws flaws, GroupFlaws group, @Nullable AuthorityFlaw authority) {
      * no one knows beforehand under which faults a bug shows first.
      */
     Scenario scenarioOf(long seed) {
-        if (authority != null) {
-            return Scenario.AUTHORITY;
-        }
-        if (!group.equals(GroupFlaws.NONE)) {
-            return seed % 2 == 0 ? Scenario.CONSENSUS : Scenario.ADVERSARY;
-        }
-        if (flaws.replication() != null && OF_MOVES.contains(flaws.replication())) {
-            return Scenario.MOVES;
-        }
-        if (flaws.replication() != null && OF_PARTITIONS.contains(flaws.replication())) {
-            return Scenario.PARTITION;
-        }
-        if (OF_HINTS.contains(flaws.replication()) || OF_REMOVAL.contains(flaws.replication())) {
-            return flaws.replication() == ReplicationFlaw.HORIZON_NOT_COPIED ? Scenario.REPAIR : Scenario.HINTS;
-        }
-        boolean isOfRows = flaws.replication() == null
-                ? flaws.shell() == ShellFlaw.NEW_VOLUME_UNDER_OLD_ROWS
-                : OF_ROWS.contains(flaws.replication());
-        return isOfRows ? Scenario.ROWS : BugBench.scenarioOf(seed);
+        return scenarios.get((int) (seed % scenarios.size()));
     }
 
     @Override
     public String toString() {
-        if (authority != null) {
-            return "authority." + authority;
-        }
-        return group.equals(GroupFlaws.NONE) ? flaws.toString() : group.toString();
+        return name;
     }
 }

@@ -1,11 +1,10 @@
 package dev.kvorum.sim;
 
-import dev.kvorum.sim.swarm.Scenario;
-import dev.kvorum.sim.world.Trail;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.LongFunction;
 
 /**
  * Tests the checkers of the simulator: plants one known bug at a time and reports the first seed in which a checker
@@ -28,7 +27,7 @@ final class BugBench {
         Stopwatch watch = new Stopwatch();
         Tally tally = new Tally();
         for (Bug bug : Bug.planted()) {
-            if (options.bug().isEmpty() || options.bug().equals(bug.toString())) {
+            if (options.bug().isEmpty() || options.bug().equals(bug.name())) {
                 planted++;
                 caught += find(bug, tally, watch) ? 1 : 0;
             }
@@ -51,14 +50,15 @@ final class BugBench {
      */
     private boolean find(Bug bug, Tally tally, Stopwatch watch) {
         List<Long> tries = new ArrayList<>();
-        long begun = 0;
-        for (long i = 0; i < options.seeds(); i++) {
+        LongFunction<Verdict> seeds = bug.plant();
+        for (long i = 0, begun = 0; i < options.seeds(); i++) {
             if (!Main.isTimeLeft(options, watch)) {
                 out.println(bug + " not found " + options.catches() + " times in the time given: " + tries.size()
                         + " times in " + i + " seeds");
                 return false;
             }
-            Verdict verdict = run(bug, options.firstSeed() + i, tally);
+            Verdict verdict = seeds.apply(options.firstSeed() + i);
+            tally.add(verdict);
             if (verdict.isFailure()) {
                 tries.add(i + 1 - begun);
                 taken.add(i + 1 - begun);
@@ -74,12 +74,6 @@ final class BugBench {
         return false;
     }
 
-    private Verdict run(Bug bug, long seed, Tally tally) {
-        Verdict verdict = bug.run(seed, bug.scenarioOf(seed), Trail.silent());
-        tally.add(verdict);
-        return verdict;
-    }
-
     private void report(Bug bug, Verdict verdict, List<Long> tries) {
         out.println(bug + " caught by seed " + verdict.seed() + " of "
                 + bug.scenarioOf(verdict.seed()).word() + " (median " + medianOf(tries) + " seeds): "
@@ -89,14 +83,5 @@ final class BugBench {
     private static long medianOf(List<Long> counts) {
         List<Long> sorted = counts.stream().sorted().toList();
         return sorted.isEmpty() ? 0 : sorted.get(sorted.size() / 2);
-    }
-
-    /**
-     * The scenario in which this seed looks for a bug. The scenarios with client data take turns, because each bug is
-     * found fastest under certain faults.
-     */
-    static Scenario scenarioOf(long seed) {
-        List<Scenario> scenarios = Scenario.ofData();
-        return scenarios.get((int) (seed % scenarios.size()));
     }
 }

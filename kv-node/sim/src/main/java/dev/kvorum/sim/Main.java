@@ -8,7 +8,6 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.TreeSet;
 
 /**
  * Entry point of {@code ./kvorum sim}. The exit code is 0 if nothing failed, 1 if something did, 2 if the arguments are
@@ -65,9 +64,7 @@ public final class Main {
         for (Bounds bounds : Bounds.STANDARD) {
             Stopwatch watch = new Stopwatch();
             Search.Result result = new Search(
-                            bounds,
-                            new TreeSet<>(),
-                            states -> out.println(states + " states after " + watch.elapsedMs() / 1_000 + " s"))
+                            bounds, states -> out.println(states + " states after " + watch.elapsedMs() / 1_000 + " s"))
                     .run();
             if (result.violation() != null) {
                 out.println(result.violation());

@@ -104,7 +104,7 @@ record Options(Mode mode, Scenario scenario, long firstSeed, long seeds, int sec
 
     private static String bug(String word) {
         for (Bug planted : Bug.planted()) {
-            if (planted.toString().equals(word)) {
+            if (planted.name().equals(word)) {
                 return word;
             }
         }

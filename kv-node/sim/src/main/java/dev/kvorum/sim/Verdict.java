@@ -1,7 +1,5 @@
 package dev.kvorum.sim;
 
-import dev.kvorum.sim.course.Course;
-import dev.kvorum.sim.world.Trail;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param succeeded number of client requests that were carried out
  * @param trail the last lines of the run's log; empty unless the log was asked for
  */
-record Verdict(long seed, @Nullable String failure, long hash, long virtualMs, int succeeded, List<String> trail) {
-
-    static Verdict of(long seed, Course course, Trail trail) {
-        String failure = course.run();
-        return new Verdict(seed, failure, trail.hash(), course.virtualMs(), course.answered(), trail.lines());
-    }
+public record Verdict(
+        long seed, @Nullable String failure, long hash, long virtualMs, int succeeded, List<String> trail) {
 
     boolean isFailure() {
         return failure != null;

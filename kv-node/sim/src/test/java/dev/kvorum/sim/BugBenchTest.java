@@ -2,10 +2,10 @@ package dev.kvorum.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import dev.kvorum.sim.plant.Checkout;
 import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,15 +28,26 @@ class BugBenchTest {
             "consensus.COUNT_OLD_ACKS",
             "group.SNAPSHOT_NOT_ATOMIC");
 
-    static Stream<String> common() {
-        return Bug.planted().stream().map(Object::toString).filter(bug -> !RARE.contains(bug));
+    static Stream<Bug> common() {
+        return Bug.planted().stream().filter(bug -> !RARE.contains(bug.name()));
     }
 
     @ParameterizedTest
     @MethodSource("common")
-    void plantedMistakeIsFoundWithinAThousandSeeds(String bug) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        int code = Main.run(new PrintStream(out, true, StandardCharsets.UTF_8), "--bug", bug, "--seeds", "1000");
-        assertThat(code).as(out.toString(StandardCharsets.UTF_8)).isZero();
+    void plantedMistakeIsFoundByItsLastSeedOrWithinAThousand(Bug bug) {
+        LongFunction<Verdict> run = bug.plant();
+        LongStream seeds = LongStream.concat(lastFoundBy(bug), LongStream.rangeClosed(1, 1_000));
+        assertThat(seeds.anyMatch(seed -> run.apply(seed).isFailure()))
+                .as("%s is found", bug)
+                .isTrue();
+    }
+
+    /** Saves the search, unless a change of the code has given the seed another course. */
+    private static LongStream lastFoundBy(Bug bug) {
+        String prefix = bug.name() + " ";
+        return Checkout.read(Checkout.BUGS.resolve("seeds.txt"))
+                .lines()
+                .filter(line -> line.startsWith(prefix))
+                .mapToLong(line -> Long.parseLong(line.substring(prefix.length())));
     }
 }

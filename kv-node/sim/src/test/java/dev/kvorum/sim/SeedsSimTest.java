@@ -110,7 +110,7 @@ class SeedsSimTest {
         long endNs = System.nanoTime() + Long.getLong(FRESH_SECONDS) * 1_000_000_000L;
         long seed = first;
         for (; seed == first || System.nanoTime() - endNs < 0; seed++) {
-            requireSound(seed, BugBench.scenarioOf(seed));
+            requireSound(seed, Bug.NONE.scenarioOf(seed));
             requireSound(seed, Scenario.ROWS);
             requireSound(seed, Scenario.CONSENSUS);
             requireSound(seed, Scenario.ADVERSARY);

@@ -20,15 +20,13 @@ final class Adoption {
     private static final int MOST_REPORTED = 4_096;
 
     private final @Nullable Bootstrap document;
-    private final AuthorityConfig config;
     private @Nullable AuthorityState adopted;
     private @Nullable Ring ring;
     private long settledEpoch;
     private final TreeMap<Integer, Long> rebuilt = new TreeMap<>();
 
-    Adoption(@Nullable Bootstrap document, AuthorityConfig config) {
+    Adoption(@Nullable Bootstrap document) {
         this.document = document;
-        this.config = config;
     }
 
     boolean hasBegun() {
@@ -89,10 +87,9 @@ final class Adoption {
         if (!durable.isCurrent(self, volume)) {
             return null;
         }
-        boolean hasty = config.has(AuthorityFlaw.REPORTED_BEFORE_SETTLED);
         List<ShardEpoch> reported = new ArrayList<>();
         for (ShardState shard : durable.shards()) {
-            boolean settled = shard.epoch() <= settledEpoch || hasty;
+            boolean settled = shard.epoch() <= settledEpoch;
             if (settled && shard.awaited().contains(self) && reported.size() < MOST_REPORTED) {
                 reported.add(new ShardEpoch(shard.shard(), shard.epoch()));
             }

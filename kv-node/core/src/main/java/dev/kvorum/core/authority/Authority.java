@@ -92,14 +92,14 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         this.self = arrival.start().node().id();
         this.config = config;
         this.random = random;
-        this.rules = Rules.withFlaws(config.flaws());
-        this.keeper = new Keeper(stored, config);
+        this.rules = Rules.standard();
+        this.keeper = new Keeper(stored);
         this.submissions = new Submissions(config);
         this.registration = new Registration(arrival, config, random);
         this.proofs = new PlaceProofs(random);
         this.duties = new LeaderDuties(document);
         this.contacts = new Contacts(self, document);
-        this.adoption = new Adoption(document, config);
+        this.adoption = new Adoption(document);
     }
 
     /** The latest applied state of the authority, which may not be durable yet. */
@@ -241,10 +241,6 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         }
         proposals.put(++lastOpId, submission.id());
         out.accept(new Propose(lastOpId, submission));
-        if (config.has(AuthorityFlaw.ANSWERED_BEFORE_COMMITTED)) {
-            Rules.Applied foreseen = rules.apply(state(), appliedIndex() + 1, submission);
-            answered(submission.id(), foreseen.index(), foreseen.answer());
-        }
     }
 
     // ---- messages
@@ -309,9 +305,6 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
             }
         }
         keeper.become(next, out);
-        if (config.has(AuthorityFlaw.ADOPTED_BEFORE_STORED)) {
-            adopt();
-        }
     }
 
     private Snapshot after(Snapshot before, Agreed entry) {
@@ -362,8 +355,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
     }
 
     private void adopt() {
-        boolean hasty = config.has(AuthorityFlaw.ADOPTED_BEFORE_STORED);
-        RingChanged changed = adoption.adopt(hasty ? state() : keeper.durable().state());
+        RingChanged changed = adoption.adopt(keeper.durable().state());
         if (changed != null) {
             out.accept(changed);
         }

@@ -2,7 +2,6 @@ package dev.kvorum.core.authority;
 
 import dev.kvorum.core.authority.StateForm.Snapshot;
 import dev.kvorum.core.step.Invariants;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Keeper {
 
-    private final AuthorityConfig config;
     private Snapshot newest;
     private Snapshot durable;
     private StoredState stored;
@@ -20,8 +18,7 @@ final class Keeper {
     private @Nullable StoreBatch underWay;
     private Snapshot leadsTo;
 
-    Keeper(StoredState stored, AuthorityConfig config) {
-        this.config = config;
+    Keeper(StoredState stored) {
         this.stored = stored;
         this.durable = stored.read();
         this.newest = durable;
@@ -69,11 +66,7 @@ final class Keeper {
                 durable.index(),
                 newest.index());
         underWay = StateForm.batch(stored.sections(), newest);
-        if (config.has(AuthorityFlaw.INDEX_AHEAD_OF_STATE) && stored.index() < newest.index()) {
-            underWay = new StoreBatch(newest.index(), newest.term(), new TreeMap<>());
-        } else {
-            leadsTo = newest;
-        }
+        leadsTo = newest;
         out.accept(new AuthorityEffect.Store(++opId, underWay));
     }
 }

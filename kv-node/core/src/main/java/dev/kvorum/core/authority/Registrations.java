@@ -4,7 +4,6 @@ import dev.kvorum.core.authority.Answer.Refused;
 import dev.kvorum.core.authority.Answer.Registered;
 import dev.kvorum.core.ring.RingNode;
 import java.util.List;
-import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,11 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Registrations {
 
-    private final SortedSet<AuthorityFlaw> flaws;
     private final Shards shards;
 
-    Registrations(SortedSet<AuthorityFlaw> flaws, Shards shards) {
-        this.flaws = flaws;
+    Registrations(Shards shards) {
         this.shards = shards;
     }
 
@@ -49,9 +46,6 @@ final class Registrations {
 
     private @Nullable Answer foreign(Draft draft, Start start) {
         Charter charter = draft.charter;
-        if (flaws.contains(AuthorityFlaw.FOREIGN_NODE_ACCEPTED)) {
-            return null;
-        }
         if (!start.clusterId().equals(charter.clusterId())) {
             return refuse(
                     RefusalCode.FOREIGN_CLUSTER,
@@ -130,30 +124,28 @@ final class Registrations {
         return last.isSameProcess(start.volume()) ? null : copied(last, start);
     }
 
-    private @Nullable Answer givenUp(Start start) {
-        return flaws.contains(AuthorityFlaw.LOST_VOLUME_RETURNS)
-                ? null
-                : refuse(
-                        RefusalCode.VOLUME_LOST,
-                        "volume " + start.volume().volume() + " of " + named(start)
-                                + " was given up, what it holds is void; start with an empty one");
+    private Answer givenUp(Start start) {
+        return refuse(
+                RefusalCode.VOLUME_LOST,
+                "volume " + start.volume().volume() + " of " + named(start)
+                        + " was given up, what it holds is void; start with an empty one");
     }
 
     private @Nullable Answer copied(VolumeStart last, Start start) {
         VolumeStart now = start.volume();
-        if (now.boot() < last.boot() && !flaws.contains(AuthorityFlaw.OLD_COPY_ACCEPTED)) {
+        if (now.boot() < last.boot()) {
             return refuse(
                     RefusalCode.OLD_COPY,
                     named(start) + " counts start " + now.boot() + " of volume " + now.volume() + ", start "
                             + last.boot() + " is registered: this is an older copy; it needs a new volume id");
         }
-        if (now.syncedCommit() < last.syncedCommit() && !flaws.contains(AuthorityFlaw.SYNCED_COMMIT_NOT_COMPARED)) {
+        if (now.syncedCommit() < last.syncedCommit()) {
             return refuse(
                     RefusalCode.OLD_COPY,
                     named(start) + " has synced commit " + now.syncedCommit() + ", commit " + last.syncedCommit()
                             + " was synced before: this is an older copy; it needs a new volume id");
         }
-        if (now.boot() == last.boot() && !flaws.contains(AuthorityFlaw.NONCE_NOT_COMPARED)) {
+        if (now.boot() == last.boot()) {
             return refuse(
                     RefusalCode.IDENTITY_TAKEN,
                     named(start) + " counts start " + now.boot() + " of volume " + now.volume()
@@ -176,8 +168,7 @@ final class Registrations {
     }
 
     private Answer begin(Draft draft, NodeEntry node, Start start) {
-        boolean kept = !flaws.contains(AuthorityFlaw.BOOT_NOT_REGISTERED) || node.registered() == null;
-        NodeEntry begun = kept ? node.started(start.volume(), start.featureLevel()) : node;
+        NodeEntry begun = node.started(start.volume(), start.featureLevel());
         boolean first = begun.state() == NodeState.EXPECTED || begun.state() == NodeState.LOST;
         draft.put(first ? begun.with(NodeState.ACTIVE) : begun);
         move(draft, start.node());
@@ -245,14 +236,14 @@ final class Registrations {
 
     private boolean proves(NodeEntry node, Start start, Proof proof) {
         VolumeStart last = node.registered();
-        if (last == null || node.state() == NodeState.LOST || flaws.contains(AuthorityFlaw.IDENTITY_WITHOUT_PROOF)) {
+        if (last == null || node.state() == NodeState.LOST) {
             return true;
         }
         return switch (proof) {
             case Proof.None() -> false;
             case Proof.Counter(VolumeId former, long boot) -> last.volume().equals(former) && boot > last.boot();
             case Proof.Place(VolumeStart against) ->
-                (last.isSameProcess(against) || flaws.contains(AuthorityFlaw.OLD_PROOF_HOLDS))
+                last.isSameProcess(against)
                         && node.node().host().equals(start.node().host())
                         && node.node().ports().equals(start.node().ports());
         };
@@ -264,9 +255,7 @@ final class Registrations {
                 .started(start.volume(), start.featureLevel())
                 .with(rebuilds ? NodeState.PENDING : NodeState.ACTIVE);
         draft.put(begun);
-        if (!flaws.contains(AuthorityFlaw.WIPED_VOTER_STAYS)) {
-            draft.removeVoter(node.id());
-        }
+        draft.removeVoter(node.id());
         shards.rebuild(draft, node.id());
         move(draft, start.node());
         return registered(draft, start);

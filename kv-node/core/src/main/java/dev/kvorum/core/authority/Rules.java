@@ -21,11 +21,7 @@ import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,29 +37,14 @@ public final class Rules {
      */
     static final long RECOVERY_BLOCK = 1L << 20;
 
-    private final SortedSet<AuthorityFlaw> flaws;
-    private final Registrations registrations;
-    private final Shards shards;
-    private final Buckets buckets;
+    private final Shards shards = new Shards();
+    private final Registrations registrations = new Registrations(shards);
+    private final Buckets buckets = new Buckets();
 
-    private Rules(Set<AuthorityFlaw> flaws) {
-        this.flaws = Collections.unmodifiableSortedSet(new TreeSet<>(flaws));
-        this.shards = new Shards(this.flaws);
-        this.registrations = new Registrations(this.flaws, shards);
-        this.buckets = new Buckets();
-    }
+    private Rules() {}
 
     public static Rules standard() {
-        return new Rules(new TreeSet<>());
-    }
-
-    /** The rules with mistakes planted on purpose; for tests. */
-    public static Rules withFlaws(Set<AuthorityFlaw> planted) {
-        return new Rules(planted);
-    }
-
-    boolean has(AuthorityFlaw flaw) {
-        return flaws.contains(flaw);
+        return new Rules();
     }
 
     /**
@@ -80,7 +61,7 @@ public final class Rules {
      * @param index higher than that of every entry applied before
      */
     public Applied apply(AuthorityState state, long index, Submission entry) {
-        if (!entry.command().isRemembered() || flaws.contains(AuthorityFlaw.DUPLICATE_APPLIED_TWICE)) {
+        if (!entry.command().isRemembered()) {
             return carryOut(state, index, entry);
         }
         Recents.Recent earlier = state.recents().find(entry.id());
@@ -89,7 +70,7 @@ public final class Rules {
             return new Applied(state, earlier.index(), same ? earlier.answer() : otherCommand(entry));
         }
         boolean forgotten = entry.basis() < state.recents().floor();
-        if (forgotten && !flaws.contains(AuthorityFlaw.FORGOTTEN_APPLIED_AGAIN)) {
+        if (forgotten) {
             return new Applied(state, index, tooLate(entry, state));
         }
         Applied applied = carryOut(state, index, entry);
@@ -125,7 +106,7 @@ public final class Rules {
             return new Refused(RefusalCode.NOT_FOUNDED, "no cluster is founded in this log yet; ask again in a moment");
         }
         long present = state.session().number();
-        if (entry.session() == 0 || entry.session() == present || flaws.contains(AuthorityFlaw.SESSION_NOT_COMPARED)) {
+        if (entry.session() == 0 || entry.session() == present) {
             return null;
         }
         return entry.session() < present
@@ -182,8 +163,8 @@ public final class Rules {
     }
 
     private Answer open(Draft draft, String operator) {
-        long number = draft.session.number() + (flaws.contains(AuthorityFlaw.SESSION_NUMBER_REUSED) ? 0 : 1);
-        draft.session = new OperatorSession(Math.max(1, number), operator);
+        long number = draft.session.number() + 1;
+        draft.session = new OperatorSession(number, operator);
         return new SessionOpened(draft.session.number());
     }
 
@@ -259,14 +240,10 @@ public final class Rules {
         if (wrong != null) {
             return new Refused(RefusalCode.BAD_REQUEST, wrong);
         }
-        if (!flaws.contains(AuthorityFlaw.RECOVERY_KEEPS_GENERATION)) {
-            draft.charter = draft.charter.recovered(generation);
-        }
+        draft.charter = draft.charter.recovered(generation);
         draft.voters = voters;
         draft.session = new OperatorSession(block(draft.session.number()), draft.session.operator());
-        if (!flaws.contains(AuthorityFlaw.RECOVERY_KEEPS_EPOCHS)) {
-            draft.epoch = block(draft.epoch);
-        }
+        draft.epoch = block(draft.epoch);
         shards.renewAll(draft);
         return draft.done();
     }

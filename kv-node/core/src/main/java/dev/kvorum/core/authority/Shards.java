@@ -8,7 +8,6 @@ import dev.kvorum.core.ring.Loss;
 import dev.kvorum.core.ring.NodeId;
 import java.util.List;
 import java.util.Locale;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -22,19 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Shards {
 
-    private final SortedSet<AuthorityFlaw> flaws;
-
-    Shards(SortedSet<AuthorityFlaw> flaws) {
-        this.flaws = flaws;
-    }
-
     /** Marks the node as incomplete in all its shards, because its new volume is empty. */
     void rebuild(Draft draft, NodeId node) {
-        boolean complete = flaws.contains(AuthorityFlaw.NEW_VOLUME_COUNTS_AS_COMPLETE);
-        boolean sameEpoch = flaws.contains(AuthorityFlaw.NO_NEW_EPOCH_AT_NEW_VOLUME);
         for (ShardState shard : draft.shardsOf(node)) {
-            ShardState without = complete ? shard : withIncomplete(draft, shard, node);
-            draft.put(renewed(draft, without, sameEpoch ? shard.epoch() : draft.nextEpoch()));
+            ShardState without = withIncomplete(draft, shard, node);
+            draft.put(renewed(draft, without, draft.nextEpoch()));
         }
     }
 
@@ -65,7 +56,7 @@ final class Shards {
     }
 
     private boolean isCopied(ShardState shard, long epoch, NodeId node) {
-        boolean isNow = shard.epoch() == epoch || flaws.contains(AuthorityFlaw.OLD_COPY_COUNTS);
+        boolean isNow = shard.epoch() == epoch;
         return isNow && shard.isSettled() && shard.incomplete().contains(node) && shard.loss() != Loss.POSSIBLE;
     }
 
@@ -82,11 +73,9 @@ final class Shards {
         }
         draft.put(node.with(NodeState.LOST));
         draft.removeVoter(id);
-        boolean sameEpoch = flaws.contains(AuthorityFlaw.NO_NEW_EPOCH_AT_LOSS);
-        boolean counts = flaws.contains(AuthorityFlaw.LOST_VOLUME_COUNTS);
         for (ShardState shard : draft.shardsOf(id)) {
-            ShardState without = counts ? shard : withIncomplete(draft, shard, id);
-            draft.put(renewed(draft, without, sameEpoch ? shard.epoch() : draft.nextEpoch()));
+            ShardState without = withIncomplete(draft, shard, id);
+            draft.put(renewed(draft, without, draft.nextEpoch()));
         }
         return draft.done();
     }
@@ -107,7 +96,7 @@ final class Shards {
             return unknown(passed.node());
         }
         boolean counts = node.isOn(passed.volume()) && node.isCurrent();
-        if (!counts && !flaws.contains(AuthorityFlaw.LOST_VOLUME_PASSES_BARRIERS)) {
+        if (!counts) {
             return otherVolume(node, passed.volume());
         }
         for (ShardEpoch reported : passed.shards()) {
@@ -124,14 +113,11 @@ final class Shards {
     }
 
     private void pass(Draft draft, ShardState shard, long epoch, NodeId member) {
-        if (epoch != shard.epoch() && !flaws.contains(AuthorityFlaw.OLD_REPORT_PASSES_BARRIER)) {
+        if (epoch != shard.epoch()) {
             return;
         }
         TreeSet<NodeId> awaited = new TreeSet<>(shard.awaited());
         awaited.remove(member);
-        if (awaited.size() == 1 && flaws.contains(AuthorityFlaw.BARRIER_WITHOUT_SILENT_MEMBER)) {
-            awaited.clear();
-        }
         draft.put(shard.awaiting(awaited));
     }
 
@@ -142,7 +128,7 @@ final class Shards {
                     "there is no shard " + number + "; they end at " + (draft.shards.size() - 1));
         }
         ShardState shard = draft.shards.get(number);
-        boolean seen = shard.epoch() == epoch || flaws.contains(AuthorityFlaw.LATER_LOSS_ACCEPTED);
+        boolean seen = shard.epoch() == epoch;
         if (!seen || shard.loss() == Loss.NONE) {
             return new Refused(
                     RefusalCode.STALE,
@@ -166,7 +152,7 @@ final class Shards {
             return draft.done();
         }
         String holds = held(draft, node);
-        if (holds != null && !flaws.contains(AuthorityFlaw.OWNER_RETIRED)) {
+        if (holds != null) {
             return new Refused(RefusalCode.NODE_OWNS_SHARDS, holds);
         }
         if (draft.voters.contains(id)) {

@@ -142,7 +142,7 @@ public final class Consensus implements Machine<ConsensusInput, ConsensusEffect>
 
     private void onRecovered(long nowMs, Recovered found, Consumer<? super ConsensusEffect> out) {
         recovered = true;
-        String loss = Recovery.loss(found.saved(), found.damage(), own.config);
+        String loss = Recovery.loss(found.saved(), found.damage());
         if (loss != null) {
             own.become(Role.LOST, null, out);
             out.accept(new LogLost(loss));
@@ -215,7 +215,7 @@ public final class Consensus implements Machine<ConsensusInput, ConsensusEffect>
             following.onNewTerm();
             becomeFollower(nowMs, null, out);
         }
-        if (packet.term() < own.term() && !countsThoughOld(packet)) {
+        if (packet.term() < own.term()) {
             following.answerOld(packet, out);
             return;
         }
@@ -227,10 +227,6 @@ public final class Consensus implements Machine<ConsensusInput, ConsensusEffect>
             case Appended _, Mismatch _, HeartbeatReply _, ChunkTaken _ -> onAnswer(nowMs, packet, out);
             case PreVote _, PreVoteReply _ -> {}
         }
-    }
-
-    private boolean countsThoughOld(ConsensusPacket packet) {
-        return packet.message() instanceof Appended && own.has(ConsensusFlaw.COUNT_OLD_ACKS);
     }
 
     private void onLeader(long nowMs, ConsensusPacket packet, Consumer<? super ConsensusEffect> out) {

@@ -1,16 +1,9 @@
 package dev.kvorum.core.consensus;
 
-import java.util.Collections;
-import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
-
 /**
  * The timings and bounds of one Raft group. All replicas of the group must use the same timing; the bounds may differ.
- *
- * @param flaws planted mistakes, for tests; empty in production
  */
-public record ConsensusConfig(Timing timing, Flow flow, Compaction compaction, SortedSet<ConsensusFlaw> flaws) {
+public record ConsensusConfig(Timing timing, Flow flow, Compaction compaction) {
 
     /**
      * Timeouts and intervals, in milliseconds.
@@ -69,10 +62,6 @@ public record ConsensusConfig(Timing timing, Flow flow, Compaction compaction, S
         }
     }
 
-    public ConsensusConfig {
-        flaws = Collections.unmodifiableSortedSet(new TreeSet<>(flaws));
-    }
-
     /**
      * The values for production. They suit groups whose replicas are in one region: there is a new leader within 3 s
      * after the old one fails.
@@ -81,17 +70,7 @@ public record ConsensusConfig(Timing timing, Flow flow, Compaction compaction, S
         return new ConsensusConfig(
                 new Timing(750, 150, 300),
                 new Flow(1 << 20, 256 << 10, 64, 1_024, 4 << 20, 16_384),
-                new Compaction(1_024, 8_192, 1_024, 256 << 10),
-                new TreeSet<>());
-    }
-
-    /** The same configuration with planted mistakes; for tests. */
-    public ConsensusConfig withFlaws(Set<ConsensusFlaw> planted) {
-        return new ConsensusConfig(timing, flow, compaction, new TreeSet<>(planted));
-    }
-
-    boolean has(ConsensusFlaw flaw) {
-        return flaws.contains(flaw);
+                new Compaction(1_024, 8_192, 1_024, 256 << 10));
     }
 
     private static void require(int value, int least, int most, String what) {

@@ -49,9 +49,6 @@ final class Election {
      * candidate.
      */
     boolean isLeaseHeld(long nowMs) {
-        if (own.has(ConsensusFlaw.LEASE_IGNORED)) {
-            return false;
-        }
         return own.role() == Role.LEADER
                 || (own.leader() != null
                         && nowMs - leaderHeardMs < own.config.timing().electionMs());
@@ -126,12 +123,11 @@ final class Election {
             postpone(nowMs);
         }
         VoteReply reply = new VoteReply(grant ? Ballot.GRANTED : Ballot.REFUSED);
-        long after = own.has(ConsensusFlaw.VOTE_BEFORE_STORED) ? 0 : own.termOp();
-        own.sendOnce(after, candidate, reply, out);
+        own.sendOnce(own.termOp(), candidate, reply, out);
     }
 
     private boolean isUpToDate(Position last) {
-        return last.compareTo(own.log.last()) >= 0 || own.has(ConsensusFlaw.VOTES_FOR_STALE_LOG);
+        return last.compareTo(own.log.last()) >= 0;
     }
 
     void describe(WireWriter out) {

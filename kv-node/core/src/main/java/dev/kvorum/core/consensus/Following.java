@@ -90,9 +90,7 @@ final class Following {
      * committed here, no comparison is needed, because every leader has all committed entries.
      */
     private boolean agrees(Position previous) {
-        return previous.index() <= own.commit()
-                || own.log.contains(previous)
-                || (own.has(ConsensusFlaw.APPEND_WITHOUT_MATCH) && own.log.knows(previous.index()));
+        return previous.index() <= own.commit() || own.log.contains(previous);
     }
 
     /**
@@ -123,12 +121,12 @@ final class Following {
         if (entry.index() <= own.commit()) {
             return true;
         }
-        return own.log.contains(entry.position()) && !own.has(ConsensusFlaw.TRUNCATE_ON_STALE_APPEND);
+        return own.log.contains(entry.position());
     }
 
     private void acknowledge(ReplicaId leader, long index, Consumer<? super ConsensusEffect> out) {
         agreed = Math.max(agreed, index);
-        long after = own.has(ConsensusFlaw.ACK_BEFORE_STORED) ? 0 : Math.max(own.logOp(), own.termOp());
+        long after = Math.max(own.logOp(), own.termOp());
         own.sendOnce(after, leader, new Appended(index), out);
     }
 
@@ -139,8 +137,7 @@ final class Following {
      * be committed.
      */
     void onHeartbeat(ReplicaId leader, Heartbeat heartbeat, Consumer<? super ConsensusEffect> out) {
-        long shown = own.has(ConsensusFlaw.HEARTBEAT_COMMITS_UNSEEN) ? own.log.lastIndex() : agreed;
-        own.commitTo(Math.min(heartbeat.commit(), shown));
+        own.commitTo(Math.min(heartbeat.commit(), agreed));
         own.sendOnce(own.termOp(), leader, new HeartbeatReply(heartbeat.round(), agreed), out);
     }
 

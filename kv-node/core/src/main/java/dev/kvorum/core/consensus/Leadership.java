@@ -174,15 +174,12 @@ final class Leadership {
             copies.add(copyOf(voter));
         }
         int majority = own.configuration().majority();
-        if (own.has(ConsensusFlaw.LEARNER_COUNTS)) {
-            own.configuration().learners().forEach(learner -> copies.add(copyOf(learner)));
-        }
         copies.sort(Collections.reverseOrder());
         long held = copies.get(majority - 1);
         if (held <= own.commit()) {
             return false;
         }
-        boolean mayCount = own.log.termAt(held) == own.term() || own.has(ConsensusFlaw.COMMIT_OLD_TERM_BY_COUNTING);
+        boolean mayCount = own.log.termAt(held) == own.term();
         if (mayCount) {
             own.commitTo(held);
         }
@@ -191,7 +188,7 @@ final class Leadership {
 
     private long copyOf(ReplicaId id) {
         if (id.equals(own.id)) {
-            return own.has(ConsensusFlaw.COUNT_SELF_BEFORE_STORED) ? own.log.lastIndex() : own.durable();
+            return own.durable();
         }
         Progress other = others.get(id);
         return other == null ? 0 : other.match;
@@ -248,8 +245,7 @@ final class Leadership {
 
     void beat(Consumer<? super ConsensusEffect> out) {
         for (Progress to : others.values()) {
-            long held = own.has(ConsensusFlaw.HEARTBEAT_COMMITS_UNSEEN) ? own.commit() : to.match;
-            own.send(to.id, new Heartbeat(reads.round(), Math.min(held, own.commit())), out);
+            own.send(to.id, new Heartbeat(reads.round(), Math.min(to.match, own.commit())), out);
         }
     }
 
@@ -275,9 +271,6 @@ final class Leadership {
             replicate(nowMs, from, out);
         }
         from.round = Math.max(from.round, reply.round());
-        if (own.has(ConsensusFlaw.READ_COUNTS_OLD_ROUND)) {
-            from.round = reads.round();
-        }
     }
 
     /**
@@ -294,7 +287,7 @@ final class Leadership {
     }
 
     private void confirmReads() {
-        if (isMajority(other -> other.round >= reads.round()) || own.has(ConsensusFlaw.READ_WITHOUT_ROUND)) {
+        if (isMajority(other -> other.round >= reads.round())) {
             reads.confirm();
         }
     }

@@ -39,10 +39,6 @@ final class Own {
         this.config = config;
     }
 
-    boolean has(ConsensusFlaw flaw) {
-        return config.has(flaw);
-    }
-
     void recover(Saved saved) {
         term = saved.hardState().term();
         vote = saved.hardState().vote();
@@ -107,7 +103,7 @@ final class Own {
     }
 
     boolean mayVoteFor(ReplicaId candidate) {
-        return vote == null || vote.equals(candidate) || has(ConsensusFlaw.VOTES_TWICE);
+        return vote == null || vote.equals(candidate);
     }
 
     // ---- term, vote, role
@@ -180,9 +176,7 @@ final class Own {
         Invariants.check(first > commit, "entry %d is committed up to %d and must stay", first, commit);
         log.cutFrom(first);
         writes.cutFrom(first);
-        if (!has(ConsensusFlaw.KEEPS_CUT_CONFIGURATION)) {
-            configurations.cutFrom(first);
-        }
+        configurations.cutFrom(first);
         entries.forEach(this::add);
         storeLog(entries, out);
         tellConfiguration(before, out);
@@ -197,8 +191,7 @@ final class Own {
     void install(Mark mark, Consumer<? super ConsensusEffect> out) {
         Configuration before = configuration();
         log.reset(mark.position());
-        configurations.reset(
-                has(ConsensusFlaw.SNAPSHOT_WITHOUT_CONFIGURATION) ? new Mark(mark.position(), before) : mark);
+        configurations.reset(mark);
         commit = mark.index();
         logOp = nextOp();
         installOp = logOp;

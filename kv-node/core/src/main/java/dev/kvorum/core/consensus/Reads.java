@@ -58,7 +58,7 @@ final class Reads {
         if (isAsking() || waiting.isEmpty()) {
             return false;
         }
-        if (!own.hasCommittedInTerm() && !own.has(ConsensusFlaw.READ_WITHOUT_NO_OP)) {
+        if (!own.hasCommittedInTerm()) {
             return false; // an earlier leader may have committed more entries than this one knows of
         }
         round++;

@@ -13,12 +13,11 @@ final class Recovery {
     private Recovery() {}
 
     /** Why the replica may not go on with the data on its disk; null when it may. */
-    static @Nullable String loss(Saved saved, Damage damage, ConsensusConfig config) {
+    static @Nullable String loss(Saved saved, Damage damage) {
         return switch (damage) {
             case Damage.None() -> contradiction(saved);
             case Damage.TornTail() -> contradiction(saved);
-            case Damage.SyncedLost(String what) ->
-                config.has(ConsensusFlaw.DAMAGE_IS_TORN_TAIL) ? contradiction(saved) : what;
+            case Damage.SyncedLost(String what) -> what;
         };
     }
 

@@ -96,11 +96,11 @@ final class Requests {
         if (successor != null) {
             return HANDING_OVER;
         }
-        if (own.configurations.latestIndex() > own.commit() && !own.has(ConsensusFlaw.TWO_CHANGES_AT_ONCE)) {
+        if (own.configurations.latestIndex() > own.commit()) {
             return new Refusal.ChangeNotYet("another change is not committed yet");
         }
         // another replica's log may contain an uncommitted change of an earlier term, see above
-        if (!own.hasCommittedInTerm() && !own.has(ConsensusFlaw.CHANGE_BEFORE_OWN_COMMIT)) {
+        if (!own.hasCommittedInTerm()) {
             return new Refusal.ChangeNotYet("nothing of term " + own.term() + " is committed yet");
         }
         String objection = change.objection(own.configuration());

@@ -3,7 +3,6 @@ package dev.kvorum.core.handoff;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationEffect;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationInput.NotesFailed;
 import dev.kvorum.core.lane.ReplicationInput.NotesRead;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
@@ -52,7 +51,7 @@ public final class Hints {
         this.here = here;
         this.objects = objects;
         this.lane = lane;
-        this.uncounted = here.config.has(ReplicationFlaw.HINTS_FORGOTTEN) ? null : Hint.rangeOf(lane);
+        this.uncounted = Hint.rangeOf(lane);
     }
 
     /** How many hints there were at the last tick. For any thread. */
@@ -103,9 +102,6 @@ public final class Hints {
                     new Hint(asked.replica(), here.wallMs(), here.session(), asked.key(), asked.object()),
                     home,
                     asked.id()));
-        }
-        if (here.config.has(ReplicationFlaw.HINT_KEPT_BEFORE_STORED)) {
-            here.send(home, new HintKept(asked.id(), asked.replica()));
         }
     }
 

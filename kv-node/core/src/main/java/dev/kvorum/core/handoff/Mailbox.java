@@ -4,7 +4,6 @@ import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationInput.NotesFailed;
 import dev.kvorum.core.lane.ReplicationInput.NotesRead;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
@@ -169,9 +168,7 @@ final class Mailbox {
             endPass();
             return;
         }
-        if (!here.config.has(ReplicationFlaw.HINT_NOTED_ONCE)) {
-            noted.clear();
-        }
+        noted.clear();
         mayHaveMore = true;
         left = here.view().isLive(replica) ? left.after(notes.getLast()) : all;
         oldestExpiresMs = expiresMs(Hint.of(notes.getFirst()));
@@ -248,9 +245,6 @@ final class Mailbox {
     }
 
     private void endPage() {
-        if (here.config.has(ReplicationFlaw.HINT_DELETED_WHEN_SENT)) {
-            done.addAll(sent.values());
-        }
         sent.clear();
         here.throttle.spend(pageBytes, begunMs, here.nowMs());
         untilMs = here.nowMs() + (done.isEmpty() ? RETRY_MS : 0);

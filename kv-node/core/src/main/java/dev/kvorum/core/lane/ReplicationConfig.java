@@ -1,7 +1,5 @@
 package dev.kvorum.core.lane;
 
-import java.util.EnumSet;
-
 /**
  * The limits of a replication machine; a node has one for each {@link Lane}.
  *
@@ -12,15 +10,8 @@ import java.util.EnumSet;
  * @param settledKeys how many keys a home remembers as read since it took over, a power of two; a forgotten key is read
  *     again
  * @param maxOperations requests in progress per machine before further ones are refused as overloaded
- * @param flaws planted bugs; always empty except when the simulator checks that it finds them
  */
-public record ReplicationConfig(
-        int hedgeAfterMs,
-        int holdMs,
-        int settledKeys,
-        int maxOperations,
-        RepairLimits repair,
-        EnumSet<ReplicationFlaw> flaws) {
+public record ReplicationConfig(int hedgeAfterMs, int holdMs, int settledKeys, int maxOperations, RepairLimits repair) {
 
     public ReplicationConfig {
         if (hedgeAfterMs < 1 || holdMs < 0 || maxOperations < 1) {
@@ -33,15 +24,10 @@ public record ReplicationConfig(
 
     /** The limits for production. */
     public static ReplicationConfig standard() {
-        return new ReplicationConfig(
-                50, 200, 1 << 17, 8_192, RepairLimits.STANDARD, EnumSet.noneOf(ReplicationFlaw.class));
+        return new ReplicationConfig(50, 200, 1 << 17, 8_192, RepairLimits.STANDARD);
     }
 
     public ReplicationConfig with(RepairLimits limits) {
-        return new ReplicationConfig(hedgeAfterMs, holdMs, settledKeys, maxOperations, limits, flaws);
-    }
-
-    public boolean has(ReplicationFlaw flaw) {
-        return flaws.contains(flaw);
+        return new ReplicationConfig(hedgeAfterMs, holdMs, settledKeys, maxOperations, limits);
     }
 }

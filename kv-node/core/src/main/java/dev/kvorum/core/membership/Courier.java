@@ -67,9 +67,6 @@ final class Courier {
     }
 
     private int timesToTell() {
-        if (config.has(MembershipFlaw.GOSSIPS_FOR_EVER)) {
-            return Integer.MAX_VALUE;
-        }
         int bits = Integer.SIZE - Integer.numberOfLeadingZeros(roster.clusterSize());
         return config.gossiping().retransmitFactor() * bits;
     }

@@ -132,7 +132,7 @@ public final class Membership implements Machine<MembershipInput, MembershipEffe
 
     private boolean isForUs(Received received, Consumer<? super MembershipEffect> out) {
         MembershipPacket packet = received.packet();
-        if (!packet.clusterId().equals(own.clusterId) && !config.has(MembershipFlaw.IGNORES_THE_CLUSTER_ID)) {
+        if (!packet.clusterId().equals(own.clusterId)) {
             out.accept(new Trace(new MembershipTrace.ForeignCluster(packet.from(), packet.clusterId())));
             return false;
         }
@@ -140,7 +140,7 @@ public final class Membership implements Machine<MembershipInput, MembershipEffe
             out.accept(new Trace(new MembershipTrace.OwnIdSeen(received.source())));
             return false;
         }
-        if (!packet.to().equals(own.id) && !config.has(MembershipFlaw.ANSWERS_FOR_OTHERS)) {
+        if (!packet.to().equals(own.id)) {
             out.accept(new Trace(new MembershipTrace.Misdirected(packet.from(), packet.to())));
             return false;
         }
@@ -206,11 +206,9 @@ public final class Membership implements Machine<MembershipInput, MembershipEffe
         if (gapMs <= config.probing().directTimeoutMs()) {
             return;
         }
-        if (!config.has(MembershipFlaw.COUNTS_ITS_OWN_PAUSES)) {
-            roster.putOff(nowMs, gapMs);
-            relays.clear();
-            prober.abandon(nowMs);
-        }
+        roster.putOff(nowMs, gapMs);
+        relays.clear();
+        prober.abandon(nowMs);
         if (gapMs > config.probing().intervalMs()) {
             prober.health().worsen(1, out);
             upkeep.onGap(nowMs);
@@ -261,9 +259,7 @@ public final class Membership implements Machine<MembershipInput, MembershipEffe
     }
 
     private void contradict(Rumour rumour, Consumer<? super MembershipEffect> out) {
-        if (!config.has(MembershipFlaw.REFUTES_WITHOUT_RAISING)) {
-            own.raiseAbove(rumour.incarnation());
-        }
+        own.raiseAbove(rumour.incarnation());
         announceSelf(out);
         if (rumour.state() != MemberState.ALIVE) {
             prober.health().worsen(1, out);

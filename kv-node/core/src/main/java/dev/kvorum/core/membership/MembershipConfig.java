@@ -1,18 +1,10 @@
 package dev.kvorum.core.membership;
 
-import java.util.Collections;
-import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
-
 /**
  * The timings and bounds of the membership protocol. All nodes of a cluster use the same probe interval; the rest may
  * differ.
- *
- * @param flaws planted mistakes, for tests; empty in production
  */
-public record MembershipConfig(
-        Probing probing, Suspecting suspecting, Gossiping gossiping, Upkeep upkeep, SortedSet<MembershipFlaw> flaws) {
+public record MembershipConfig(Probing probing, Suspecting suspecting, Gossiping gossiping, Upkeep upkeep) {
 
     /**
      * How members are probed.
@@ -86,10 +78,6 @@ public record MembershipConfig(
         }
     }
 
-    public MembershipConfig {
-        flaws = Collections.unmodifiableSortedSet(new TreeSet<>(flaws));
-    }
-
     /** The timings that a node uses by default, for a probe interval of one second. */
     public static MembershipConfig standard() {
         return ofInterval(1_000);
@@ -105,8 +93,7 @@ public record MembershipConfig(
                 new Probing(probeIntervalMs, probeIntervalMs / 2, 3, 8),
                 new Suspecting(4, 24, 3),
                 new Gossiping(probeIntervalMs / 5, 3, 3, 1_200),
-                new Upkeep(10 * probeIntervalMs, 5 * probeIntervalMs, 10 * probeIntervalMs, 3_600_000, 1_024),
-                new TreeSet<>());
+                new Upkeep(10 * probeIntervalMs, 5 * probeIntervalMs, 10 * probeIntervalMs, 3_600_000, 1_024));
     }
 
     /**
@@ -118,17 +105,7 @@ public record MembershipConfig(
                 new Probing(probing.intervalMs, probing.directTimeoutMs, probing.indirectProbes, 0),
                 new Suspecting(suspecting.leastIntervals, suspecting.leastIntervals, suspecting.confirmations),
                 gossiping,
-                upkeep,
-                flaws);
-    }
-
-    /** The same configuration with planted mistakes, for tests. */
-    public MembershipConfig withFlaws(Set<MembershipFlaw> planted) {
-        return new MembershipConfig(probing, suspecting, gossiping, upkeep, new TreeSet<>(planted));
-    }
-
-    boolean has(MembershipFlaw flaw) {
-        return flaws.contains(flaw);
+                upkeep);
     }
 
     private static void require(int value, int least, int most, String what) {

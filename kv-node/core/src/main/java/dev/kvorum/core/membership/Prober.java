@@ -82,9 +82,7 @@ final class Prober {
     }
 
     private boolean isAnswer(Probe current, NodeId from, long sequence) {
-        return config.has(MembershipFlaw.ACCEPTS_ANY_ACK)
-                || (sequence == current.sequence
-                        && (current.trusts(from) || config.has(MembershipFlaw.ANSWERS_FOR_OTHERS)));
+        return sequence == current.sequence && current.trusts(from);
     }
 
     private void begin(long nowMs, Consumer<? super MembershipEffect> out) {
@@ -104,7 +102,7 @@ final class Prober {
     private void askOthers(Probe current, Consumer<? super MembershipEffect> out) {
         current.othersAsked = true;
         Peer target = roster.find(current.target);
-        if (target == null || config.has(MembershipFlaw.SKIPS_INDIRECT_PROBES)) {
+        if (target == null) {
             return;
         }
         for (Peer relay : companions.pick(config.probing().indirectProbes(), current.target)) {

@@ -63,7 +63,7 @@ final class Roster {
             return;
         }
         int newer = Long.compare(rumour.incarnation(), peer.vitals.incarnation());
-        if (newer < 0 && !config.has(MembershipFlaw.BELIEVES_OLDER_INCARNATIONS)) {
+        if (newer < 0) {
             return;
         }
         if (newer == 0) {
@@ -99,9 +99,7 @@ final class Roster {
     void onTick(long nowMs, Consumer<? super MembershipEffect> out) {
         for (Peer peer : peers.values()) {
             Suspicion suspicion = peer.suspicion;
-            if (suspicion != null
-                    && nowMs >= suspicion.deadlineMs()
-                    && !config.has(MembershipFlaw.NEVER_DECLARES_DEATH)) {
+            if (suspicion != null && nowMs >= suspicion.deadlineMs()) {
                 become(nowMs, peer, MemberState.DEAD, self, out);
             }
         }
@@ -155,12 +153,6 @@ final class Roster {
     }
 
     private void hearAccusation(long nowMs, Peer peer, Rumour rumour, Consumer<? super MembershipEffect> out) {
-        if (rumour.state() == MemberState.DEAD
-                && peer.state.takesPart()
-                && config.has(MembershipFlaw.BELIEVES_DEATH_AT_ONCE)) {
-            become(nowMs, peer, MemberState.DEAD, rumour.accuser(), out);
-            return;
-        }
         switch (peer.state) {
             case ALIVE -> becomeSuspect(nowMs, peer, rumour.accuser(), out);
             case SUSPECT -> confirm(peer, rumour.accuser(), out);
@@ -178,7 +170,7 @@ final class Roster {
             case DEAD -> {
                 // Another node declared the member dead. This node only suspects it, which gives the member time to
                 // refute: the other node may have been cut off from it.
-                if (peer.state.takesPart() && !config.has(MembershipFlaw.BELIEVES_DEATH_AT_ONCE)) {
+                if (peer.state.takesPart()) {
                     becomeSuspect(nowMs, peer, rumour.accuser(), out);
                 } else {
                     become(nowMs, peer, MemberState.DEAD, rumour.accuser(), out);
@@ -200,19 +192,13 @@ final class Roster {
 
     private void confirm(Peer peer, NodeId accuser, Consumer<? super MembershipEffect> out) {
         Suspicion suspicion = peer.suspicion;
-        if (suspicion == null || !counts(suspicion, accuser)) {
+        if (suspicion == null || !suspicion.confirm(accuser)) {
             return;
         }
         out.accept(new Trace(
                 new MembershipTrace.Confirmed(peer.id, accuser, suspicion.confirmations(), suspicion.deadlineMs())));
         peer.accuser = accuser;
         gossip.add(peer.rumour());
-    }
-
-    private boolean counts(Suspicion suspicion, NodeId accuser) {
-        return config.has(MembershipFlaw.COUNTS_AN_ACCUSER_TWICE)
-                ? suspicion.confirmBlindly(accuser)
-                : suspicion.confirm(accuser);
     }
 
     private void becomeSuspect(long nowMs, Peer peer, NodeId accuser, Consumer<? super MembershipEffect> out) {

@@ -41,11 +41,6 @@ final class Suspicion {
         return true;
     }
 
-    /** A planted mistake for tests: one node may count as an accuser several times. */
-    boolean confirmBlindly(NodeId accuser) {
-        return confirmations() < expected && accusers.add(accuser);
-    }
-
     int confirmations() {
         return accusers.size() - 1;
     }

@@ -44,9 +44,6 @@ final class Upkeep {
             nextExchangeMs = nowMs + config.upkeep().exchangeIntervalMs();
             companions.pick(1, null).forEach(peer -> exchange(peer.seed(), out));
         }
-        if (joined && config.has(MembershipFlaw.FORGETS_THE_DEAD)) {
-            return;
-        }
         if (nowMs >= nextDeadProbeMs) {
             nextDeadProbeMs = nowMs + config.upkeep().deadProbeIntervalMs();
             askOneOfTheDead(out);

@@ -22,7 +22,6 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.Ring;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -62,7 +61,6 @@ public final class LaneLoop {
     private final int number;
     private final Lanes lanes;
     private final Shell shell;
-    private final EnumSet<LoopFlaw> flaws;
     private final @Nullable Replication[] byLane;
     private final List<Replication> own = new ArrayList<>();
     private final LoopRequests elsewhere = new LoopRequests();
@@ -76,13 +74,11 @@ public final class LaneLoop {
     /**
      * @param number the number of this event loop
      * @param machines creates the machine of a lane; called for the lanes of this loop
-     * @param flaws planted bugs; always empty except when the simulator checks that it finds them
      */
-    public LaneLoop(int number, Lanes lanes, IntFunction<Replication> machines, EnumSet<LoopFlaw> flaws, Shell shell) {
+    public LaneLoop(int number, Lanes lanes, IntFunction<Replication> machines, Shell shell) {
         this.number = number;
         this.lanes = lanes;
         this.shell = shell;
-        this.flaws = flaws;
         this.byLane = new @Nullable Replication[lanes.count()];
         for (int lane = 0; lane < lanes.count(); lane++) {
             if (lanes.loopOf(lane) == number) {
@@ -202,9 +198,6 @@ public final class LaneLoop {
      * The lane whose machine must carry out the request. Without a ring every machine refuses it, so any lane will do.
      */
     private int laneOf(ClientRequest request) {
-        if (flaws.contains(LoopFlaw.REQUEST_STAYS_WHERE_IT_CAME) && number < lanes.count()) {
-            return number;
-        }
         return ring == null ? 0 : lanes.of(ring.shardOf(request.key().slot()));
     }
 

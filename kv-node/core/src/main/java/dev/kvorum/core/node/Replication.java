@@ -5,7 +5,6 @@ import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.lane.ReplicationEffect;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationInput.CheckAsked;
 import dev.kvorum.core.lane.ReplicationInput.DiskFreed;
@@ -96,9 +95,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
 
     /** Takes all notes of the kind {@link Note#HORIZON} that are on the disk. Must be called before the first step. */
     public void restore(List<Note> horizons) {
-        if (!here.config.has(ReplicationFlaw.HORIZON_FORGOTTEN)) {
-            horizons.forEach(here.horizons::restore);
-        }
+        horizons.forEach(here.horizons::restore);
     }
 
     /** The number of client requests that are not answered yet. */
@@ -229,8 +226,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
 
     private void onRingChanged(RingChanged change) {
         Table former = here.hasRing() ? here.table() : null;
-        int above = here.config.has(ReplicationFlaw.EQUAL_EPOCH_IGNORED) ? 1 : 0;
-        if (former != null && change.ring().epoch() < former.ring().epoch() + above) {
+        if (former != null && change.ring().epoch() < former.ring().epoch()) {
             return;
         }
         Table table = new Table(here.self, change);

@@ -83,7 +83,7 @@ public final class Gate {
     }
 
     public boolean isShedding(long nowMs) {
-        return nowMs < sheddingUntilMs || (refused > 0 && config.has(GateFlaw.SHEDDING_NEVER_ENDS));
+        return nowMs < sheddingUntilMs;
     }
 
     /** The size of the queue from which on clients can be refused. */
@@ -127,7 +127,7 @@ public final class Gate {
         flow.add(toBytes - fromBytes);
         if (fromBytes == 0 && toBytes > 0) {
             clients++;
-        } else if (fromBytes > 0 && toBytes == 0 && !config.has(GateFlaw.ANSWERED_CLIENT_COUNTS)) {
+        } else if (fromBytes > 0 && toBytes == 0) {
             clients--;
         }
     }
@@ -142,7 +142,7 @@ public final class Gate {
     }
 
     private boolean isOverloaded() {
-        boolean isFull = queuedBytes() >= config.queueBytes() && !config.has(GateFlaw.BYTES_UNBOUNDED);
+        boolean isFull = queuedBytes() >= config.queueBytes();
         if (clients >= config.clients() && (isFull || slowWindows >= PATIENCE_WINDOWS)) {
             return true;
         }

@@ -1,7 +1,6 @@
 package dev.kvorum.core.removal;
 
 import dev.kvorum.core.lane.Lane;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
@@ -74,7 +73,7 @@ public final class Removal {
 
     public void onStoring(Key key, KvObject object) {
         long deadSinceMs = object.deadSinceMs();
-        if (deadSinceMs != Long.MAX_VALUE && !here.config.has(ReplicationFlaw.SWEPT_ONLY_ONCE)) {
+        if (deadSinceMs != Long.MAX_VALUE) {
             Shard shard = shard(here.shardOf(key));
             shard.firstDeathMs = Math.min(shard.firstDeathMs, deadSinceMs);
         }

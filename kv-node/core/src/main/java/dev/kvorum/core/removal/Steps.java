@@ -2,7 +2,6 @@ package dev.kvorum.core.removal;
 
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.DeadKey;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
@@ -104,8 +103,7 @@ public final class Steps {
     public void onTurn(Sweeper turn, KvObject object) {
         Step step = steps.get(turn.stepId());
         boolean removes = step != null && step.asked.stage() == SweepStep.Stage.REMOVE;
-        boolean isSame = object.digest() == turn.digest()
-                || (removes && here.config.has(ReplicationFlaw.REMOVED_THOUGH_REWRITTEN));
+        boolean isSame = object.digest() == turn.digest();
         var count = new AfterStore.CountSwept(turn.stepId());
         if (step == null || !isSame || !mayGoOn(step.asked)) {
             onDurable(turn.stepId());

@@ -1,7 +1,6 @@
 package dev.kvorum.core.removal;
 
 import dev.kvorum.core.lane.ReplicationEffect;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationMessage.DeadKey;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
@@ -110,7 +109,7 @@ final class Sweep {
         if (!awaited.remove(replica)) {
             return;
         }
-        boolean narrows = stage == SweepStep.Stage.CONFIRM && !here.config.has(ReplicationFlaw.REMOVED_UNCONFIRMED);
+        boolean narrows = stage == SweepStep.Stage.CONFIRM;
         if (narrows && batch.retainAll(new HashSet<>(done.held()))) {
             nextDeathMs = horizonMs;
         }
@@ -121,8 +120,7 @@ final class Sweep {
             batch.clear();
             questionId = 0;
         } else {
-            boolean fences =
-                    stage == SweepStep.Stage.CONFIRM && !here.config.has(ReplicationFlaw.REMOVED_WITHOUT_FENCE);
+            boolean fences = stage == SweepStep.Stage.CONFIRM;
             ask(fences ? SweepStep.Stage.FENCE : SweepStep.Stage.REMOVE);
         }
     }

@@ -1,7 +1,6 @@
 package dev.kvorum.core.repair;
 
 import dev.kvorum.core.lane.ReplicationEffect;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationInput.HashesRead;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
@@ -71,10 +70,8 @@ final class Answers {
         Key cursor = page.cursor();
         Key through = cursor != null && isUpTo(cursor, request.through()) ? cursor : request.through();
         Set<Long> held = new HashSet<>(request.held());
-        boolean onlyLive = here.config.has(ReplicationFlaw.FETCH_SKIPS_TOMBSTONES);
         List<StoredObject> differing = page.objects().stream()
                 .filter(stored -> isUpTo(stored.key(), through) && !held.contains(stored.hash()))
-                .filter(stored -> !onlyLive || stored.object().newest(here.wallMs()) != null)
                 .toList();
         return new FetchAnswer(request.id(), differing, through, here.horizons.ms(shardOf(request)));
     }

@@ -1,7 +1,6 @@
 package dev.kvorum.core.repair;
 
 import dev.kvorum.core.lane.Lane;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationInput.HashesRead;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
@@ -148,10 +147,7 @@ final class AntiEntropy {
 
     private void plan(int shard) {
         for (NodeId peer : here.table().row(shard).complete()) {
-            if (mayCompare(peer)
-                    && (round.isEmpty()
-                            || round.containsKey(peer)
-                            || !here.config.has(ReplicationFlaw.TREE_OF_ONE_PEER))) {
+            if (mayCompare(peer)) {
                 round.computeIfAbsent(peer, first -> new ArrayList<>()).add(SlotRange.of(here.ring(), shard));
             }
         }
@@ -196,9 +192,7 @@ final class AntiEntropy {
         comparisons++;
         Differences known = differences.computeIfAbsent(descent.peer, first -> new Differences());
         known.onCompared(descent.found, here.nowMs());
-        if (!here.config.has(ReplicationFlaw.TREE_ALWAYS_TRUSTED)) {
-            known.doubt(here.nowMs(), slot -> rehashes.add(SlotRange.ofSlot(slot)));
-        }
+        known.doubt(here.nowMs(), slot -> rehashes.add(SlotRange.ofSlot(slot)));
         var work = new Fetch.Work(known.due(here.nowMs()), slot -> known.onFetched(slot, here.nowMs()));
         exchange = here.isDiskFull() ? null : new Fetch(here, descent.peer, objects, work);
     }

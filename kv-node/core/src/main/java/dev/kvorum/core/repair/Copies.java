@@ -3,7 +3,6 @@ package dev.kvorum.core.repair;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
@@ -258,8 +257,7 @@ final class Copies {
      */
     private void keepHorizon(Stream stream, long horizonMs) {
         stream.unmerged++;
-        Note note =
-                here.horizons.raise(stream.shard, here.config.has(ReplicationFlaw.HORIZON_NOT_COPIED) ? 0 : horizonMs);
+        Note note = here.horizons.raise(stream.shard, horizonMs);
         here.emit(new ReplicationEffect.WriteNotes(stream.id, List.of(note)));
     }
 
@@ -308,8 +306,7 @@ final class Copies {
         List<NodeId> sources = missing.get(stream.shard);
         if (sources != null) {
             sources.add(stream.source);
-            if (sources.size() >= here.table().copySources(stream.shard)
-                    || here.config.has(ReplicationFlaw.REBUILT_FROM_ONE)) {
+            if (sources.size() >= here.table().copySources(stream.shard)) {
                 missing.remove(stream.shard);
                 shardsDone++;
                 copied.accept(stream.shard);

@@ -2,7 +2,6 @@ package dev.kvorum.core.repair;
 
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.ReplicationEffect;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.ring.Loss;
@@ -81,7 +80,7 @@ public final class Pulls {
 
     private void expectRebuild(int shard) {
         Row row = here.table().row(shard);
-        boolean isSettled = here.table().isSettled(shard) || here.config.has(ReplicationFlaw.REBUILT_BEFORE_BARRIER);
+        boolean isSettled = here.table().isSettled(shard);
         boolean isReported = rebuilt.getOrDefault(shard, 0L) == row.epoch();
         if (!lane.owns(shard) || !isSettled || isReported || row.loss() == Loss.POSSIBLE || copies.has(shard)) {
             return;

@@ -1,6 +1,5 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationMessage.Forward;
 import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
 import dev.kvorum.core.lane.ReplicationMessage.HintKept;
@@ -124,7 +123,7 @@ public final class Coordinator implements Settling.Requests {
     public void onAck(NodeId from, WriteAck ack) {
         switch (operations.get(ack.id())) {
             case WriteOperation write -> {
-                if (write.isFoundOn(from) || here.config.has(ReplicationFlaw.ANY_ACK_COUNTS)) {
+                if (write.isFoundOn(from)) {
                     writes.onAck(from, write, ack);
                 }
             }

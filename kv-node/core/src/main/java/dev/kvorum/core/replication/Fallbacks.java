@@ -1,6 +1,5 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationMessage.KeepHint;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.Surroundings;
@@ -83,7 +82,7 @@ final class Fallbacks {
 
     /** A write that depends on the present value is never sloppy: two homes could both succeed with it. */
     boolean isSloppy(WriteOperation write) {
-        return (here.table().isSloppy(write.key()) || here.config.has(ReplicationFlaw.HINTS_ALWAYS_COUNT))
+        return here.table().isSloppy(write.key())
                 && Mutations.isUnconditional(write.operation)
                 && here.live(here.entry(write.shard).replicas())
                         < write.levels().write();

@@ -1,7 +1,6 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.ReplicationEffect.Event;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationMessage.Detour;
 import dev.kvorum.core.lane.ReplicationMessage.Forward;
 import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
@@ -56,8 +55,7 @@ final class Forwards {
      * because the sender has already sent it to another node.
      */
     boolean isFirst(NodeId from, Forward forward) {
-        return here.config.has(ReplicationFlaw.REPEAT_FORWARDED)
-                || taken.computeIfAbsent(from, node -> new ReplayWindow()).take(forward.session(), forward.number());
+        return taken.computeIfAbsent(from, node -> new ReplayWindow()).take(forward.session(), forward.number());
     }
 
     /** The best node to coordinate a read of the shard in place of this node; null if there is none. */

@@ -2,7 +2,6 @@ package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
@@ -244,9 +243,7 @@ final class Gathers {
     }
 
     private List<NodeId> voters(int shard) {
-        return here.config.has(ReplicationFlaw.INCOMPLETE_VOTES)
-                ? here.entry(shard).replicas()
-                : here.table().row(shard).voters();
+        return here.table().row(shard).voters();
     }
 
     private boolean mayAsk(Gather gather, NodeId replica) {

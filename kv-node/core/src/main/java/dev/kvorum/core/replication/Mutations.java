@@ -1,6 +1,5 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.Change;
 import dev.kvorum.core.request.ClientReply;
@@ -178,26 +177,9 @@ final class Mutations {
         Version replaced = context != null && here.table().keepsLastWrite(write.key())
                 ? context.merge(write.base.version())
                 : context;
-        KvObject object = replaced == null
-                ? write.base.overwriteAll(fresh)
-                : write.base.write(
-                        here.config.has(ReplicationFlaw.CONTEXT_AS_PLAIN_VECTOR)
-                                ? asPlainVector(replaced, write)
-                                : replaced,
-                        fresh);
+        KvObject object = replaced == null ? write.base.overwriteAll(fresh) : write.base.write(replaced, fresh);
         Failed overLimit = overLimit(write, object);
         return overLimit != null ? new Result.Refused(overLimit) : written(write, object, fresh);
-    }
-
-    /** A planted bug: treats the context as if it covered all dots of an actor up to its highest. */
-    private static Version asPlainVector(Version context, WriteOperation write) {
-        Version vector = context;
-        for (Sibling sibling : write.base.siblings()) {
-            if (sibling.dot().sequence() < context.highest(sibling.dot().actor())) {
-                vector = vector.withDot(sibling.dot());
-            }
-        }
-        return vector;
     }
 
     /**

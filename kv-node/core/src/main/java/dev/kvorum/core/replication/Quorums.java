@@ -1,6 +1,5 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.ring.NodeId;
@@ -36,22 +35,22 @@ final class Quorums {
     @Nullable
     Achieved achieved(WriteOperation write) {
         WriteOperation lead = write.lead;
-        Levels asked = (here.config.has(ReplicationFlaw.GROUP_ANSWERED_AS_ITS_FIRST) ? lead : write).levels();
+        Levels asked = write.levels();
         Row row = here.table().row(write.shard);
         if (lead.acked.size() + lead.standIns.size() < asked.write() || row.epoch() < lead.countsFromEpoch) {
             return null;
         }
         List<NodeId> holders = lead.holders(row.entry());
-        if (!row.isFoundOn(holders) && !here.config.has(ReplicationFlaw.HELD_BY_INCOMPLETE)) {
+        if (!row.isFoundOn(holders)) {
             return null;
         }
         if (isStrict(row, holders, asked)) {
             return here.achieved(holders, asked.durability(), row.entry(), Achieved.Repair.NONE_NEEDED);
         }
         List<NodeId> all = fallbacks.withKept(holders, write);
-        var said =
-                here.config.has(ReplicationFlaw.SLOPPY_UNSAID) ? Achieved.Repair.NONE_NEEDED : Achieved.Repair.HINTED;
-        return isSloppy(holders, all, asked) ? here.achieved(all, asked.durability(), row.entry(), said) : null;
+        return isSloppy(holders, all, asked)
+                ? here.achieved(all, asked.durability(), row.entry(), Achieved.Repair.HINTED)
+                : null;
     }
 
     private boolean isStrict(Row row, List<NodeId> replicas, Levels asked) {

@@ -1,7 +1,6 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.ReplicationEffect.Event;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.replication.ReadOperation.Phase;
@@ -52,8 +51,7 @@ final class Reads {
     void start(ReadOperation read) {
         operations.put(read.id, read);
         here.timers.at(read.deadlineMs, read.id, Timers.Cause.DEADLINE);
-        read.isContextOld = Hlc.millis(read.request.contextHlc()) < here.horizons.ms(read.shard)
-                && !here.config.has(ReplicationFlaw.REMOVED_CONTEXT_AWAITED);
+        read.isContextOld = Hlc.millis(read.request.contextHlc()) < here.horizons.ms(read.shard);
         gathers.start(read, Detail.DIGEST, read.request.levels().read(), true);
     }
 
@@ -68,7 +66,7 @@ final class Reads {
             }
             return;
         }
-        if (gather.agrees() || here.config.has(ReplicationFlaw.ANSWER_WITHOUT_MERGE)) {
+        if (gather.agrees()) {
             answerIfCovered(read, gather, Objects.requireNonNull(any));
         } else {
             repair(read, gather);
@@ -117,10 +115,6 @@ final class Reads {
         long digest = read.merged.digest();
         for (Gather.Answer answer : gather.answers) {
             (answer.digest() == digest ? read.holders : lagging).add(answer.node());
-        }
-        if (here.config.has(ReplicationFlaw.ANSWER_BEFORE_REPAIR)) {
-            answer(read, read.merged, List.copyOf(read.holders), Repair.NONE_NEEDED);
-            return;
         }
         read.repairing.addAll(lagging);
         ArrayDeque<ReadOperation> waiting = repairs.get(read.request.key());

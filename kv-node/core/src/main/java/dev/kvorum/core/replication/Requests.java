@@ -1,6 +1,5 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationMessage.Detour;
 import dev.kvorum.core.lane.ReplicationMessage.NotHome;
 import dev.kvorum.core.request.ClientReply.Failed;
@@ -62,7 +61,7 @@ final class Requests {
             origin.answer(
                     here,
                     Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, "no replica of shard " + shard + " is reachable"));
-        } else if (!home.equals(here.self) && !mayActForHome(origin)) {
+        } else if (!home.equals(here.self)) {
             goToHome(origin, request, shard, deadlineMs, home);
         } else if (!here.mayCoordinate(shard)) {
             origin.answer(here, Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, here.incomplete(shard)));
@@ -107,10 +106,6 @@ final class Requests {
         } else {
             admission.hold(write.origin, write.request, write.deadlineMs);
         }
-    }
-
-    private boolean mayActForHome(Origin origin) {
-        return origin instanceof Origin.Peer && here.config.has(ReplicationFlaw.ANYBODY_IS_HOME);
     }
 
     /**

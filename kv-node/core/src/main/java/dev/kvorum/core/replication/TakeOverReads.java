@@ -1,6 +1,5 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.shard.Surroundings;
 
@@ -28,14 +27,11 @@ final class TakeOverReads {
         boolean knowsNewest =
                 here.homes.isSelf(write.shard) && here.votes() && settled.contains(write.key(), write.takeOver);
         write.askedHlc = knowsNewest ? 0 : here.nextHlc(0);
-        if (saysWhatItOverwrites || knowsNewest || here.config.has(ReplicationFlaw.NO_TAKE_OVER_READ)) {
+        if (saysWhatItOverwrites || knowsNewest) {
             return 0;
         }
         Row row = here.table().row(write.shard);
         int toRead = here.table().takeOverReads(write.key(), write.shard) - (here.votes() ? 1 : 0);
-        if (here.config.has(ReplicationFlaw.TAKE_OVER_COUNTS_INCOMPLETE)) {
-            toRead -= row.incomplete().size();
-        }
         return withinReach(Math.max(0, Math.min(toRead, row.mostOthersToRead())), write, row);
     }
 

@@ -2,7 +2,6 @@ package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
@@ -128,7 +127,7 @@ final class Writes {
      * stored and sent.
      */
     private void commit(WriteOperation first) {
-        if (first.tenure != here.homes.tenure(first.shard) && !here.config.has(ReplicationFlaw.FORMER_HOME_GOES_ON)) {
+        if (first.tenure != here.homes.tenure(first.shard)) {
             // Since the write was accepted, another home may have written something that this node has not read.
             // Nothing was stored yet, so the write starts over and goes to whichever node is the home now.
             operations.remove(first.id);
@@ -136,16 +135,13 @@ final class Writes {
             objects.finish(first.key());
             return;
         }
-        WriteOperation last = applyGroup(first);
+        applyGroup(first);
         showFailed(first);
-        if (last != first && here.config.has(ReplicationFlaw.GROUP_REPEATS_ITS_LAST)) {
-            objects.modify(last);
-        }
         objects.finish(first.key());
     }
 
-    /** Applies the group and replicates its result. Returns the last write of the group. */
-    private WriteOperation applyGroup(WriteOperation first) {
+    /** Applies the group and replicates its result. */
+    private void applyGroup(WriteOperation first) {
         WriteOperation lead = apply(first, null);
         WriteOperation last = first;
         for (int size = 1; size < GROUP_MOST; size++) {
@@ -155,8 +151,7 @@ final class Writes {
             }
             objects.takeNextWrite(first.key());
             if (!next.isAnswered()) {
-                boolean losesWrites = here.config.has(ReplicationFlaw.GROUP_LOSES_WRITES);
-                next.local = lead == null || losesWrites ? first.local : lead.written;
+                next.local = lead == null ? first.local : lead.written;
                 next.base = next.local;
                 lead = apply(next, lead);
                 last.next = next;
@@ -166,7 +161,6 @@ final class Writes {
         if (lead != null) {
             replicate(lead);
         }
-        return last;
     }
 
     /** Whether {@code next} can join the group: it could be applied at once alone, and asks for the same durability. */
@@ -215,9 +209,6 @@ final class Writes {
             send(lead, replica);
         }
         fallbacks.send(lead);
-        if (here.config.has(ReplicationFlaw.COUNT_SELF_BEFORE_STORED)) {
-            count(lead, here.self);
-        }
     }
 
     void send(WriteOperation write, NodeId replica) {
@@ -266,18 +257,18 @@ final class Writes {
 
     void onAck(NodeId from, WriteOperation write, WriteAck ack) {
         long epoch = here.entry(write.shard).epoch();
-        if (ack.epoch() > epoch && !here.config.has(ReplicationFlaw.NO_FENCE_AFTER_APPLY)) {
+        if (ack.epoch() > epoch) {
             write.countsFromEpoch = Math.max(write.countsFromEpoch, ack.epoch());
             here.trace(Event.APPLIED_UNDER_OLDER_EPOCH, write.shard);
             here.emit(new ReplicationEffect.RingBehind(from, write.shard, ack.epoch()));
         }
-        if (ack.epoch() >= epoch || here.config.has(ReplicationFlaw.FORMER_ACKS_COUNT)) {
+        if (ack.epoch() >= epoch) {
             count(write, from);
         }
     }
 
     private void count(WriteOperation write, NodeId node) {
-        if (!write.acked.contains(node) || here.config.has(ReplicationFlaw.COUNT_A_NODE_TWICE)) {
+        if (!write.acked.contains(node)) {
             write.acked.add(node);
         }
         answerIfHeld(write);
@@ -309,9 +300,7 @@ final class Writes {
         } else if (!here.mayCoordinate(write.shard)) {
             abandon(write, ErrorCode.QUORUM_UNAVAILABLE, here.incomplete(write.shard));
         } else if (write.isSent()) {
-            if (!here.config.has(ReplicationFlaw.FORMER_ACKS_COUNT)) {
-                write.acked.clear();
-            }
+            write.acked.clear();
             if (write.isHeldHere && !write.acked.contains(here.self)) {
                 write.acked.add(here.self);
             }
@@ -354,12 +343,7 @@ final class Writes {
                 end(write, Failed.notApplied(code, why));
                 objects.finish(write.key());
             }
-            case ACKING ->
-                end(
-                        write,
-                        here.config.has(ReplicationFlaw.UNKNOWN_IS_NOT_APPLIED)
-                                ? Failed.notApplied(code, why)
-                                : Failed.unknown(code, why));
+            case ACKING -> end(write, Failed.unknown(code, why));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.kvorum.core.shard;
 
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationMessage.NotHome;
 import dev.kvorum.core.lane.ReplicationMessage.Yield;
 import dev.kvorum.core.lane.ReplicationMessage.Yielded;
@@ -129,7 +128,7 @@ final class Backing {
      */
     boolean back(int shard, NodeId home, long claim, long sinceMs) {
         Backed former = backed.get(shard);
-        if (former != null && !former.home.equals(home) && !here.config.has(ReplicationFlaw.BACKS_TWO_HOMES)) {
+        if (former != null && !former.home.equals(home)) {
             boolean mayStop = links.serves(former.home) && here.nowMs() - sinceMs < Claims.MOST_WAIT_MS;
             if (former.home.equals(here.self) || mayStop) {
                 return false;

@@ -2,7 +2,6 @@ package dev.kvorum.core.shard;
 
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationMessage.NotHome;
 import dev.kvorum.core.lane.ReplicationMessage.Yield;
 import dev.kvorum.core.lane.ReplicationMessage.Yielded;
@@ -149,7 +148,7 @@ public final class Claims {
         boolean isBacked = isMajority(claim);
         boolean isAlone = here.nowMs() - claim.sinceMs >= MOST_WAIT_MS && !reachesMajority(claim);
         boolean begins = (isBacked || isAlone) && backing.back(claim.shard, here.self, claim.id, claim.sinceMs);
-        if (begins || here.config.has(ReplicationFlaw.NOBODY_YIELDS)) {
+        if (begins) {
             claim.isAlone = !isBacked;
             claim.dependentFromMs = backing.formerStoppedMs(claim.shard);
             here.homes.beginTenure(claim);
@@ -255,7 +254,7 @@ public final class Claims {
 
     private void stopWithoutMajority(Claim claim) {
         boolean goesOn = claim.isAlone ? !reachesMajority(claim) : isMajority(claim);
-        if (claim.state == Claim.State.HOME && !goesOn && !here.config.has(ReplicationFlaw.NOBODY_YIELDS)) {
+        if (claim.state == Claim.State.HOME && !goesOn) {
             here.homes.endTenure(claim.shard);
         }
     }

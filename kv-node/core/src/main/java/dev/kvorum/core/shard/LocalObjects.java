@@ -2,7 +2,6 @@ package dev.kvorum.core.shard;
 
 import dev.kvorum.core.lane.HashTree;
 import dev.kvorum.core.lane.ReplicationEffect;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.ring.Key;
@@ -238,8 +237,6 @@ public final class LocalObjects {
             long loadId = here.nextId();
             loadingLooks.put(loadId, look);
             here.emit(new ReplicationEffect.Load(loadId, look.key()));
-        } else if (here.config.has(ReplicationFlaw.SHOW_BEFORE_STORED)) {
-            listener.onSeen(look, newest.object);
         } else {
             if (newest.looks == null) {
                 newest.looks = new ArrayList<>(2);
@@ -258,9 +255,7 @@ public final class LocalObjects {
             newestUnsynced = storeId;
         }
         listener.onStoring(key, object);
-        KvObject replaced = here.config.has(ReplicationFlaw.TREE_KEEPS_FORMER) ? KvObject.ABSENT : former;
-        here.emit(
-                new ReplicationEffect.Store(storeId, key, object, durability, HashTree.change(key, replaced, object)));
+        here.emit(new ReplicationEffect.Store(storeId, key, object, durability, HashTree.change(key, former, object)));
     }
 
     /**
@@ -307,9 +302,7 @@ public final class LocalObjects {
         end(entry);
         // The object may be on the disk all the same, but until a later write is durable, a crash can remove it.
         newestUnsynced = here.nextId();
-        if (!here.config.has(ReplicationFlaw.ACTOR_OUTLIVES_FAILED_STORE)) {
-            here.renewActor();
-        }
+        here.renewActor();
         entry.afters.forEach(listener::onNotDurable);
         if (entry.looks != null) {
             entry.looks.forEach(this::look);
@@ -353,10 +346,6 @@ public final class LocalObjects {
     }
 
     public void onLoadFailed(long loadId) {
-        if (here.config.has(ReplicationFlaw.FAILED_READ_IS_ABSENT)) {
-            onLoaded(loadId, KvObject.ABSENT);
-            return;
-        }
         Look look = loadingLooks.remove(loadId);
         if (look != null) {
             listener.onLookFailed(look);
@@ -369,6 +358,6 @@ public final class LocalObjects {
     }
 
     private @Nullable Submitted newest(Key key) {
-        return here.config.has(ReplicationFlaw.SKIP_PENDING_MAP) ? null : pending.get(key);
+        return pending.get(key);
     }
 }

@@ -2,7 +2,6 @@ package dev.kvorum.core.shard;
 
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
@@ -86,14 +85,13 @@ public final class Replica {
             objects.finish(merge.key());
             return;
         }
-        KvObject merged = here.config.has(ReplicationFlaw.REPLACE_INSTEAD_OF_MERGE)
-                ? merge.incoming()
-                : object.merge(merge.incoming());
+        KvObject merged = object.merge(merge.incoming());
         if (merged.equals(object)) {
             objects.whenDurable(merge.key(), object, merge.durability(), merge.after());
         } else if (isTooLarge(merged, object) && merge.after() instanceof AfterStore.AckTo ack) {
             refuse(ack.node(), ack.id(), Reason.TOO_LARGE);
-        } else if (merge.after() instanceof AfterStore.AckTo ack && mayRevive(ack.shard(), object, merge.incoming())) {
+        } else if (merge.after() instanceof AfterStore.AckTo ack
+                && here.horizons.mayRevive(ack.shard(), object, merge.incoming())) {
             refuse(ack.node(), ack.id(), Reason.BEFORE_HORIZON);
         } else {
             store(merge, object, merged);
@@ -101,18 +99,10 @@ public final class Replica {
         objects.finish(merge.key());
     }
 
-    private boolean mayRevive(int shard, KvObject local, KvObject incoming) {
-        return here.horizons.mayRevive(shard, local, incoming) && !here.config.has(ReplicationFlaw.HORIZON_IGNORED);
-    }
-
     private void store(Merge merge, KvObject former, KvObject merged) {
         objects.store(merge.key(), former, merged, merge.durability(), merge.after());
         if (merge.after() instanceof AfterStore.CountFetched) {
             here.trace(Event.KEY_FETCHED, here.shardOf(merge.key()));
-        }
-        if (here.config.has(ReplicationFlaw.ACK_BEFORE_STORED)
-                && merge.after() instanceof AfterStore.AckTo(NodeId from, long id, int shard, long ignored)) {
-            here.send(from, new WriteAck(id, here.entry(shard).epoch()));
         }
     }
 
@@ -131,7 +121,7 @@ public final class Replica {
             return false;
         }
         ShardEntry entry = here.entry(shard);
-        if (epoch < entry.epoch() && !here.config.has(ReplicationFlaw.NO_FENCE_BEFORE_APPLY)) {
+        if (epoch < entry.epoch()) {
             refuseBehind(from, id, entry);
             return false;
         }
@@ -148,9 +138,7 @@ public final class Replica {
 
     public void onDurable(AfterStore.AckTo ack) {
         long now = here.entry(ack.shard()).epoch();
-        here.send(
-                ack.node(),
-                new WriteAck(ack.id(), here.config.has(ReplicationFlaw.NO_FENCE_AFTER_APPLY) ? ack.epoch() : now));
+        here.send(ack.node(), new WriteAck(ack.id(), now));
     }
 
     public void onNotDurable(AfterStore.AckTo ack) {
@@ -231,7 +219,7 @@ public final class Replica {
      * the data have been read, because the node may have been fenced or become incomplete meanwhile.
      */
     public boolean shows(NodeId asker, long id, int shard) {
-        boolean complete = here.isComplete(shard) || here.config.has(ReplicationFlaw.INCOMPLETE_VOTES);
+        boolean complete = here.isComplete(shard);
         if (!here.serves() || !complete) {
             refuse(asker, id, Reason.NOT_COMPLETE);
             return false;
@@ -249,7 +237,7 @@ public final class Replica {
             refuse(from, message.id(), Reason.EXPIRED);
         } else if (epoch > entry.epoch()) {
             park(new Parked(from, message, here.nowMs() + remainingMs), shard, epoch);
-        } else if (epoch < entry.epoch() && !here.config.has(ReplicationFlaw.NO_FENCE_BEFORE_APPLY)) {
+        } else if (epoch < entry.epoch()) {
             refuseBehind(from, message.id(), entry);
         } else if (!entry.isReplica(here.self)) {
             refuse(from, message.id(), Reason.NOT_A_REPLICA);

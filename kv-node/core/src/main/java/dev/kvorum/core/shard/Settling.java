@@ -1,7 +1,6 @@
 package dev.kvorum.core.shard;
 
 import dev.kvorum.core.lane.ReplicationEffect;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
@@ -109,9 +108,6 @@ public final class Settling {
     }
 
     public boolean isOver(Round round) {
-        if (here.config.has(ReplicationFlaw.SETTLED_AT_ONCE)) {
-            return true;
-        }
         if (round.lastStoreId == 0) {
             if (mayStillStore(round)) {
                 return false;

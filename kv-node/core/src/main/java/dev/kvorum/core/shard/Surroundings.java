@@ -6,7 +6,6 @@ import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationEffect.Trace;
-import dev.kvorum.core.lane.ReplicationFlaw;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.Standing;
@@ -76,9 +75,7 @@ public final class Surroundings implements ShardOutlook {
         nowMs = stepNowMs;
         if (warmUp.step(stepNowMs)) {
             trace(Event.STOOD_STILL, -1);
-            if (!config.has(ReplicationFlaw.OWN_PAUSE_UNNOTICED)) {
-                fall();
-            }
+            fall();
         }
         findPace();
     }
@@ -96,7 +93,7 @@ public final class Surroundings implements ShardOutlook {
 
     private void findPace() {
         Pace former = pace;
-        pace = warmUp.isSteady() || config.has(ReplicationFlaw.COLD_HOME) ? Pace.STEADY : Pace.WARMING_UP;
+        pace = warmUp.isSteady() ? Pace.STEADY : Pace.WARMING_UP;
         if (pace != former) {
             findHomes();
         }
@@ -217,7 +214,7 @@ public final class Surroundings implements ShardOutlook {
     }
 
     public boolean mayCoordinate(int shard) {
-        return isComplete(shard) || config.has(ReplicationFlaw.INCOMPLETE_HOME);
+        return isComplete(shard);
     }
 
     public String incomplete(int shard) {
@@ -226,7 +223,7 @@ public final class Surroundings implements ShardOutlook {
 
     /** Whether the shard is stopped, because acknowledged writes may be lost and nobody has accepted that yet. */
     public boolean hasStopped(int shard) {
-        return table().row(shard).loss() == Loss.POSSIBLE && !config.has(ReplicationFlaw.LOSS_UNNOTICED);
+        return table().row(shard).loss() == Loss.POSSIBLE;
     }
 
     public LiveView view() {
@@ -275,8 +272,7 @@ public final class Surroundings implements ShardOutlook {
         if (former != null) {
             // Between the two rings there may have been others that this node never saw, with other homes.
             next.changedSince(former).forEach(homes::takeOverAgain);
-            boolean unnoticed = config.has(ReplicationFlaw.FALLEN_LEVEL_UNNOTICED);
-            if (next.hasWeakerWrites(former) && !unnoticed) {
+            if (next.hasWeakerWrites(former)) {
                 homes.takeOverAllAgain();
             }
         }
@@ -289,9 +285,7 @@ public final class Surroundings implements ShardOutlook {
         findHomes();
         for (int shard = lane.number(); hasRing() && shard < ring().shards(); shard += lane.lanes()) {
             if (homes.isSelf(shard) && hasReturned(entry(shard), former)) {
-                if (!config.has(ReplicationFlaw.RETURN_IS_NO_TAKE_OVER)) {
-                    homes.takeOverAgain(shard);
-                }
+                homes.takeOverAgain(shard);
                 trace(Event.TOOK_OVER, shard);
             }
         }
@@ -324,7 +318,7 @@ public final class Surroundings implements ShardOutlook {
 
     /** Whether a node with this standing votes in reads. */
     public boolean votes(Standing of) {
-        return of == Standing.VOTING || (of == Standing.MERGING && config.has(ReplicationFlaw.TORN_TAIL_VOTES));
+        return of == Standing.VOTING;
     }
 
     public boolean isLive(NodeId node) {
@@ -366,10 +360,9 @@ public final class Surroundings implements ShardOutlook {
         if (table == null) {
             return;
         }
-        boolean any = config.has(ReplicationFlaw.INCOMPLETE_HOME);
         for (int shard = lane.number(); shard < table.ring().shards(); shard += lane.lanes()) {
             Row row = table.row(shard);
-            homes.become(shard, firstOf(any ? row.replicas() : row.complete()));
+            homes.become(shard, firstOf(row.complete()));
         }
     }
 

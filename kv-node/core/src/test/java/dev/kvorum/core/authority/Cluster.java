@@ -11,8 +11,6 @@ import dev.kvorum.core.ring.RingNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** A log by hand: commands in, answers out, one node after the other by number. */
 final class Cluster {
@@ -25,14 +23,14 @@ final class Cluster {
     private long index;
     private long lastId;
 
-    Cluster(int nodes, Set<AuthorityFlaw> flaws) {
-        this.rules = Rules.withFlaws(flaws);
+    Cluster(int nodes) {
+        this.rules = Rules.standard();
         this.nodes = nodes;
     }
 
     /** Founded, every node registered on volume 100 + its number, start 1. */
     static Cluster running(int nodes) {
-        Cluster cluster = new Cluster(nodes, new TreeSet<>());
+        Cluster cluster = new Cluster(nodes);
         cluster.apply(new Found(document(nodes)));
         for (int node = 0; node < nodes; node++) {
             cluster.apply(new Register(start(node, 100 + node, 1)));

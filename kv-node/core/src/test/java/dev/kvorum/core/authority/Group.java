@@ -20,7 +20,6 @@ import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -54,10 +53,10 @@ final class Group {
 
     private record Parcel(int to, NodeId from, AuthorityMessage message) {}
 
-    Group(long seed, Set<AuthorityFlaw> flaws) {
+    Group(long seed) {
         random = new SplittableRandom(seed);
-        config = AuthorityConfig.standard().withFlaws(flaws);
-        log = new SureLog(flaws);
+        config = AuthorityConfig.standard();
+        log = new SureLog();
         int nodes = random.nextInt(1, 6);
         for (int node = 0; node < nodes; node++) {
             hosts.add(new Host(node));

@@ -7,37 +7,22 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Laws over random logs; {@code -Dauthority.seed=S} replays one. */
 class RulesPropertyTest {
 
     private static final long FIRST = Long.getLong("authority.seed", 0);
     private static final int SEEDS = Integer.getInteger("authority.seeds", FIRST == 0 ? 400 : 1);
-    private static final int SEEDS_PER_FLAW = 500;
-
-    /** Mistakes of the machine; those of the rules are all others. */
-    static final Set<AuthorityFlaw> OF_THE_MACHINE = EnumSet.of(
-            AuthorityFlaw.ADOPTED_BEFORE_STORED,
-            AuthorityFlaw.ANSWERED_BEFORE_COMMITTED,
-            AuthorityFlaw.REPORTED_BEFORE_SETTLED,
-            AuthorityFlaw.INDEX_AHEAD_OF_STATE);
-
-    static Set<AuthorityFlaw> ofTheRules() {
-        return EnumSet.complementOf(EnumSet.copyOf(OF_THE_MACHINE));
-    }
+    private static final int SEEDS_PER_BUG = 500;
 
     @Test
     void everyLogKeepsTheLaws() {
         Map<String, Integer> answers = new TreeMap<>();
         int entries = 0;
         for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            entries += tell(seed, new TreeSet<>(), answers);
+            entries += tell(seed, answers);
         }
         System.out.println("authority: " + SEEDS + " logs, " + entries + " entries; " + answers);
         for (RefusalCode code : EnumSet.complementOf(EnumSet.of(RefusalCode.TOO_LATE))) {
@@ -46,18 +31,16 @@ class RulesPropertyTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("ofTheRules")
-    void everyPlantedMistakeIsCaught(AuthorityFlaw flaw) {
-        for (long seed = 0; seed < SEEDS_PER_FLAW; seed++) {
+    /** Whether some seed breaks a law. The simulator's {@code CoreChecksTest} calls this with bugs planted. */
+    static boolean findsABug() {
+        for (long seed = 0; seed < SEEDS_PER_BUG; seed++) {
             try {
-                tell(seed, Set.of(flaw), new TreeMap<>());
+                tell(seed, new TreeMap<>());
             } catch (LawBook.Broken caught) {
-                System.out.println(flaw + " is caught by seed " + seed + ": " + caught.getMessage());
-                return;
+                return true;
             }
         }
-        throw new AssertionError(flaw + " goes unnoticed in " + SEEDS_PER_FLAW + " seeds");
+        return false;
     }
 
     @Test
@@ -123,10 +106,10 @@ class RulesPropertyTest {
     }
 
     /** A log, and then a recovery from an earlier place of it, as if the tail had been lost with the majority. */
-    private static int tell(long seed, Set<AuthorityFlaw> flaws, Map<String, Integer> answers) {
+    private static int tell(long seed, Map<String, Integer> answers) {
         Story story = new Story(seed);
         boolean isLong = seed % 50 == 7;
-        Log log = new Log(Rules.withFlaws(flaws), answers);
+        Log log = new Log(Rules.standard(), answers);
         log.add(story.early());
         log.add(story.founding());
         int entries = isLong ? 3_500 : story.random().nextInt(20, 200);

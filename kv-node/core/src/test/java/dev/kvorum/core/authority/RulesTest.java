@@ -27,7 +27,6 @@ import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import java.util.List;
 import java.util.Objects;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,7 +44,7 @@ class RulesTest {
 
     @Test
     void nothingIsDecidedBeforeTheClusterIsFounded() {
-        Cluster empty = new Cluster(3, new TreeSet<>());
+        Cluster empty = new Cluster(3);
         assertThat(empty.refusal(new OpenSession("a"))).isEqualTo(RefusalCode.NOT_FOUNDED);
         assertThat(empty.refusal(new Register(start(0, 1, 1)))).isEqualTo(RefusalCode.NOT_FOUNDED);
     }

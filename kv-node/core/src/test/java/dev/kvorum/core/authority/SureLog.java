@@ -3,21 +3,16 @@ package dev.kvorum.core.authority;
 import dev.kvorum.core.authority.AuthorityInput.Agreed;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A log that is right by construction, with what every entry came to, under the eyes of a law book. */
 final class SureLog {
 
-    private final Rules rules;
+    private final Rules rules = Rules.standard();
     private final LawBook laws = new LawBook();
     private final List<Agreed> entries = new ArrayList<>();
     private final List<AuthorityState> states = new ArrayList<>(List.of(AuthorityState.EMPTY));
     private final List<Answer> answers = new ArrayList<>();
-
-    SureLog(Set<AuthorityFlaw> flaws) {
-        rules = Rules.withFlaws(flaws);
-    }
 
     long size() {
         return entries.size();

@@ -7,15 +7,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Whole worlds by seed; {@code -Dmembership.seeds=N} tries more of them, {@code -Dmembership.seed=S} replays one. */
 class MembershipSimTest {
 
     private static final long FIRST = Long.getLong("membership.seed", 0);
     private static final int SEEDS = Integer.getInteger("membership.seeds", FIRST == 0 ? 500 : 1);
-    private static final int SEEDS_PER_FLAW = 200;
+    private static final int SEEDS_PER_BUG = 200;
 
     @Test
     void everyWorldKeepsItsPromisesAndComesToOneViewWithinThirtySecondsOfHealing() {
@@ -24,7 +22,7 @@ class MembershipSimTest {
         long virtualMs = 0;
         long startNs = System.nanoTime();
         for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            Swarm.Outcome outcome = run(seed, Set.of());
+            Swarm.Outcome outcome = run(seed);
             convergedMs.add(outcome.convergedMs());
             faults.addAll(outcome.faults());
             virtualMs += outcome.virtualMs();
@@ -33,33 +31,31 @@ class MembershipSimTest {
         assertThat(SEEDS < 500 ? Set.of(Swarm.Fault.values()) : faults).containsExactlyInAnyOrder(Swarm.Fault.values());
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void everyPlantedMistakeIsCaught(MembershipFlaw flaw) {
-        for (long seed = 0; seed < SEEDS_PER_FLAW; seed++) {
+    /** Whether some seed breaks a law. The simulator's {@code CoreChecksTest} calls this with bugs planted. */
+    static boolean findsABug() {
+        for (long seed = 0; seed < SEEDS_PER_BUG; seed++) {
             try {
-                new Swarm(seed, Set.of(flaw)).run();
+                new Swarm(seed).run();
             } catch (Checks.Broken caught) {
-                System.out.println(flaw + " is caught by seed " + seed + ": " + caught.getMessage());
-                return;
+                return true;
             }
         }
-        throw new AssertionError(flaw + " goes unnoticed in " + SEEDS_PER_FLAW + " seeds");
+        return false;
     }
 
     @Test
     void theSameSeedTellsTheSameStory() {
         for (long seed = 0; seed < 20; seed++) {
-            assertThat(run(seed, Set.of()).story())
+            assertThat(run(seed).story())
                     .as("seed %d", seed)
-                    .isEqualTo(run(seed, Set.of()).story());
+                    .isEqualTo(run(seed).story());
         }
-        assertThat(run(1, Set.of()).story()).isNotEqualTo(run(2, Set.of()).story());
+        assertThat(run(1).story()).isNotEqualTo(run(2).story());
     }
 
-    private static Swarm.Outcome run(long seed, Set<MembershipFlaw> flaws) {
+    private static Swarm.Outcome run(long seed) {
         try {
-            return new Swarm(seed, flaws).run();
+            return new Swarm(seed).run();
         } catch (RuntimeException broken) {
             throw new AssertionError("replay with -Dtest=MembershipSimTest -Dmembership.seed=" + seed, broken);
         }

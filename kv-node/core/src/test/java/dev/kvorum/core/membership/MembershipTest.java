@@ -28,7 +28,6 @@ import dev.kvorum.core.membership.MembershipMessage.Ping;
 import dev.kvorum.core.membership.MembershipMessage.PingRequest;
 import dev.kvorum.core.ring.NodeId;
 import java.util.List;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class MembershipTest {
@@ -473,8 +472,7 @@ class MembershipTest {
                 standard.probing(),
                 standard.suspecting(),
                 standard.gossiping(),
-                new MembershipConfig.Upkeep(10_000, 5_000, 10_000, 3_600_000, 2),
-                new TreeSet<>());
+                new MembershipConfig.Upkeep(10_000, 5_000, 10_000, 3_600_000, 2));
         Conversation talk = new Conversation(small).knowing(1, 2);
         assertThat(traces(talk.hear(3, new Gossip()), MembershipTrace.RosterFull.class))
                 .containsExactly(new MembershipTrace.RosterFull(node(3)));

@@ -3,9 +3,7 @@ package dev.kvorum.core.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -14,7 +12,6 @@ import org.junit.jupiter.api.Test;
 class MembershipTimesSimTest {
 
     private static final int[] SIZES = {3, 6, 12, 60};
-    private static final Set<MembershipFlaw> NONE = EnumSet.noneOf(MembershipFlaw.class);
 
     @Test
     void aRestartedNodeIsAliveForAllWithinTenSecondsOfItsStart() {
@@ -39,7 +36,7 @@ class MembershipTimesSimTest {
             List<Long> suspectMs = new ArrayList<>();
             List<Long> deadMs = new ArrayList<>();
             for (long seed = 0; seed < (size == 60 ? 2 : 12); seed++) {
-                World world = settled(seed, size, NONE);
+                World world = settled(seed, size);
                 SimNode victim = world.nodes.getFirst();
                 long crashMs = world.nowMs;
                 world.stop(victim);
@@ -65,7 +62,7 @@ class MembershipTimesSimTest {
     @Test
     void aPartitionOfHoursHealsByItself() {
         for (int size : new int[] {2, 4, 9}) {
-            World world = settled(size, size, NONE);
+            World world = settled(size, size);
             for (SimNode from : world.nodes) {
                 for (SimNode to : world.nodes) {
                     if (from.number % 2 != to.number % 2) {
@@ -87,7 +84,7 @@ class MembershipTimesSimTest {
     @Test
     void aNodeSendsTheSameHoweverManyThereAreAndNoDatagramExceedsItsLimit() {
         for (int size : new int[] {3, 12, 60, 200}) {
-            World world = settled(1, size, NONE);
+            World world = settled(1, size);
             long largest = world.checks.largestDatagram;
             world.nodes.forEach(node -> node.packets = 0);
             world.nodes.forEach(node -> node.bytes = 0);
@@ -105,17 +102,13 @@ class MembershipTimesSimTest {
         }
     }
 
-    @Test
-    void slowNodesBuryFewerOfTheOthersWithLocalHealthThanWithout() {
-        MembershipConfig standard = MembershipConfig.standard();
-        Set<MembershipFlaw> bare =
-                EnumSet.of(MembershipFlaw.COUNTS_ITS_OWN_PAUSES, MembershipFlaw.BELIEVES_DEATH_AT_ONCE);
-        long[] whole = slowNodes("all of it", standard);
-        slowNodes("without local health and long suspicions", standard.withoutLifeguard());
-        long[] plain = slowNodes("plain SWIM", standard.withoutLifeguard().withFlaws(bare));
-        assertThat(plain[0]).as("the pauses hurt at all").isPositive();
-        assertThat(whole[0] * 10).isLessThanOrEqualTo(plain[0]);
-        assertThat(whole[1] * 10).isLessThanOrEqualTo(plain[1]);
+    /** The simulator's {@code CoreChecksTest} compares this with plain SWIM, which it makes by patches. */
+    static long[] harmWithLifeguard() {
+        return slowNodes("all of it", MembershipConfig.standard());
+    }
+
+    static long[] harmWithoutLifeguard(String what) {
+        return slowNodes(what, MembershipConfig.standard().withoutLifeguard());
     }
 
     /**
@@ -151,7 +144,7 @@ class MembershipTimesSimTest {
     }
 
     private static long restart(long seed, int size, long downMs, int lossPerMille) {
-        World world = settled(seed, size, NONE);
+        World world = settled(seed, size);
         world.lossPerMille = lossPerMille;
         SimNode victim = world.nodes.get((int) (seed % size));
         world.stop(victim);
@@ -200,8 +193,8 @@ class MembershipTimesSimTest {
                 .isPresent();
     }
 
-    private static World settled(long seed, int size, Set<MembershipFlaw> flaws) {
-        World world = new World(seed, MembershipConfig.standard().withFlaws(flaws), size);
+    private static World settled(long seed, int size) {
+        World world = new World(seed, MembershipConfig.standard(), size);
         settle(world);
         return world;
     }

@@ -55,11 +55,11 @@ final class Swarm {
     private final int size;
     private int addresses;
 
-    Swarm(long seed, Set<MembershipFlaw> flaws) {
+    Swarm(long seed) {
         this.seed = seed;
         plan = new SplittableRandom(seed);
         size = drawSize();
-        world = new World(seed, MembershipConfig.standard().withFlaws(flaws), size);
+        world = new World(seed, MembershipConfig.standard(), size);
         world.throughTheCodec = seed % 8 == 0;
         world.bufferBeforeTick = plan.nextBoolean();
         drawFaults();

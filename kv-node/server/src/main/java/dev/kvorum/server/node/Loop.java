@@ -7,7 +7,6 @@ import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.node.LaneLoop;
 import dev.kvorum.core.node.Lanes;
-import dev.kvorum.core.node.LoopFlaw;
 import dev.kvorum.core.node.LoopInput;
 import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.node.Rows;
@@ -28,7 +27,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +117,7 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
      * @param machines returns the machine of a lane
      */
     void begin(Lanes lanes, IntFunction<Replication> machines, NodeStorage storage, long cacheBytes) {
-        data = new LaneLoop(number, lanes, machines, EnumSet.noneOf(LoopFlaw.class), this);
+        data = new LaneLoop(number, lanes, machines, this);
         store = new StoreAccess(vertx, storage, new ObjectCache(cacheBytes), this);
         tickTimer = vertx.setPeriodic(TICK_MS, timer -> onTick());
         onTick();

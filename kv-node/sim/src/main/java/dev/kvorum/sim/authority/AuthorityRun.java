@@ -1,6 +1,5 @@
 package dev.kvorum.sim.authority;
 
-import dev.kvorum.core.authority.AuthorityFlaw;
 import dev.kvorum.core.authority.AuthorityState;
 import dev.kvorum.core.authority.Command;
 import dev.kvorum.core.authority.ShardState;
@@ -26,10 +25,9 @@ public final class AuthorityRun implements Course {
     private final AuthorityWorld world;
     private final AuthorityChaos chaos;
 
-    /** @param flaw the bug to plant into every node; null in a normal run */
-    public AuthorityRun(long seed, @Nullable AuthorityFlaw flaw, Trail trail) {
+    public AuthorityRun(long seed, Trail trail) {
         Luck luck = Luck.of(seed);
-        world = new AuthorityWorld(AuthoritySettings.draw(flaw, luck.settings()), luck, trail);
+        world = new AuthorityWorld(AuthoritySettings.draw(luck.settings()), luck, trail);
         chaos = new AuthorityChaos(world, luck.chaos());
     }
 

@@ -1,7 +1,6 @@
 package dev.kvorum.sim.authority;
 
 import dev.kvorum.core.authority.AuthorityConfig;
-import dev.kvorum.core.authority.AuthorityFlaw;
 import dev.kvorum.core.consensus.ConsensusConfig;
 import dev.kvorum.core.consensus.ConsensusConfig.Compaction;
 import dev.kvorum.core.consensus.ConsensusConfig.Flow;
@@ -9,8 +8,6 @@ import dev.kvorum.core.consensus.ConsensusConfig.Timing;
 import dev.kvorum.sim.world.Dice;
 import dev.kvorum.sim.world.NetworkSettings;
 import java.util.EnumSet;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a simulated authority, drawn from the seed.
@@ -35,11 +32,7 @@ record AuthoritySettings(
         ConsensusConfig log,
         AuthorityConfig authority) {
 
-    static AuthoritySettings draw(@Nullable AuthorityFlaw flaw, Dice dice) {
-        TreeSet<AuthorityFlaw> flaws = new TreeSet<>();
-        if (flaw != null) {
-            flaws.add(flaw);
-        }
+    static AuthoritySettings draw(Dice dice) {
         return new AuthoritySettings(
                 dice.of(3, 3, 4, 5, 5, 6, 7),
                 dice.chance(400) ? new NetworkSettings(50, 500, 0, 0, 0, 0) : poor(dice),
@@ -50,7 +43,7 @@ record AuthoritySettings(
                 dice.between(4_000, 14_000),
                 dice.chance(100) ? 1 : 0,
                 log(dice),
-                AuthorityConfig.standard().withFlaws(flaws));
+                AuthorityConfig.standard());
     }
 
     private static NetworkSettings poor(Dice dice) {
@@ -87,7 +80,6 @@ record AuthoritySettings(
                 new Timing(dice.of(400, 750), 100, dice.of(150, 300)),
                 new Flow(1 << 20, dice.of(400, 4_000, 256 << 10), dice.of(1, 4, 64), 256, 4 << 20, 64),
                 new Compaction(
-                        dice.of(1, 5, 100), compactEntries, dice.between(0, compactEntries), dice.of(500, 8_000)),
-                new TreeSet<>());
+                        dice.of(1, 5, 100), compactEntries, dice.between(0, compactEntries), dice.of(500, 8_000)));
     }
 }

@@ -7,6 +7,7 @@ import dev.kvorum.core.consensus.ConsensusConfig.Timing;
 import dev.kvorum.sim.world.Dice;
 import dev.kvorum.sim.world.NetworkSettings;
 import java.util.EnumSet;
+import org.jspecify.annotations.Nullable;
 
 /** Draws the settings of a run with one Raft group from its seed: the group, its limits, the load and the faults. */
 final class GroupDraw {
@@ -14,8 +15,8 @@ final class GroupDraw {
     private GroupDraw() {}
 
     /** Settings with all faults that are aimed at leaders, and some of the others. */
-    static GroupSettings adversary(GroupFlaws flaws, Dice dice) {
-        GroupSettings drawn = of(flaws, dice);
+    static GroupSettings adversary(@Nullable GroupShellFlaw flaw, Dice dice) {
+        GroupSettings drawn = of(flaw, dice);
         EnumSet<GroupFault> faults = drawn.faults();
         faults.removeAll(EnumSet.of(GroupFault.POWER_ALL, GroupFault.DAMAGE, GroupFault.WIPE, GroupFault.OLD_COPY));
         faults.addAll(EnumSet.of(GroupFault.STALE_LEADER, GroupFault.REELECTION, GroupFault.REPLAY));
@@ -32,10 +33,10 @@ final class GroupDraw {
                 drawn.strikeMostMs(),
                 drawn.unsafeMs(),
                 drawn.config(),
-                flaws);
+                flaw);
     }
 
-    static GroupSettings of(GroupFlaws flaws, Dice dice) {
+    static GroupSettings of(@Nullable GroupShellFlaw flaw, Dice dice) {
         int nodes = dice.of(1, 2, 3, 3, 3, 4, 5, 5, 6, 7);
         return new GroupSettings(
                 nodes,
@@ -48,8 +49,8 @@ final class GroupDraw {
                 faults(dice),
                 dice.of(150, 500, 1_500, 4_000),
                 dice.between(3_000, 14_000),
-                config(flaws, dice),
-                flaws);
+                config(dice),
+                flaw);
     }
 
     private static NetworkSettings poor(Dice dice) {
@@ -74,13 +75,12 @@ final class GroupDraw {
     }
 
     /** Settings of the Raft log. The limits are small, so that each of them is reached in a run. */
-    private static ConsensusConfig config(GroupFlaws flaws, Dice dice) {
+    private static ConsensusConfig config(Dice dice) {
         int compactEntries = dice.of(2, 8, 40, 400);
         return new ConsensusConfig(
                 new Timing(dice.of(300, 750), dice.of(50, 150), dice.of(100, 300)),
                 new Flow(1 << 10, dice.of(40, 200, 4_000), dice.of(1, 2, 8), dice.of(4, 64), 1 << 20, 16),
                 new Compaction(
-                        dice.of(1, 3, 100), compactEntries, dice.between(0, compactEntries), dice.of(16, 48, 400)),
-                flaws.ofMachine());
+                        dice.of(1, 3, 100), compactEntries, dice.between(0, compactEntries), dice.of(16, 48, 400)));
     }
 }

@@ -31,15 +31,15 @@ public final class GroupRun implements Course {
     }
 
     /** A run with random faults of every kind. */
-    public static GroupRun consensus(long seed, GroupFlaws flaws, Trail trail) {
+    public static GroupRun consensus(long seed, @Nullable GroupShellFlaw flaw, Trail trail) {
         Luck luck = Luck.of(seed);
-        return new GroupRun(GroupDraw.of(flaws, luck.settings()), luck, trail);
+        return new GroupRun(GroupDraw.of(flaw, luck.settings()), luck, trail);
     }
 
     /** A run with faults that are aimed at leaders, and some random ones. */
-    public static GroupRun adversary(long seed, GroupFlaws flaws, Trail trail) {
+    public static GroupRun adversary(long seed, @Nullable GroupShellFlaw flaw, Trail trail) {
         Luck luck = Luck.of(seed);
-        return new GroupRun(GroupDraw.adversary(flaws, luck.settings()), luck, trail);
+        return new GroupRun(GroupDraw.adversary(flaw, luck.settings()), luck, trail);
     }
 
     @Override

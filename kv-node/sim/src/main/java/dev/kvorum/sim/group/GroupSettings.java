@@ -3,6 +3,7 @@ package dev.kvorum.sim.group;
 import dev.kvorum.core.consensus.ConsensusConfig;
 import dev.kvorum.sim.world.NetworkSettings;
 import java.util.EnumSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Raft group that a run simulates, drawn from the seed.
@@ -26,4 +27,4 @@ public record GroupSettings(
         int strikeMostMs,
         int unsafeMs,
         ConsensusConfig config,
-        GroupFlaws flaws) {}
+        @Nullable GroupShellFlaw flaw) {}

@@ -73,7 +73,7 @@ final class GroupWorld {
     }
 
     boolean has(GroupShellFlaw flaw) {
-        return settings.flaws().shell() == flaw;
+        return settings.flaw() == flaw;
     }
 
     /** Whether some node has the volume of this replica, undamaged. The node may be down at the moment. */

@@ -1,16 +1,13 @@
 package dev.kvorum.sim.load;
 
-import dev.kvorum.core.node.LoopFlaw;
 import dev.kvorum.core.overload.Caller;
 import dev.kvorum.core.overload.Gate;
 import dev.kvorum.core.overload.GateConfig;
-import dev.kvorum.core.overload.GateFlaw;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.sim.check.Violation;
 import dev.kvorum.sim.world.Schedule;
 import dev.kvorum.sim.world.WorldSettings;
-import java.util.EnumSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -40,11 +37,11 @@ final class Door {
      * those with a bug elsewhere, which refusals could hide.
      */
     static GateConfig configOf(long seed, LoadSettings load, WorldSettings.Flaws flaws) {
-        LoopFlaw flaw = flaws.loop();
-        EnumSet<GateFlaw> planted = flaw == null ? EnumSet.noneOf(GateFlaw.class) : flaw.ofGate();
-        boolean narrow = flaws.equals(WorldSettings.Flaws.NONE) ? seed % NARROW_EVERY_SEEDS == 0 : !planted.isEmpty();
+        boolean narrow = flaws.equals(WorldSettings.Flaws.NONE)
+                ? seed % NARROW_EVERY_SEEDS == 0
+                : flaws.area() == WorldSettings.Area.GATE;
         return narrow && load.again() == LoadSettings.Again.AT_ONCE
-                ? new GateConfig(4 + Math.floorMod(seed, 9), 5L * Gate.REQUEST_BYTES, planted)
+                ? new GateConfig(4 + Math.floorMod(seed, 9), 5L * Gate.REQUEST_BYTES)
                 : new GateConfig(256, 32 << 20);
     }
 

@@ -4,10 +4,7 @@ import dev.kvorum.core.consensus.ConsensusConfig;
 import dev.kvorum.core.consensus.ConsensusConfig.Compaction;
 import dev.kvorum.core.consensus.ConsensusConfig.Flow;
 import dev.kvorum.core.consensus.ConsensusConfig.Timing;
-import dev.kvorum.core.consensus.ConsensusFlaw;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The limits of a search through all executions.
@@ -38,11 +35,10 @@ public record Bounds(int mostTerm, int crashes, int proposals, int resends, long
 
     static final int RESEND_MS = 10;
 
-    static ConsensusConfig config(Set<ConsensusFlaw> flaws) {
+    static ConsensusConfig config() {
         return new ConsensusConfig(
                 new Timing(ELECTION_MS, RESEND_MS, RESEND_MS),
                 new Flow(1 << 10, 1 << 10, 4, 16, 1 << 10, 4),
-                new Compaction(16, 1_000, 10, 1_000),
-                new TreeSet<>(flaws));
+                new Compaction(16, 1_000, 10, 1_000));
     }
 }

@@ -1,13 +1,11 @@
 package dev.kvorum.sim.search;
 
-import dev.kvorum.core.consensus.ConsensusFlaw;
 import dev.kvorum.core.consensus.Role;
 import dev.kvorum.sim.check.Violation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -69,10 +67,10 @@ public final class Search {
     private boolean isCut;
 
     /** @param progress is called now and then with the number of states that were reached so far */
-    public Search(Bounds bounds, Set<ConsensusFlaw> flaws, LongConsumer progress) {
+    public Search(Bounds bounds, LongConsumer progress) {
         this.bounds = bounds;
         this.progress = progress;
-        locals = new Locals(Bounds.config(flaws));
+        locals = new Locals(Bounds.config());
     }
 
     public Result run() {

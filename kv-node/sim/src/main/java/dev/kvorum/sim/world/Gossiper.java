@@ -30,7 +30,7 @@ final class Gossiper {
         this.world = world;
         this.watch = new MemberWatch(node.id());
         this.machine = new Membership(
-                MembershipConfig.standard().withFlaws(world.settings().flaws().membershipFlaws()),
+                MembershipConfig.standard(),
                 new LocalNode(world.founding().clusterId(), node.id(), profile(node)),
                 world.founding().nodes().stream().map(Seed::of).toList(),
                 luck);

@@ -48,8 +48,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         this.world = world;
         this.number = number;
         this.lanes = lanes;
-        this.data =
-                new LaneLoop(number, lanes, machines, world.settings().flaws().loopFlaws(), this);
+        this.data = new LaneLoop(number, lanes, machines, this);
         this.frames = new FrameWriter[world.nodes().size()];
         for (int i = 0; i < frames.length; i++) {
             frames[i] = new FrameWriter();

@@ -164,8 +164,7 @@ public final class World {
                 standard.holdMs(),
                 settings.settledKeys(),
                 standard.maxOperations(),
-                healing.limits(),
-                settings.flaws().replicationFlaws());
+                healing.limits());
     }
 
     int indexOf(NodeId id) {

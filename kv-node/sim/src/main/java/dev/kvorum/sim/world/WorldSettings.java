@@ -1,9 +1,5 @@
 package dev.kvorum.sim.world;
 
-import dev.kvorum.core.lane.ReplicationFlaw;
-import dev.kvorum.core.membership.MembershipFlaw;
-import dev.kvorum.core.node.LoopFlaw;
-import java.util.EnumSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,36 +36,23 @@ public record WorldSettings(
      */
     public record Clocks(long mostOffsetMs, int mostDriftPerMillion) {}
 
-    /** The bug that is planted into a run, if any. All fields are null in a normal run. */
-    public record Flaws(
-            @Nullable ReplicationFlaw replication,
-            @Nullable MembershipFlaw membership,
-            @Nullable LoopFlaw loop,
-            @Nullable ShellFlaw shell) {
+    /** The part of a node that has a planted bug. A run exercises that part, and leaves out others that hide it. */
+    public enum Area {
+        NONE,
+        GATE,
+        TREES,
+        REMOVAL,
+        HINTS,
+        OTHER
+    }
 
-        public static final Flaws NONE = new Flaws(null, null, null, null);
+    /**
+     * What a run knows of the bug that is planted into it.
+     *
+     * @param shell null unless the bug is in the simulator's own shell
+     */
+    public record Flaws(Area area, @Nullable ShellFlaw shell) {
 
-        EnumSet<ReplicationFlaw> replicationFlaws() {
-            return replication == null ? EnumSet.noneOf(ReplicationFlaw.class) : EnumSet.of(replication);
-        }
-
-        EnumSet<MembershipFlaw> membershipFlaws() {
-            return membership == null ? EnumSet.noneOf(MembershipFlaw.class) : EnumSet.of(membership);
-        }
-
-        EnumSet<LoopFlaw> loopFlaws() {
-            return loop == null ? EnumSet.noneOf(LoopFlaw.class) : EnumSet.of(loop);
-        }
-
-        @Override
-        public String toString() {
-            if (loop != null) {
-                return "loop." + loop;
-            }
-            if (replication != null) {
-                return "replication." + replication;
-            }
-            return membership != null ? "membership." + membership : "shell." + shell;
-        }
+        public static final Flaws NONE = new Flaws(Area.NONE, null);
     }
 }

@@ -2,25 +2,22 @@ package dev.kvorum.sim.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.consensus.ConsensusFlaw;
-import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import dev.kvorum.sim.plant.Mutant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SearchTest {
 
     private static final Bounds SMALL = new Bounds(2, 1, 0, 0, 5_000_000);
 
-    private static Search.Result run(Bounds bounds, Set<ConsensusFlaw> flaws) {
-        return new Search(bounds, flaws, states -> {}).run();
+    private static Search.Result run(Bounds bounds) {
+        return new Search(bounds, states -> {}).run();
     }
 
     @Test
     void everyCourseWithinOneTermAndOneCrashIsSound() {
-        Search.Result result = run(SMALL, new TreeSet<>());
+        Search.Result result = run(SMALL);
         assertThat(result.violation()).isNull();
         assertThat(result.end()).isEqualTo(Search.End.COMPLETE);
         assertThat(result.states()).isGreaterThan(10_000);
@@ -29,20 +26,26 @@ class SearchTest {
     @Test
     void theSameBoundsAlwaysMeanTheSameStates() {
         Bounds tiny = new Bounds(2, 0, 0, 0, 5_000_000);
-        assertThat(run(tiny, new TreeSet<>())).isEqualTo(run(tiny, new TreeSet<>()));
+        assertThat(run(tiny)).isEqualTo(run(tiny));
     }
 
     @Test
     void aSearchThatIsCutShortSaysSo() {
         Bounds cut = new Bounds(2, 1, 1, 0, 100);
-        assertThat(run(cut, new TreeSet<>()).end()).isEqualTo(Search.End.TOO_MANY_STATES);
+        assertThat(run(cut).end()).isEqualTo(Search.End.TOO_MANY_STATES);
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"VOTE_BEFORE_STORED", "ACK_BEFORE_STORED", "COUNT_SELF_BEFORE_STORED", "VOTES_FOR_STALE_LOG"})
-    void plantedMistakesAreFound(ConsensusFlaw flaw) {
-        Search.Result result = run(SMALL, new TreeSet<>(List.of(flaw)));
+    @ValueSource(
+            strings = {"VOTE_BEFORE_STORED", "ACK_BEFORE_STORED", "COUNT_SELF_BEFORE_STORED", "VOTES_FOR_STALE_LOG"})
+    void plantedMistakesAreFound(String bug) {
+        Object violation = Mutant.of("consensus." + bug).call(SearchTest.class.getName(), "violation");
+        assertThat(violation).asString().contains("I11: ");
+    }
+
+    static String violation() {
+        Search.Result result = run(SMALL);
         assertThat(result.end()).isEqualTo(Search.End.VIOLATION);
-        assertThat(result.violation()).contains("I11: ");
+        return String.valueOf(result.violation());
     }
 }

@@ -1,0 +1,72 @@
+package dev.kvorum.sim.plant;
+
+import dev.kvorum.core.step.Machine;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import javax.tools.FileObject;
+import javax.tools.ForwardingJavaFileManager;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileManager;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
+
+/** Compiles the files that patches change against the classes of the core, in memory. */
+final class Compilation extends ForwardingJavaFileManager<JavaFileManager> {
+
+    private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
+    private static final List<String> OPTIONS = List.of(
+            "-proc:none",
+            "-classpath",
+            Checkout.locationOf(Machine.class) + File.pathSeparator + Checkout.locationOf(Nullable.class));
+
+    private final SortedMap<String, ByteArrayOutputStream> classes = new TreeMap<>();
+
+    private Compilation() {
+        super(COMPILER.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8));
+    }
+
+    /** The class files of the changed sources, by the names of their classes. */
+    static SortedMap<String, ByteArrayOutputStream> of(List<Patch> patches) {
+        SortedMap<Path, String> sources = new TreeMap<>();
+        patches.forEach(patch -> patch.applyTo(sources));
+        List<JavaFileObject> files = sources.entrySet().stream()
+                .map(source -> SimpleJavaFileObject.forSource(source.getKey().toUri(), source.getValue()))
+                .toList();
+        StringWriter errors = new StringWriter();
+        try (Compilation output = new Compilation()) {
+            if (!patches.isEmpty()
+                    && !COMPILER.getTask(errors, output, null, OPTIONS, null, files)
+                            .call()) {
+                List<String> names = patches.stream().map(Patch::name).toList();
+                throw new IllegalStateException(names + " does not compile; adapt it in kv-node/sim/bugs:\n" + errors);
+            }
+            return output.classes;
+        } catch (IOException unclosed) {
+            throw new UncheckedIOException(unclosed);
+        }
+    }
+
+    @Override
+    public JavaFileObject getJavaFileForOutput(
+            Location location, String name, JavaFileObject.Kind kind, FileObject sibling) {
+        return new SimpleJavaFileObject(URI.create("memory:/" + name), kind) {
+            @Override
+            public OutputStream openOutputStream() {
+                return classes.computeIfAbsent(name, first -> new ByteArrayOutputStream());
+            }
+        };
+    }
+}

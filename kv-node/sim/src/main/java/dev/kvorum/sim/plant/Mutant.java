@@ -1,0 +1,98 @@
+package dev.kvorum.sim.plant;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/**
+ * A second copy of Kvorum's classes in this JVM, with patches applied. Only types of the JDK and shared ones can pass
+ * between the copy and its caller. For one thread.
+ */
+public final class Mutant extends ClassLoader {
+
+    private final SortedMap<String, ByteArrayOutputStream> patched;
+    private final List<String> shared = new ArrayList<>();
+    private final List<Path> directories = new ArrayList<>();
+
+    private Mutant(List<Patch> patches) {
+        super(Mutant.class.getClassLoader());
+        patched = Compilation.of(patches);
+    }
+
+    /**
+     * A copy with the patches of these names.
+     *
+     * @throws IllegalStateException if a patch does not apply or compile
+     */
+    public static Mutant of(String... names) {
+        return new Mutant(Stream.of(names).map(Patch::named).toList());
+    }
+
+    /** Lets the copy use the caller's own class of this public type, so that a call can return it. */
+    public Mutant sharing(Class<?> type) {
+        shared.add(type.getName());
+        return this;
+    }
+
+    /** Adds a directory of classes that are not on the caller's class path. */
+    public Mutant including(Path directory) {
+        directories.add(directory);
+        return this;
+    }
+
+    /** Calls a static method of the copy, which need not be public, and returns its result. */
+    public Object call(String type, String name, Object... arguments) {
+        try {
+            Method method = Stream.of(loadClass(type).getDeclaredMethods())
+                    .filter(declared -> declared.getName().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> new NoSuchMethodException(name));
+            method.setAccessible(true);
+            return method.invoke(null, arguments);
+        } catch (ReflectiveOperationException failed) {
+            throw new IllegalStateException(type + "." + name + " failed in the patched copy", failed);
+        }
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        if (!name.startsWith("dev.kvorum.") || shared.contains(name)) {
+            return super.loadClass(name, resolve);
+        }
+        Class<?> loaded = findLoadedClass(name);
+        return loaded != null ? loaded : findClass(name);
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        try {
+            ByteArrayOutputStream changed = patched.get(name);
+            byte[] bytes = changed != null ? changed.toByteArray() : original(name);
+            return defineClass(name, bytes, 0, bytes.length, Mutant.class.getProtectionDomain());
+        } catch (IOException unreadable) {
+            throw new ClassNotFoundException(name, unreadable);
+        }
+    }
+
+    private byte[] original(String name) throws IOException {
+        String file = name.replace('.', '/') + ".class";
+        for (Path directory : directories) {
+            if (Files.exists(directory.resolve(file))) {
+                return Files.readAllBytes(directory.resolve(file));
+            }
+        }
+        try (InputStream in = getResourceAsStream(file)) {
+            if (in == null) {
+                throw new IOException(file + " is neither on the class path nor in " + directories);
+            }
+            return in.readAllBytes();
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package dev.kvorum.sim.plant;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs the seeded tests of {@code core}, which the build has compiled before this module, on patched code. */
+class CoreChecksTest {
+
+    /** Bugs of the authority's state machine. All its other bugs are in the rules. */
+    private static final List<String> OF_THE_MACHINE = List.of(
+            "authority.ADOPTED_BEFORE_STORED",
+            "authority.ANSWERED_BEFORE_COMMITTED",
+            "authority.REPORTED_BEFORE_SETTLED",
+            "authority.INDEX_AHEAD_OF_STATE");
+
+    static List<String> ofAuthority() {
+        return Patch.namesIn("authority");
+    }
+
+    static List<String> ofMembership() {
+        return Patch.namesIn("membership");
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofAuthority")
+    void theLawsOfTheAuthorityFindEachBug(String bug) {
+        String test = OF_THE_MACHINE.contains(bug) ? "AuthoritySimTest" : "RulesPropertyTest";
+        assertThat(core(bug).call("dev.kvorum.core.authority." + test, "findsABug"))
+                .as(bug)
+                .isEqualTo(true);
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofMembership")
+    void theChecksOfMembershipFindEachBug(String bug) {
+        assertThat(core(bug).call("dev.kvorum.core.membership.MembershipSimTest", "findsABug"))
+                .as(bug)
+                .isEqualTo(true);
+    }
+
+    @Test
+    void slowNodesBuryFewerOfTheOthersWithLocalHealthThanWithout() {
+        String test = "dev.kvorum.core.membership.MembershipTimesSimTest";
+        Mutant unchanged = core();
+        Mutant swim = core("membership.COUNTS_ITS_OWN_PAUSES", "membership.BELIEVES_DEATH_AT_ONCE");
+        long[] whole = (long[]) unchanged.call(test, "harmWithLifeguard");
+        unchanged.call(test, "harmWithoutLifeguard", "without local health and long suspicions");
+        long[] plain = (long[]) swim.call(test, "harmWithoutLifeguard", "plain SWIM");
+        assertThat(plain[0]).as("the pauses hurt at all").isPositive();
+        assertThat(whole[0] * 10).as("deaths").isLessThanOrEqualTo(plain[0]);
+        assertThat(whole[1] * 10).as("suspicions").isLessThanOrEqualTo(plain[1]);
+    }
+
+    private static Mutant core(String... bugs) {
+        return Mutant.of(bugs).including(Checkout.CORE.resolve("target/test-classes"));
+    }
+}
