@@ -1,81 +1,87 @@
 package dev.kvorum.server.json;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Builds one JSON document; fields appear in the order of the calls. */
+/**
+ * Builds one JSON document in memory with Jackson's generator, without its checked exceptions. Fields appear in the
+ * order of the calls.
+ */
 public final class JsonText {
 
-    private static final HexFormat HEX = HexFormat.of();
+    private static final JsonFactory FACTORY = new JsonFactory();
 
-    private final StringBuilder out = new StringBuilder(256);
-    private boolean first = true;
+    // Jackson's generator for bytes would write an emoji as two escapes; the one for characters leaves it readable.
+    private final StringWriter text = new StringWriter();
+    private final JsonGenerator out;
+
+    private interface Writing {
+        void run() throws IOException;
+    }
+
+    public JsonText() {
+        try {
+            out = FACTORY.createGenerator(text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     public JsonText beginObject() {
-        return begin('{');
+        return write(out::writeStartObject);
     }
 
     public JsonText endObject() {
-        return end('}');
+        return write(out::writeEndObject);
     }
 
     public JsonText beginArray() {
-        return begin('[');
+        return write(out::writeStartArray);
     }
 
     public JsonText endArray() {
-        return end(']');
+        return write(out::writeEndArray);
     }
 
     /** Starts a field; its value follows. */
     public JsonText name(String name) {
-        comma();
-        quote(name);
-        out.append(':');
-        first = true;
-        return this;
+        return write(() -> out.writeFieldName(name));
     }
 
-    public JsonText value(@Nullable String text) {
-        comma();
-        if (text == null) {
-            out.append("null");
-        } else {
-            quote(text);
-        }
-        return this;
+    public JsonText value(@Nullable String string) {
+        return write(() -> out.writeString(string));
     }
 
     public JsonText value(long number) {
-        comma();
-        out.append(number);
-        return this;
+        return write(() -> out.writeNumber(number));
     }
 
     JsonText value(boolean bool) {
-        comma();
-        out.append(bool);
-        return this;
+        return write(() -> out.writeBoolean(bool));
     }
 
     /** Appends a value that is JSON already. */
     public JsonText raw(String json) {
-        comma();
-        out.append(json);
-        return this;
+        return write(() -> out.writeRawValue(json));
     }
 
-    public JsonText field(String name, @Nullable String text) {
-        return name(name).value(text);
+    public JsonText field(String name, @Nullable String string) {
+        return name(name).value(string);
     }
 
     public JsonText field(String name, long number) {
         return name(name).value(number);
     }
 
+    /** Ends the document; nothing can be added afterwards. */
     public byte[] toBytes() {
-        return utf8(toString());
+        write(out::close);
+        return utf8(text.toString());
     }
 
     /** The UTF-8 bytes of a complete document. */
@@ -83,45 +89,12 @@ public final class JsonText {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    @Override
-    public String toString() {
-        return out.toString();
-    }
-
-    private JsonText begin(char bracket) {
-        comma();
-        out.append(bracket);
-        first = true;
-        return this;
-    }
-
-    private JsonText end(char bracket) {
-        out.append(bracket);
-        first = false;
-        return this;
-    }
-
-    private void comma() {
-        if (!first) {
-            out.append(',');
+    private JsonText write(Writing writing) {
+        try {
+            writing.run();
+            return this;
+        } catch (IOException misplaced) {
+            throw new UncheckedIOException(misplaced);
         }
-        first = false;
-    }
-
-    private void quote(String text) {
-        out.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\') {
-                out.append('\\').append(c);
-            } else if (c == '\n') {
-                out.append("\\n");
-            } else if (c < ' ' || c == 0x7F) {
-                out.append("\\u").append(HEX.toHexDigits(c));
-            } else {
-                out.append(c);
-            }
-        }
-        out.append('"');
     }
 }

@@ -1,8 +1,8 @@
 /**
  * The JSON documents that more than one door reads or writes: errors, the ring, the bootstrap document.
  *
- * <p>Documents are written as plain text. Reading is strict: unknown, missing and repeated fields are refused by name.
- * Imports {@code core} values and Jackson's streaming parser.
+ * <p>Reading is strict: unknown, missing and repeated fields are refused by name.
+ * Imports {@code core} values and Jackson's streaming parser and generator.
  */
 @NullMarked
 package dev.kvorum.server.json;
