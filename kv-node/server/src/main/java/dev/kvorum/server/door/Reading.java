@@ -25,9 +25,4 @@ public record Reading(
     public static Reading of(String name, String help, String label, String labelValue, long value) {
         return new Reading(name, help, label, labelValue, value);
     }
-
-    /** Whether the value only grows while the process runs. */
-    public boolean isTotal() {
-        return name.endsWith("_total");
-    }
 }

@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class Metrics implements AutoCloseable {
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final PrometheusText own = new PrometheusText();
     private final JvmGcMetrics gc = new JvmGcMetrics();
     private final List<RequestMeter> meters = new CopyOnWriteArrayList<>();
     private final List<SlotMeter> slotMeters = new CopyOnWriteArrayList<>();
@@ -73,12 +74,9 @@ public final class Metrics implements AutoCloseable {
         return requests;
     }
 
-    /** The text of {@code GET /metrics}: requests, then the node's readings, then the JVM and libraries. */
+    /** The text of {@code GET /metrics}: requests and the node's readings, then the JVM and libraries. */
     public String scrape(List<Reading> readings) {
-        PrometheusText text = new PrometheusText();
-        text.requests(List.copyOf(meters));
-        text.readings(readings);
-        return text + registry.scrape();
+        return own.of(List.copyOf(meters), readings) + registry.scrape();
     }
 
     /** The counts of the doors since the start, as readings for {@code GET /admin/v1/stats}. */
@@ -89,6 +87,7 @@ public final class Metrics implements AutoCloseable {
     @Override
     public void close() {
         gc.close();
+        own.close();
         registry.close();
     }
 }

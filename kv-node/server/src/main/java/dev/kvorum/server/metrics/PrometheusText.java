@@ -1,137 +1,129 @@
 package dev.kvorum.server.metrics;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.metrics.RequestMeter.End;
 import dev.kvorum.server.metrics.RequestMeter.Verb;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Exemplars;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.prometheus.metrics.model.snapshots.PrometheusNaming;
 import java.math.BigDecimal;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 
-/** Builds text of the Prometheus exposition format, version 0.0.4. */
-final class PrometheusText {
+/** Hands the node's own figures to the Prometheus client, which checks their names and writes the text. */
+final class PrometheusText implements AutoCloseable {
 
     private static final String PREFIX = "kvorum_";
+    private static final Pattern NUMBER = Pattern.compile("(?<= |,le=\")-?\\d+\\.\\d+(E-?\\d+)?(?=\n|\"})");
+    private static final Pattern PROTOCOL = Pattern.compile("\\{(.+),(protocol=\"\\w+\")");
 
-    private final StringBuilder out = new StringBuilder(16_384);
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final Map<String, MetricSnapshot.Builder<?>> metrics = new HashMap<>();
 
-    void requests(List<RequestMeter> meters) {
-        Map<String, List<RequestMeter>> byProtocol = new LinkedHashMap<>();
-        meters.forEach(meter -> byProtocol
-                .computeIfAbsent(meter.protocol(), any -> new ArrayList<>())
-                .add(meter));
-        counts(byProtocol);
-        durations(byProtocol);
-        head("requests_refused_total", "Requests that a door refused before they reached the node.", "counter");
-        byProtocol.forEach((protocol, loops) ->
-                line("requests_refused_total", label("protocol", protocol), sum(loops, RequestMeter::refusals)));
-        head("value_bytes_total", "Bytes of values that clients wrote and were shown.", "counter");
-        byProtocol.forEach((protocol, loops) -> {
-            String by = label("protocol", protocol) + ',';
-            line("value_bytes_total", by + label("direction", "written"), sum(loops, RequestMeter::bytesWritten));
-            line("value_bytes_total", by + label("direction", "read"), sum(loops, RequestMeter::bytesRead));
-        });
-        head("connections", "Open client connections.", "gauge");
-        byProtocol.forEach((protocol, loops) ->
-                line("connections", label("protocol", protocol), sum(loops, RequestMeter::connections)));
+    PrometheusText() {
+        MultiCollector collector = () -> new MetricSnapshots(metrics.values().stream()
+                .<MetricSnapshot>map(MetricSnapshot.Builder::build)
+                .toList());
+        registry.getPrometheusRegistry().register(collector);
     }
 
-    void readings(List<Reading> readings) {
-        Map<String, List<Reading>> byName = new LinkedHashMap<>();
-        readings.forEach(reading ->
-                byName.computeIfAbsent(reading.name(), any -> new ArrayList<>()).add(reading));
-        byName.forEach((name, same) -> {
-            Reading first = same.getFirst();
-            head(name, first.help(), first.isTotal() ? "counter" : "gauge");
-            for (Reading reading : same) {
-                String label = reading.label();
-                String value = reading.labelValue();
-                line(name, label == null || value == null ? "" : label(label, value), reading.value());
+    synchronized String of(List<RequestMeter> meters, List<Reading> readings) {
+        metrics.clear();
+        meters.stream()
+                .collect(groupingBy(RequestMeter::protocol))
+                .forEach((protocol, loops) -> addDoor(Labels.of("protocol", protocol), loops));
+        for (Reading reading : readings) {
+            Labels labels = reading.label() == null ? Labels.EMPTY : Labels.of(reading.label(), reading.labelValue());
+            add(reading.name(), reading.help(), labels, reading.value());
+        }
+        return respelled(registry.scrape());
+    }
+
+    /**
+     * Users' queries match {@code le="1"} as text, and their scripts compare whole numbers and search for labels that
+     * begin with the protocol. The client would write {@code 1.0} and {@code 5.0E-5}, and sort the labels.
+     */
+    private static String respelled(String text) {
+        String plain = NUMBER.matcher(text)
+                .replaceAll(number ->
+                        new BigDecimal(number.group()).stripTrailingZeros().toPlainString());
+        return PROTOCOL.matcher(plain).replaceAll("{$2,$1");
+    }
+
+    private void addDoor(Labels door, List<RequestMeter> loops) {
+        for (Verb verb : Verb.values()) {
+            Labels operation = door.add("operation", verb.word());
+            addDurations(operation, verb, loops);
+            for (End end : End.values()) {
+                String help = "Data requests by protocol, operation and outcome.";
+                long count = sum(loops, loop -> loop.count(verb, end));
+                add("requests_total", help, operation.add("outcome", end.word()), count);
             }
-        });
+        }
+        String refused = "Requests that a door refused before they reached the node.";
+        add("requests_refused_total", refused, door, sum(loops, RequestMeter::refusals));
+        String bytes = "Bytes of values that clients wrote and were shown.";
+        add("value_bytes_total", bytes, door.add("direction", "written"), sum(loops, RequestMeter::bytesWritten));
+        add("value_bytes_total", bytes, door.add("direction", "read"), sum(loops, RequestMeter::bytesRead));
+        add("connections", "Open client connections.", door, sum(loops, RequestMeter::connections));
     }
 
-    private void counts(Map<String, List<RequestMeter>> byProtocol) {
-        head("requests_total", "Data requests by protocol, operation and outcome.", "counter");
-        byProtocol.forEach((protocol, loops) -> {
-            for (Verb verb : Verb.values()) {
-                for (End end : End.values()) {
-                    String labels = label("protocol", protocol)
-                            + ','
-                            + label("operation", verb.word())
-                            + ','
-                            + label("outcome", end.word());
-                    line("requests_total", labels, sum(loops, loop -> loop.count(verb, end)));
-                }
-            }
-        });
-    }
-
-    private void durations(Map<String, List<RequestMeter>> byProtocol) {
-        head("request_duration_seconds", "From the door's reading of a request to its answer.", "histogram");
-        byProtocol.forEach((protocol, loops) -> {
-            for (Verb verb : Verb.values()) {
-                histogram(label("protocol", protocol) + ',' + label("operation", verb.word()), verb, loops);
-            }
-        });
-    }
-
-    private void histogram(String labels, Verb verb, List<RequestMeter> loops) {
-        long upToHere = 0;
-        for (int i = 0; i <= RequestMeter.BOUNDS_NS.length; i++) {
+    private void addDurations(Labels labels, Verb verb, List<RequestMeter> loops) {
+        var buckets = ClassicHistogramBuckets.builder();
+        long[] boundsNs = RequestMeter.BOUNDS_NS;
+        for (int i = 0; i <= boundsNs.length; i++) {
             int bucket = i;
-            upToHere += sum(loops, loop -> loop.bucket(verb, bucket));
-            String bound = i == RequestMeter.BOUNDS_NS.length ? "+Inf" : seconds(RequestMeter.BOUNDS_NS[i]);
-            line("request_duration_seconds_bucket", labels + ',' + label("le", bound), upToHere);
+            double bound = i == boundsNs.length ? Double.POSITIVE_INFINITY : boundsNs[i] / 1e9;
+            buckets.bucket(bound, sum(loops, loop -> loop.bucket(verb, bucket)));
         }
-        line("request_duration_seconds_sum", labels, seconds(sum(loops, loop -> loop.sumNs(verb))));
-        line("request_duration_seconds_count", labels, upToHere);
+        double seconds = sum(loops, loop -> loop.sumNs(verb)) / 1e9;
+        String help = "From the door's reading of a request to its answer.";
+        var histogram =
+                (HistogramSnapshot.Builder) metric("request_duration_seconds", help, HistogramSnapshot.builder());
+        histogram.dataPoint(new HistogramDataPointSnapshot(buckets.build(), seconds, labels, Exemplars.EMPTY, 0));
     }
 
-    private void head(String name, String help, String type) {
-        out.append("# HELP ")
-                .append(PREFIX)
-                .append(name)
-                .append(' ')
-                .append(help)
-                .append('\n');
-        out.append("# TYPE ")
-                .append(PREFIX)
-                .append(name)
-                .append(' ')
-                .append(type)
-                .append('\n');
-    }
-
-    private void line(String name, String labels, long value) {
-        line(name, labels, Long.toString(value));
-    }
-
-    private void line(String name, String labels, String value) {
-        out.append(PREFIX).append(name);
-        if (!labels.isEmpty()) {
-            out.append('{').append(labels).append('}');
+    private void add(String name, String help, Labels labels, long value) {
+        if (name.endsWith("_total")) {
+            var counter = (CounterSnapshot.Builder) metric(name, help, CounterSnapshot.builder());
+            counter.dataPoint(new CounterDataPointSnapshot((double) value, labels, null, 0));
+        } else {
+            var gauge = (GaugeSnapshot.Builder) metric(name, help, GaugeSnapshot.builder());
+            gauge.dataPoint(new GaugeDataPointSnapshot((double) value, labels, null));
         }
-        out.append(' ').append(value).append('\n');
     }
 
-    private static String label(String name, String value) {
-        String escaped = value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
-        return name + "=\"" + escaped + '"';
+    /** The client takes the name of a counter without {@code _total}, and appends that itself. */
+    private MetricSnapshot.Builder<?> metric(String name, String help, MetricSnapshot.Builder<?> empty) {
+        return metrics.computeIfAbsent(
+                name,
+                first -> empty.name(PrometheusNaming.sanitizeMetricName(PREFIX + name))
+                        .help(help));
     }
 
     private static long sum(List<RequestMeter> loops, ToLongFunction<RequestMeter> figure) {
         return loops.stream().mapToLong(figure).sum();
     }
 
-    private static String seconds(long ns) {
-        return BigDecimal.valueOf(ns, 9).stripTrailingZeros().toPlainString();
-    }
-
     @Override
-    public String toString() {
-        return out.toString();
+    public void close() {
+        registry.close();
     }
 }

@@ -291,6 +291,7 @@ class AdminDoorIT {
 
     @Test
     void metricsArePrometheusText() {
+        fixture.metrics.meter("http");
         HttpResponse<String> metrics = get("/metrics");
         assertThat(metrics.headers().firstValue("Content-Type")).contains("text/plain; version=0.0.4; charset=utf-8");
         assertThat(metrics.body())

@@ -59,6 +59,17 @@ class MetricsTest {
     }
 
     @Test
+    void largeNumbersAndWholeBoundsAreWrittenAsPlainDigits() {
+        try (Metrics metrics = new Metrics()) {
+            metrics.meter("resp");
+            assertThat(metrics.scrape(List.of(
+                            Reading.of("free_bytes", "Free.", 123_456_789_000L), Reading.of("lag_ms", "Lag.", -1))))
+                    .contains("kvorum_free_bytes 123456789000\n", "kvorum_lag_ms -1\n", ",le=\"1\"} 0\n");
+            assertThat(metrics.scrape(List.of())).doesNotContain("kvorum_free_bytes");
+        }
+    }
+
+    @Test
     void theSummaryTellsTotalsAndTheBoundThatMostStayBelow() {
         try (Metrics metrics = new Metrics()) {
             RequestMeter meter = metrics.meter("resp");
