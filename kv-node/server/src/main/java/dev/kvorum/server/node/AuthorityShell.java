@@ -148,24 +148,8 @@ final class AuthorityShell implements CommitListener {
         return decision.future();
     }
 
-    void onPacket(ConsensusPacket packet) {
-        step(new AuthorityGroupInput.PacketReceived(packet));
-    }
-
-    void onMessage(NodeId from, AuthorityMessage message) {
-        step(new AuthorityGroupInput.MessageReceived(from, message));
-    }
-
     void onMembers(SortedSet<NodeId> alive) {
         step(new AuthorityGroupInput.MembersChanged(new AuthorityInput.MembersChanged(alive)));
-    }
-
-    void onSettled(long epoch) {
-        step(new AuthorityGroupInput.Settled(epoch));
-    }
-
-    void onRebuilt(int shard, long epoch) {
-        step(new AuthorityGroupInput.Rebuilt(shard, epoch));
     }
 
     /** Stops the authority's machine. Commands that still wait for an answer are answered with an unknown outcome. */
@@ -180,7 +164,7 @@ final class AuthorityShell implements CommitListener {
     // ---- the machine
 
     /** If an effect of a step leads to another input, the input waits in a queue until the step is over. */
-    private void step(AuthorityGroupInput input) {
+    void step(AuthorityGroupInput input) {
         if (ended || !thread.isThis()) {
             return;
         }

@@ -3,6 +3,7 @@ package dev.kvorum.server.node;
 import dev.kvorum.core.authority.AuthorityState;
 import dev.kvorum.core.authority.Command;
 import dev.kvorum.core.consensus.Role;
+import dev.kvorum.core.node.AuthorityGroupInput;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.AuthorityControl;
@@ -111,13 +112,13 @@ final class Belonging implements AuthorityControl {
     @Override
     public AuthorityView authority() {
         EnrolmentShell begun = enrolment;
-        return begun == null ? NOTHING : begun.view();
+        return begun == null ? NOTHING : begun.shell().view();
     }
 
     @Override
     public Future<Decision> decide(long session, Command command) {
         EnrolmentShell begun = enrolment;
-        return begun == null ? Future.failedFuture(NO_CLUSTER) : begun.decide(session, command);
+        return begun == null ? Future.failedFuture(NO_CLUSTER) : begun.shell().decide(session, command);
     }
 
     List<Reading> readings() {
@@ -125,22 +126,11 @@ final class Belonging implements AuthorityControl {
         return begun == null ? List.of() : begun.readings();
     }
 
-    /**
-     * Tells the authority that this node has finished all work that it began under a ring older than this epoch. Called
-     * on the control context.
-     */
-    void onSettled(long epoch) {
+    /** Steps the authority's machine, if this node belongs to a cluster. Called on the control context. */
+    void tellAuthority(AuthorityGroupInput input) {
         EnrolmentShell begun = enrolment;
         if (begun != null) {
-            begun.onSettled(epoch);
-        }
-    }
-
-    /** Tells the authority that this node has copied all data of a shard. Called on the control context. */
-    void onRebuilt(int shard, long epoch) {
-        EnrolmentShell begun = enrolment;
-        if (begun != null) {
-            begun.onRebuilt(shard, epoch);
+            begun.shell().step(input);
         }
     }
 

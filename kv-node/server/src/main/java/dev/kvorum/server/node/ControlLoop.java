@@ -179,7 +179,7 @@ final class ControlLoop {
             out.accept(input);
         }
         if (input instanceof ReplicationInput.MembersChanged(var alive) && enrolment != null) {
-            enrolment.onMembers(alive);
+            enrolment.shell().onMembers(alive);
         }
     }
 

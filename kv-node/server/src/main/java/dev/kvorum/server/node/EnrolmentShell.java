@@ -8,6 +8,7 @@ import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.authority.GreetingVerdict;
 import dev.kvorum.core.authority.RefusalCode;
 import dev.kvorum.core.consensus.ConsensusPacket;
+import dev.kvorum.core.node.AuthorityGroupInput;
 import dev.kvorum.core.node.Enrolment;
 import dev.kvorum.core.node.EnrolmentEffect;
 import dev.kvorum.core.node.EnrolmentInput;
@@ -16,8 +17,6 @@ import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
-import dev.kvorum.server.door.AuthorityControl.Decision;
-import dev.kvorum.server.door.AuthorityView;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.door.Reading;
@@ -26,7 +25,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,26 +94,6 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
 
     AuthorityShell shell() {
         return shell;
-    }
-
-    AuthorityView view() {
-        return shell.view();
-    }
-
-    Future<Decision> decide(long session, Command command) {
-        return shell.decide(session, command);
-    }
-
-    void onMembers(SortedSet<NodeId> alive) {
-        shell.onMembers(alive);
-    }
-
-    void onSettled(long epoch) {
-        shell.onSettled(epoch);
-    }
-
-    void onRebuilt(int shard, long epoch) {
-        shell.onRebuilt(shard, epoch);
     }
 
     List<Reading> readings() {
@@ -284,11 +262,11 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
 
     @Override
     public void onPacket(ConsensusPacket packet) {
-        shell.onPacket(packet);
+        shell.step(new AuthorityGroupInput.PacketReceived(packet));
     }
 
     @Override
     public void onMessage(NodeId from, AuthorityMessage message) {
-        shell.onMessage(from, message);
+        shell.step(new AuthorityGroupInput.MessageReceived(from, message));
     }
 }

@@ -2,6 +2,7 @@ package dev.kvorum.server.node;
 
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.node.AuthorityGroupInput;
 import dev.kvorum.core.node.Lanes;
 import dev.kvorum.core.node.LoopInput;
 import dev.kvorum.core.node.NodeEffect;
@@ -143,13 +144,14 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     /** Passes an input to the node's state machine, from any thread. Completes when the doors see the result. */
     private Future<Void> tell(NodeInput input) {
         return Contexts.on(contexts.control(), () -> {
-            step(input);
+            take(input);
             return Future.succeededFuture();
         });
     }
 
     /** Steps the node's state machine. Called on the control context. */
-    private void step(NodeInput input) {
+    @Override
+    public void take(NodeInput input) {
         machine.step(Clock.nowMs(), input, this::perform);
     }
 
@@ -158,7 +160,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
             case NodeEffect.Shows(NodeStanding now) -> show(now);
             case NodeEffect.TellLanes(var replicas) -> tellLoops(new ReplicationInput.StandingChanged(replicas));
             case NodeEffect.KeepMerge() -> keepMerge();
-            case NodeEffect.Settled(long epoch) -> belonging.onSettled(epoch);
+            case NodeEffect.Settled(long epoch) -> belonging.tellAuthority(new AuthorityGroupInput.Settled(epoch));
         }
     }
 
@@ -230,11 +232,6 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         onFirstLoop(() -> links.become(next.ring()));
     }
 
-    @Override
-    public void take(NodeInput input) {
-        step(input);
-    }
-
     NodeStorage store() {
         return Objects.requireNonNull(storage, "no store yet");
     }
@@ -270,7 +267,8 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     @Override
     public void onRebuilt(int shard, long epoch) {
-        contexts.control().runOnContext(here -> belonging.onRebuilt(shard, epoch));
+        var rebuilt = new AuthorityGroupInput.Rebuilt(shard, epoch);
+        contexts.control().runOnContext(here -> belonging.tellAuthority(rebuilt));
     }
 
     @Override
