@@ -1,25 +1,111 @@
 package dev.kvorum.server.net;
 
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.vertx.core.impl.transports.EpollTransport;
-import io.vertx.core.impl.transports.TransportInternal;
-import io.vertx.core.transport.Transport;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.socket.DatagramChannel;
+import io.netty.channel.socket.InternetProtocolFamily;
+import io.netty.util.concurrent.SingleThreadEventExecutor;
+import io.vertx.core.datagram.DatagramSocketOptions;
+import io.vertx.core.net.ClientOptionsBase;
+import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.spi.transport.Transport;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
-/** The transport of all event loops: epoll with {@link KeptInEpoll}, or Java NIO where there is no epoll. */
-public final class Sockets extends EpollTransport {
+/**
+ * The transport of all event loops: epoll with {@link KeptInEpoll}, or Java NIO where there is no epoll. A transport is
+ * the one public place where Vert.x shows Netty's objects, so {@link NewConnections} is installed here, too.
+ */
+public final class Sockets implements Transport, io.vertx.core.transport.Transport {
+
+    private final io.vertx.core.transport.Transport chosen = Epoll.isAvailable() ? EPOLL : NIO;
+    private final Transport plain = chosen.implementation();
+    private final List<SingleThreadEventExecutor> loops = new CopyOnWriteArrayList<>();
 
     private Sockets() {}
 
-    /** The transport to build Vert.x with. */
-    public static Transport transport() {
-        Sockets sockets = new Sockets();
-        return new TransportInternal("epoll", sockets.isAvailable(), sockets.unavailabilityCause(), sockets);
+    /** The transport to build one Vert.x instance with. */
+    public static Sockets transport() {
+        return new Sockets();
+    }
+
+    /** How many tasks wait for the event loop that runs on the given thread. May be called from any thread. */
+    public int pendingTasks(Thread thread) {
+        return loops.stream()
+                .filter(loop -> loop.inEventLoop(thread))
+                .mapToInt(SingleThreadEventExecutor::pendingTasks)
+                .sum();
     }
 
     @Override
     public IoHandlerFactory ioHandlerFactory() {
-        IoHandlerFactory epoll = EpollIoHandler.newFactory();
-        return executor -> new KeptInEpoll(epoll.newHandler(executor));
+        IoHandlerFactory handlers = plain.ioHandlerFactory();
+        return loop -> {
+            loops.add((SingleThreadEventExecutor) loop);
+            return Epoll.isAvailable() ? new KeptInEpoll(handlers.newHandler(loop)) : handlers.newHandler(loop);
+        };
+    }
+
+    @Override
+    public void configure(NetServerOptions options, boolean domainSocket, ServerBootstrap bootstrap) {
+        plain.configure(options, domainSocket, bootstrap);
+        bootstrap.childHandler(new NewConnections(bootstrap.config().childHandler()));
+    }
+
+    @Override
+    public void configure(ClientOptionsBase options, int connectTimeout, boolean domainSocket, Bootstrap bootstrap) {
+        plain.configure(options, connectTimeout, domainSocket, bootstrap);
+    }
+
+    @Override
+    public void configure(DatagramChannel channel, DatagramSocketOptions options) {
+        plain.configure(channel, options);
+    }
+
+    @Override
+    public DatagramChannel datagramChannel() {
+        return plain.datagramChannel();
+    }
+
+    @Override
+    @SuppressWarnings("deprecation") // as Vert.x declares it
+    public DatagramChannel datagramChannel(InternetProtocolFamily family) {
+        return plain.datagramChannel(family);
+    }
+
+    @Override
+    public ChannelFactory<? extends Channel> channelFactory(boolean domainSocket) {
+        return plain.channelFactory(domainSocket);
+    }
+
+    @Override
+    public ChannelFactory<? extends ServerChannel> serverChannelFactory(boolean domainSocket) {
+        return plain.serverChannelFactory(domainSocket);
+    }
+
+    @Override
+    public String name() {
+        return chosen.name();
+    }
+
+    @Override
+    public boolean available() {
+        return true;
+    }
+
+    @Override
+    public @Nullable Throwable unavailabilityCause() {
+        return null;
+    }
+
+    @Override
+    public Transport implementation() {
+        return this;
     }
 }

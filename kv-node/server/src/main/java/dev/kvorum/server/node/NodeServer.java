@@ -8,12 +8,11 @@ import dev.kvorum.server.metrics.Metrics;
 import dev.kvorum.server.metrics.SlotMeter;
 import dev.kvorum.server.net.Sockets;
 import dev.kvorum.server.resp.RespDoor;
-import io.vertx.core.Context;
+import io.netty.channel.epoll.Epoll;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.micrometer.MetricsDomain;
 import io.vertx.micrometer.MicrometerMetricsFactory;
 import io.vertx.micrometer.MicrometerMetricsOptions;
@@ -54,18 +53,18 @@ public final class NodeServer {
     public NodeServer(ServerConfig config, Runnable halt) {
         this.config = config;
         int loops = config.node().loopsFor(Runtime.getRuntime().availableProcessors());
+        Sockets sockets = Sockets.transport();
         this.vertx = Vertx.builder()
                 .with(options(loops))
-                .withTransport(Sockets.transport())
+                .withTransport(sockets)
                 .withMetrics(new MicrometerMetricsFactory(metrics.registry()))
                 .build();
-        this.contexts = contexts(vertx, loops);
+        this.contexts = Contexts.create(vertx, sockets, loops);
         this.process = new NodeProcess(vertx, config, contexts, halt);
         this.adminDoor =
                 new AdminDoor(vertx, config, new AdminDoor.Node(process, process, process.belonging()), metrics);
-        if (!vertx.isNativeTransportEnabled()) {
-            LOG.info(
-                    "no native transport on this machine: {}", String.valueOf(vertx.unavailableNativeTransportCause()));
+        if (!Epoll.isAvailable()) {
+            LOG.info("no native transport on this machine: {}", String.valueOf(Epoll.unavailabilityCause()));
         }
     }
 
@@ -93,14 +92,6 @@ public final class NodeServer {
 
     public Metrics metrics() {
         return metrics;
-    }
-
-    private static Contexts contexts(Vertx vertx, int loops) {
-        List<Context> data = new ArrayList<>();
-        for (int i = 0; i < loops; i++) {
-            data.add(((VertxInternal) vertx).createEventLoopContext());
-        }
-        return new Contexts(data, ((VertxInternal) vertx).createEventLoopContext());
     }
 
     /** Completes when all doors are open; fails if one of them or the store cannot be opened. */

@@ -2,13 +2,11 @@ package dev.kvorum.server.node;
 
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.storage.NodeStorage;
-import io.netty.channel.EventLoop;
-import io.netty.util.concurrent.SingleThreadEventExecutor;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +21,7 @@ final class SelfWatch {
     private static final int LOOK_MS = 1_000;
 
     /** One event loop and its measured delays. */
-    private record Watched(ContextInternal context, Pulse pulse) {}
+    private record Watched(Context context, Pulse pulse, CompletableFuture<Thread> thread) {}
 
     private final Vertx vertx;
     private final Contexts contexts;
@@ -46,7 +44,9 @@ final class SelfWatch {
     }
 
     private void watch(String name, Context context) {
-        loops.add(new Watched((ContextInternal) context, new Pulse(name, Clock.nowMs())));
+        CompletableFuture<Thread> thread = new CompletableFuture<>();
+        context.runOnContext(here -> thread.complete(Thread.currentThread()));
+        loops.add(new Watched(context, new Pulse(name, Clock.nowMs()), thread));
     }
 
     /**
@@ -110,14 +110,16 @@ final class SelfWatch {
                     "Tasks that wait for an event loop.",
                     "loop",
                     loop.pulse().name(),
-                    pending(loop.context().nettyEventLoop())));
+                    pending(loop)));
         }
         readings.add(Reading.of(
                 "node_score_percent", "How well this node works by its own judgement; 100 is healthy.", score));
         return readings;
     }
 
-    private static int pending(EventLoop loop) {
-        return loop instanceof SingleThreadEventExecutor executor ? executor.pendingTasks() : 0;
+    private int pending(Watched loop) {
+        return loop.thread().isDone()
+                ? contexts.sockets().pendingTasks(loop.thread().resultNow())
+                : 0;
     }
 }

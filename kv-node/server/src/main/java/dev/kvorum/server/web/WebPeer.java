@@ -71,6 +71,10 @@ final class WebPeer extends ChannelDuplexHandler {
         halfSinceMs = 0;
     }
 
+    Channel channel() {
+        return channel;
+    }
+
     Place place() {
         return place;
     }

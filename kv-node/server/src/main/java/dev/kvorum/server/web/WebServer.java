@@ -6,8 +6,10 @@ import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.net.Acceptance;
+import dev.kvorum.server.net.NewConnections;
 import dev.kvorum.server.web.WebPeer.Place;
 import io.netty.channel.Channel;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
@@ -16,12 +18,6 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.core.http.impl.Http1xServerConnection;
-import io.vertx.core.internal.VertxInternal;
-import io.vertx.core.net.impl.ConnectionBase;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +35,7 @@ public final class WebServer {
     private final DoorSettings config;
     private final RequestMeter meter;
     private final Consumer<HttpServerRequest> handler;
-    private final Map<Channel, WebPeer> peers = new HashMap<>();
+    private final WebPeers peers = new WebPeers();
     private @Nullable HttpServer server;
     private long sweepTimer;
     private volatile boolean leaving;
@@ -62,12 +58,17 @@ public final class WebServer {
      */
     public Future<Integer> listen(String host, int port) {
         sweepTimer = vertx.setPeriodic(Math.min(SWEEP_MS, config.now().halfRequestTimeoutMs()), timer -> sweep());
-        HttpServer opened = SeenServer.create((VertxInternal) vertx, options(), this::onOpened)
+        NewConnections.watch(port, this::onOpened);
+        HttpServer opened = vertx.createHttpServer(options())
                 .connectionHandler(this::onConnection)
                 .requestHandler(this::onRequest)
                 .invalidRequestHandler(this::onMalformed);
         server = opened;
-        return opened.listen(port, host).map(HttpServer::actualPort);
+        return opened.listen(port, host).map(listening -> {
+            // If any free port was asked for, its number is known only now.
+            NewConnections.watch(listening.actualPort(), this::onOpened);
+            return listening.actualPort();
+        });
     }
 
     /**
@@ -112,28 +113,21 @@ public final class WebServer {
         }
         ContinueFirst.on(channel);
         Place place = peers.size() < config.now().connections() ? Place.HELD : Place.REFUSED;
-        peers.put(channel, WebPeer.on(channel, place));
+        peers.add(WebPeer.on(channel, place));
         meter.connections(peers.size());
-        channel.closeFuture().addListener(gone -> {
-            peers.remove(channel);
-            meter.connections(peers.size());
-        });
+        channel.closeFuture().addListener(gone -> meter.connections(peers.size()));
     }
 
     /** Called when Vert.x knows the protocol: after the head of the first request, or the preface of HTTP/2. */
     private void onConnection(HttpConnection connection) {
-        WebPeer peer = peer(connection);
-        if (peer != null && !(connection instanceof Http1xServerConnection)) {
+        WebPeer peer = peers.of(connection);
+        if (peer != null && peer.channel().pipeline().get(Http2ConnectionHandler.class) != null) {
             peer.becomesHttp2();
         }
     }
 
-    private @Nullable WebPeer peer(HttpConnection connection) {
-        return connection instanceof ConnectionBase base ? peers.get(base.channel()) : null;
-    }
-
     private void onRequest(HttpServerRequest request) {
-        WebPeer peer = peer(request.connection());
+        WebPeer peer = peers.of(request.connection());
         if (peer != null) {
             peer.requestBegins(request);
         }
@@ -189,7 +183,7 @@ public final class WebServer {
 
     private void sweep() {
         DoorConfig limits = config.now();
-        for (WebPeer peer : List.copyOf(peers.values())) {
+        for (WebPeer peer : peers.all()) {
             if (peer.isHalfFor(limits.halfRequestTimeoutMs())) {
                 meter.refused();
                 peer.end("the request is not complete after " + limits.halfRequestTimeoutMs() + " ms");

@@ -1,0 +1,67 @@
+package dev.kvorum.server.web;
+
+import io.netty.channel.Channel;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.net.SocketAddress;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The open connections of one {@link WebServer}. Vert.x does not say which Netty channel an HTTP connection uses, so
+ * the two are matched once, by the addresses of both ends.
+ */
+final class WebPeers {
+
+    private record Ends(String localHost, String remoteHost, int remotePort) {
+        static Ends of(SocketAddress local, SocketAddress remote) {
+            return new Ends(local.hostAddress(), remote.hostAddress(), remote.port());
+        }
+    }
+
+    private final Set<WebPeer> open = new HashSet<>();
+    private final Map<Ends, WebPeer> byEnds = new HashMap<>();
+    private final Map<HttpConnection, WebPeer> byConnection = new HashMap<>();
+
+    /** Keeps a connection until it closes. */
+    void add(WebPeer peer) {
+        Channel channel = peer.channel();
+        Ends ends = Ends.of(
+                SocketAddress.inetSocketAddress((InetSocketAddress) channel.localAddress()),
+                SocketAddress.inetSocketAddress((InetSocketAddress) channel.remoteAddress()));
+        open.add(peer);
+        byEnds.put(ends, peer);
+        channel.closeFuture().addListener(gone -> {
+            open.remove(peer);
+            byEnds.remove(ends, peer);
+        });
+    }
+
+    /** Null if the connection has closed. */
+    @Nullable
+    WebPeer of(HttpConnection connection) {
+        WebPeer known = byConnection.get(connection);
+        return known != null ? known : match(connection);
+    }
+
+    private @Nullable WebPeer match(HttpConnection connection) {
+        WebPeer peer = byEnds.get(Ends.of(connection.localAddress(), connection.remoteAddress()));
+        if (peer != null) {
+            byConnection.put(connection, peer);
+            peer.channel().closeFuture().addListener(gone -> byConnection.remove(connection));
+        }
+        return peer;
+    }
+
+    int size() {
+        return open.size();
+    }
+
+    List<WebPeer> all() {
+        return List.copyOf(open);
+    }
+}
