@@ -63,6 +63,18 @@ class HttpDoorLimitsIT extends HttpTalk {
     }
 
     @Test
+    void framesOfHttp2AreNotTakenForHalfARequest() {
+        int quick = opened(Map.of("KVORUM_HALF_REQUEST_TIMEOUT_MS", "500"));
+        String settings = "\0\0\0\4\0\0\0\0\0";
+        String ping = "\0\0\b\6\0\0\0\0\0pingpong";
+        try (RawSocket socket = new RawSocket(quick)) {
+            socket.send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + settings + ping).readThrough("pingpong");
+            socket.send(ping).readThrough("pingpong");
+            assertThat(socket.isSilentFor(1_200)).isTrue();
+        }
+    }
+
+    @Test
     void bytesThatTrickleInBuyNoMoreTime() throws Exception {
         int quick = opened(Map.of("KVORUM_HALF_REQUEST_TIMEOUT_MS", "400"));
         try (RawSocket socket = new RawSocket(quick)) {
