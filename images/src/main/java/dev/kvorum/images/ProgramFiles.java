@@ -87,9 +87,7 @@ record ProgramFiles(Path jar, List<String> needed, String version) {
     }
 
     private static void copy(Path from, Path to, Path libraries, Machine machine) throws IOException {
-        if (from.endsWith(RecordedKeys.JAR)) {
-            RecordedKeys.renumber(from, to);
-        } else if (isJar(from) && hasNativeLibraries(from)) {
+        if (isJar(from) && hasNativeLibraries(from)) {
             split(from, to, libraries, machine);
         } else {
             Files.copy(from, to);
@@ -129,7 +127,7 @@ record ProgramFiles(Path jar, List<String> needed, String version) {
      * A new entry for a jar with the same name, but with the fixed time that all entries get. Otherwise each build
      * would give another jar.
      */
-    static ZipEntry timeless(ZipEntry entry) {
+    private static ZipEntry timeless(ZipEntry entry) {
         var copy = new ZipEntry(entry.getName());
         copy.setTimeLocal(TIME_IN_JARS);
         return copy;
