@@ -15,8 +15,7 @@ final class Discovery {
     private static final List<String> VERBS =
             List.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
     private static final List<String> SUBRESOURCE_VERBS = List.of("get", "patch", "update");
-    private static final List<GroupVersion> REVIEW_VERSIONS =
-            List.of(new GroupVersion("authorization.k8s.io", "v1"), new GroupVersion("authentication.k8s.io", "v1"));
+    private static final GroupVersion REVIEWS = new GroupVersion("authorization.k8s.io", "v1");
 
     private final ResourceTypes types;
 
@@ -50,7 +49,7 @@ final class Discovery {
         types.groupVersions().stream()
                 .filter(version -> !version.group().isEmpty())
                 .forEach(version -> groups.add(groupOf(version)));
-        REVIEW_VERSIONS.forEach(version -> groups.add(groupOf(version)));
+        groups.add(groupOf(REVIEWS));
         return list;
     }
 
@@ -72,7 +71,7 @@ final class Discovery {
 
     ObjectNode resources(GroupVersion version) {
         List<ResourceType> served = types.in(version);
-        if (served.isEmpty() && !REVIEW_VERSIONS.contains(version)) {
+        if (served.isEmpty() && !version.equals(REVIEWS)) {
             throw ApiProblem.noSuchPath("/" + version.path());
         }
         ObjectNode list = Json.object()
@@ -81,12 +80,9 @@ final class Discovery {
                 .put("groupVersion", version.toString());
         ArrayNode resources = list.putArray("resources");
         served.forEach(type -> describe(type, resources));
-        if (version.equals(REVIEW_VERSIONS.getFirst())) {
+        if (version.equals(REVIEWS)) {
             addReview(resources, "selfsubjectaccessreviews", "SelfSubjectAccessReview");
-            addReview(resources, "subjectaccessreviews", "SubjectAccessReview");
             addReview(resources, "selfsubjectrulesreviews", "SelfSubjectRulesReview");
-        } else if (version.equals(REVIEW_VERSIONS.getLast())) {
-            addReview(resources, "selfsubjectreviews", "SelfSubjectReview");
         }
         return list;
     }

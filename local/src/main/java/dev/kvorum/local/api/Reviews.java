@@ -15,12 +15,8 @@ import java.util.Set;
  */
 final class Reviews {
 
-    private static final Set<String> REVIEWS = Set.of(
-            "selfsubjectaccessreviews",
-            "subjectaccessreviews",
-            "localsubjectaccessreviews",
-            "selfsubjectreviews",
-            "selfsubjectrulesreviews");
+    private static final Set<String> REVIEWS = Set.of("selfsubjectaccessreviews", "selfsubjectrulesreviews");
+
     private static final List<String> VERBS =
             List.of("get", "list", "watch", "create", "update", "patch", "delete", "deletecollection");
 
@@ -33,7 +29,7 @@ final class Reviews {
     }
 
     static boolean isReview(String group, String resource) {
-        return Set.of("authorization.k8s.io", "authentication.k8s.io").contains(group) && REVIEWS.contains(resource);
+        return group.equals("authorization.k8s.io") && REVIEWS.contains(resource);
     }
 
     Reply answer(Request request) {
@@ -42,10 +38,7 @@ final class Reviews {
         }
         ObjectNode review = request.bodyObject();
         ObjectNode status = Json.object();
-        if (Json.text(review, "kind").equals("SelfSubjectReview")) {
-            ObjectNode user = status.putObject("userInfo").put("username", "local");
-            user.putArray("groups").add("system:masters");
-        } else if (Json.text(review, "kind").equals("SelfSubjectRulesReview")) {
+        if (Json.text(review, "kind").equals("SelfSubjectRulesReview")) {
             rules(request, Json.text(review, "spec", "namespace"), status);
         } else {
             status.put("allowed", true).put("reason", "the local stand-in has one user, who may do everything");

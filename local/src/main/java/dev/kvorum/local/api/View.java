@@ -11,20 +11,17 @@ import dev.kvorum.local.tables.Tables.Included;
 import java.time.Instant;
 import java.util.List;
 
-/** The form in which a client wants objects, from its Accept header: plain, as a table, or metadata only. */
+/** The form in which a client wants objects, from its Accept header: plain or as a table. */
 record View(Form form, Included included) {
 
     private enum Form {
         PLAIN,
-        TABLE,
-        METADATA
+        TABLE
     }
 
     static View of(Request request) {
         String accept = request.header("Accept");
-        Form form = accept.contains("as=Table")
-                ? Form.TABLE
-                : accept.contains("as=PartialObjectMetadata") ? Form.METADATA : Form.PLAIN;
+        Form form = accept.contains("as=Table") ? Form.TABLE : Form.PLAIN;
         Included included = switch (request.parameter("includeObject")) {
             case "None" -> Included.NONE;
             case "Object" -> Included.OBJECT;
@@ -36,7 +33,6 @@ record View(Form form, Included included) {
     JsonNode item(ResourceType type, ObjectNode object, Instant now) {
         return switch (form) {
             case PLAIN -> object;
-            case METADATA -> Tables.metadataOf(object);
             case TABLE -> Tables.render(type, List.of(object), Meta.resourceVersion(object), included, now);
         };
     }
@@ -44,12 +40,6 @@ record View(Form form, Included included) {
     JsonNode list(ResourceType type, List<ObjectNode> objects, long revision, Instant now) {
         return switch (form) {
             case PLAIN -> listOf(type.kind() + "List", type.groupVersion().toString(), objects, revision);
-            case METADATA ->
-                listOf(
-                        "PartialObjectMetadataList",
-                        "meta.k8s.io/v1",
-                        objects.stream().map(Tables::metadataOf).toList(),
-                        revision);
             case TABLE -> Tables.render(type, objects, Long.toString(revision), included, now);
         };
     }

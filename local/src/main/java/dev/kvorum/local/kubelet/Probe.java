@@ -3,8 +3,6 @@ package dev.kvorum.local.kubelet;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.local.json.Json;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -97,10 +95,8 @@ final class Probe {
         try {
             if (spec.has("httpGet")) {
                 return get(spec.path("httpGet"), timeout);
-            } else if (spec.has("tcpSocket")) {
-                return connect(spec.path("tcpSocket"), timeout);
             }
-            return "the local stand-in knows httpGet and tcpSocket probes only";
+            return "the local stand-in knows httpGet probes only";
         } catch (IOException e) {
             return e.getClass().getSimpleName() + (e.getMessage() == null ? "" : ": " + e.getMessage());
         } catch (InterruptedException e) {
@@ -116,13 +112,6 @@ final class Probe {
         HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
         boolean isGood = response.statusCode() >= 200 && response.statusCode() < 400;
         return isGood ? "" : "HTTP probe failed with statuscode: " + response.statusCode();
-    }
-
-    private String connect(JsonNode target, Duration timeout) throws IOException {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address, port(target)), (int) timeout.toMillis());
-            return "";
-        }
     }
 
     private int port(JsonNode target) throws IOException {

@@ -16,7 +16,6 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
-import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -68,7 +67,7 @@ final class BuiltinTypes {
     }
 
     private void others() {
-        namespaced(APPS, ControllerRevision.class, Names.of("ControllerRevision"), Features.PLAIN);
+
         namespaced(APPS, StatefulSet.class, Names.of("StatefulSet", "sts").in("all"), Features.STATEFUL_SET);
         GroupVersion policy = new GroupVersion("policy", "v1");
         namespaced(policy, PodDisruptionBudget.class, Names.of("PodDisruptionBudget", "pdb"), Features.WITH_STATUS);

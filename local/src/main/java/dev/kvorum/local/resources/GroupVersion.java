@@ -3,13 +3,6 @@ package dev.kvorum.local.resources;
 /** A version of an API group, such as {@code apps/v1}. The name of the core group is "". */
 public record GroupVersion(String group, String version) implements Comparable<GroupVersion> {
 
-    public static GroupVersion parse(String apiVersion) {
-        int slash = apiVersion.indexOf('/');
-        return slash < 0
-                ? new GroupVersion("", apiVersion)
-                : new GroupVersion(apiVersion.substring(0, slash), apiVersion.substring(slash + 1));
-    }
-
     /** The path of this version: {@code api/v1} or {@code apis/apps/v1}. */
     public String path() {
         return (group.isEmpty() ? "api/" : "apis/") + this;

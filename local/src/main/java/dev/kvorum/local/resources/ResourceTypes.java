@@ -66,11 +66,6 @@ public final class ResourceTypes {
         return in(version).stream().filter(type -> type.plural().equals(plural)).findFirst();
     }
 
-    public Optional<ResourceType> findKind(String apiVersion, String kind) {
-        GroupVersion version = GroupVersion.parse(apiVersion);
-        return in(version).stream().filter(type -> type.kind().equals(kind)).findFirst();
-    }
-
     /** The resource type with this qualified name. It must be served, as built-in ones always are. */
     public ResourceType get(String qualifiedName) {
         ResourceType type = byName.get(qualifiedName);

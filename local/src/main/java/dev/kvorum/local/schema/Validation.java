@@ -78,7 +78,6 @@ public final class Validation {
     private void list(Schema schema, JsonNode list, String path) {
         atMost(schema, "maxItems", list.size(), path);
         atLeast(schema, "minItems", list.size(), path, IntNode.valueOf(list.size()), "should have at least %d items");
-        boolean unique = schema.node().path("uniqueItems").asBoolean();
         Set<JsonNode> seen = new HashSet<>();
         Set<JsonNode> twice = new HashSet<>();
         for (int i = 0; i < list.size(); i++) {
@@ -86,9 +85,9 @@ public final class Validation {
             String place = path + "[" + i + "]";
             JsonNode identity = schema.listType() == Schema.ListType.MAP ? keyOf(schema, item) : item;
             boolean distinct = switch (schema.listType()) {
-                case ATOMIC -> unique;
+                case ATOMIC -> false;
                 case SET -> true;
-                case MAP -> unique || item.isObject();
+                case MAP -> item.isObject();
             };
             if (distinct && !seen.add(identity) && twice.add(identity)) {
                 errors.add(new FieldError(place, Reason.DUPLICATE, identity.toString()));
@@ -144,19 +143,6 @@ public final class Validation {
         List<JsonNode> any = Json.items(schema.node(), "anyOf");
         if (!any.isEmpty() && any.stream().noneMatch(part -> accepts(schema, part, value, path))) {
             errors.add(FieldError.invalid(path, value, path + " in body must validate at least one schema (anyOf)"));
-        }
-        List<JsonNode> one = Json.items(schema.node(), "oneOf");
-        if (!one.isEmpty()
-                && one.stream()
-                                .filter(part -> accepts(schema, part, value, path))
-                                .count()
-                        != 1) {
-            errors.add(
-                    FieldError.invalid(path, value, path + " in body must validate one and only one schema (oneOf)"));
-        }
-        JsonNode not = schema.node().path("not");
-        if (not.isObject() && accepts(schema, not, value, path)) {
-            errors.add(FieldError.invalid(path, value, path + " in body must not validate the schema (not)"));
         }
     }
 

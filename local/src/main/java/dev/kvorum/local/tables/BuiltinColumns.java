@@ -3,14 +3,13 @@ package dev.kvorum.local.tables;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.kvorum.local.json.Json;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The columns that {@code kubectl get} prints for built-in kinds. */
+/** The columns that {@code kubectl get} prints for built-in kinds. Kinds that are not listed get name and age. */
 final class BuiltinColumns {
 
     private static final List<Column> NAME_AND_AGE = List.of(Column.NAME, Column.AGE);
@@ -53,17 +52,6 @@ final class BuiltinColumns {
                             Column.text("VolumeAttributesClass", claim -> "<unset>"),
                             Column.AGE,
                             Column.at("VolumeMode", "spec", "volumeMode").wide())),
-            Map.entry(
-                    "persistentvolumes",
-                    List.of(
-                            Column.NAME,
-                            Column.at("Capacity", "spec", "capacity", "storage"),
-                            Column.text("Access Modes", volume -> modes(volume.at("/spec/accessModes"))),
-                            Column.at("Reclaim Policy", "spec", "persistentVolumeReclaimPolicy"),
-                            Column.at("Status", "status", "phase"),
-                            Column.text("Claim", BuiltinColumns::claim),
-                            Column.text("StorageClass", volume -> Json.text(volume, "spec", "storageClassName")),
-                            Column.AGE)),
             Map.entry("events", events()),
             Map.entry(
                     "nodes",
@@ -103,48 +91,8 @@ final class BuiltinColumns {
                                             .asInt()),
                             Column.AGE)),
             Map.entry(
-                    "serviceaccounts",
-                    List.of(
-                            Column.NAME,
-                            Column.count(
-                                    "Secrets",
-                                    account -> account.path("secrets").size()),
-                            Column.AGE)),
-            Map.entry(
-                    "endpointslices.discovery.k8s.io",
-                    List.of(
-                            Column.NAME,
-                            Column.at("AddressType", "addressType"),
-                            Column.text("Ports", slice -> Column.orNone(each(slice.path("ports"), "port"))),
-                            Column.text("Endpoints", slice -> Column.orNone(addresses(slice))),
-                            Column.AGE)),
-            Map.entry(
                     "leases.coordination.k8s.io",
-                    List.of(Column.NAME, Column.at("Holder", "spec", "holderIdentity"), Column.AGE)),
-            Map.entry(
-                    "networkpolicies.networking.k8s.io",
-                    List.of(
-                            Column.NAME,
-                            Column.text(
-                                    "Pod-Selector",
-                                    policy -> Column.orNone(pairs(policy.at("/spec/podSelector/matchLabels")))),
-                            Column.AGE)),
-            Map.entry(
-                    "storageclasses.storage.k8s.io",
-                    List.of(
-                            Column.NAME,
-                            Column.at("Provisioner", "provisioner"),
-                            Column.at("ReclaimPolicy", "reclaimPolicy"),
-                            Column.at("VolumeBindingMode", "volumeBindingMode"),
-                            Column.text(
-                                    "AllowVolumeExpansion",
-                                    type -> type.path("allowVolumeExpansion").asText("false")),
-                            Column.AGE)),
-            Map.entry(
-                    "customresourcedefinitions.apiextensions.k8s.io",
-                    List.of(Column.NAME, Column.at("Created At", "metadata", "creationTimestamp"))),
-            Map.entry("rolebindings.rbac.authorization.k8s.io", List.of(Column.NAME, role(), Column.AGE)),
-            Map.entry("clusterrolebindings.rbac.authorization.k8s.io", List.of(Column.NAME, role(), Column.AGE)));
+                    List.of(Column.NAME, Column.at("Holder", "spec", "holderIdentity"), Column.AGE)));
 
     private BuiltinColumns() {}
 
@@ -195,11 +143,6 @@ final class BuiltinColumns {
         return component.isEmpty() ? Json.text(event, "reportingComponent") : component;
     }
 
-    private static Column role() {
-        return Column.text(
-                "Role", binding -> Json.text(binding, "roleRef", "kind") + "/" + Json.text(binding, "roleRef", "name"));
-    }
-
     private static int entries(JsonNode object) {
         return object.path("data").size() + object.path("binaryData").size();
     }
@@ -231,19 +174,6 @@ final class BuiltinColumns {
         Map<String, String> shortForms = Map.of(
                 "ReadWriteOnce", "RWO", "ReadOnlyMany", "ROX", "ReadWriteMany", "RWX", "ReadWriteOncePod", "RWOP");
         return joined(modes, mode -> shortForms.getOrDefault(mode.asText(), mode.asText()));
-    }
-
-    private static String claim(JsonNode volume) {
-        JsonNode claim = volume.at("/spec/claimRef");
-        return claim.isMissingNode() ? "" : Json.text(claim, "namespace") + "/" + Json.text(claim, "name");
-    }
-
-    private static String addresses(JsonNode slice) {
-        List<String> all = new ArrayList<>();
-        slice.path("endpoints").forEach(endpoint -> endpoint.path("addresses").forEach(a -> all.add(a.asText())));
-        return all.size() <= 3
-                ? String.join(",", all)
-                : String.join(",", all.subList(0, 3)) + " + " + (all.size() - 3) + " more...";
     }
 
     private static String nodeStatus(JsonNode node) {

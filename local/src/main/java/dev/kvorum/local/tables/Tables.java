@@ -67,7 +67,7 @@ public final class Tables {
     }
 
     /** The metadata of an object, in the form {@code PartialObjectMetadata} for clients that do not need the rest. */
-    public static ObjectNode metadataOf(JsonNode object) {
+    private static ObjectNode metadataOf(JsonNode object) {
         ObjectNode partial = Json.object().put("kind", "PartialObjectMetadata").put("apiVersion", "meta.k8s.io/v1");
         partial.set("metadata", object.path("metadata"));
         return partial;
