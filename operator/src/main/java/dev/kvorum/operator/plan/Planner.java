@@ -59,18 +59,18 @@ public final class Planner {
      * The desired objects. Before the pass is planned, the observer asks the API server for those that the cache lacks.
      */
     public List<HasMetadata> objects(Observed seen) {
-        Standing standing = Standing.of(seen);
-        return standing.isHopeless()
+        FollowedSpec followed = FollowedSpec.of(seen);
+        return followed.isHopeless()
                 ? List.of()
-                : Design.of(standing.seen(), site).objects();
+                : Design.of(followed.seen(), site).objects();
     }
 
     public Plan plan(Observed observed, Instant now) {
-        Standing standing = Standing.of(observed);
-        if (standing.isHopeless()) {
-            return refusal(standing);
+        FollowedSpec followed = FollowedSpec.of(observed);
+        if (followed.isHopeless()) {
+            return refusal(followed);
         }
-        Observed seen = standing.seen();
+        Observed seen = followed.seen();
         Design design = Design.of(seen, site);
         var steps = new ArrayList<Step>();
         for (var step : seen.spec().paused() ? WHILE_PAUSED : STEPS) {
@@ -81,7 +81,7 @@ public final class Planner {
             }
         }
         return new Plan(
-                steps, Remarks.of(standing, design, now), design.running(), accepted(seen), lookAgain(seen, design));
+                steps, Remarks.of(followed, design, now), design.running(), accepted(seen), lookAgain(seen, design));
     }
 
     /**
@@ -110,11 +110,11 @@ public final class Planner {
     }
 
     /** The plan for a spec that breaks a rule while no valid one is known: change nothing. */
-    private static Plan refusal(Standing standing) {
-        Step refused = Step.blocked("check the spec", Reason.INVALID_SPEC, String.join("; ", standing.broken()));
+    private static Plan refusal(FollowedSpec followed) {
+        Step refused = Step.blocked("check the spec", Reason.INVALID_SPEC, String.join("; ", followed.broken()));
         return new Plan(
                 List.of(refused),
-                Remarks.paused(standing.seen()),
+                Remarks.paused(followed.seen()),
                 new Topology(List.of()),
                 Optional.empty(),
                 Optional.empty());

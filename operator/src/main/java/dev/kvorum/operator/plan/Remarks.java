@@ -40,9 +40,9 @@ final class Remarks {
         this.rebuilds = new Rebuilds(seen, design);
     }
 
-    static List<Finding> of(Standing standing, Design design, Instant now) {
-        var remarks = new Remarks(standing.seen(), design);
-        remarks.findings.addAll(paused(standing.seen()));
+    static List<Finding> of(FollowedSpec followed, Design design, Instant now) {
+        var remarks = new Remarks(followed.seen(), design);
+        remarks.findings.addAll(paused(followed.seen()));
         remarks.sayNamesTaken();
         remarks.sayFenced();
         remarks.sayNoLeader();
@@ -51,7 +51,7 @@ final class Remarks {
         remarks.sayFailing();
         remarks.sayRefusedPods();
         remarks.sayNoHost(now);
-        remarks.sayRefused(standing.broken());
+        remarks.sayRefused(followed.broken());
         remarks.sayRingChange();
         remarks.sayZonesTogether();
         remarks.sayAutoscaler();

@@ -18,26 +18,26 @@ import java.util.Optional;
  * @param broken the rules that the present spec breaks, each with field, value and remedy
  * @param isHopeless whether the present spec is invalid and no valid one is known, so that nothing may be changed
  */
-record Standing(Observed seen, List<String> broken, boolean isHopeless) {
+record FollowedSpec(Observed seen, List<String> broken, boolean isHopeless) {
 
     private static final List<String> SETTLED = List.of("image", "resources", "config", "pod", "zones");
 
-    static Standing of(Observed seen) {
+    static FollowedSpec of(Observed seen) {
         List<String> broken = SpecCheck.broken(seen.spec());
         if (broken.isEmpty()) {
-            return new Standing(seen, broken, false);
+            return new FollowedSpec(seen, broken, false);
         }
         Optional<KVClusterSpec> good = switch (Identity.of(seen)) {
             case Identity.Fresh _ -> Optional.empty();
             case Identity.Known _, Identity.Mixture _ -> lastGood(seen);
         };
-        return new Standing(good.map(seen::goingBy).orElse(seen), broken, good.isEmpty());
+        return new FollowedSpec(good.map(seen::goingBy).orElse(seen), broken, good.isEmpty());
     }
 
     private static Optional<KVClusterSpec> lastGood(Observed seen) {
         ObjectNode present = json(seen.spec());
         return seen.acceptedSpec()
-                .flatMap(Standing::read)
+                .flatMap(FollowedSpec::read)
                 .or(() -> asItRuns(seen, present))
                 .map(good -> Serialization.unmarshal(
                         good.set("paused", present.path("paused")).toString(), KVClusterSpec.class));
