@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Writes a part of all keys over one connection, several at a time, so that later measurements find every key. */
 final class Filler implements Replies.Listener {
 
-    /** On a busy machine writes can time out. A batch is sent at most so often. */
+    /** How many times a batch is sent at most. On a busy machine writes can time out. */
     private static final int MOST_TRIES = 5;
 
     private final NetSocket socket;

@@ -127,7 +127,7 @@ public final class Main implements Callable<Integer> {
         return clean ? 0 : FAILED;
     }
 
-    /** Returns whether the row is free of errors. */
+    /** Reports one row of results, and returns whether its requests had no errors. */
     private boolean report(Row row) {
         System.out.println(row.line());
         if (!row.isClean()) {

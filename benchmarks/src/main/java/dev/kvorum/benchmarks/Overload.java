@@ -18,7 +18,7 @@ final class Overload {
     private static final int LEAST_GOODPUT_PERCENT = 80;
     private static final int MOST_REFUSAL_MS = 5;
 
-    /** The numbers of keys in flight with which the peak is looked for. */
+    /** The peak rate is the best of several runs, one with each of these numbers of keys in flight. */
     private static final List<Integer> WIDTHS = List.of(256, 1_024, 4_096);
 
     private final Servers servers;
@@ -48,7 +48,7 @@ final class Overload {
             Period before = print("before", crowd.openLoop(peak / 2, ROW_SECONDS));
             Period flood = flood(crowd, peak * factor);
             int recovery = recoverySeconds(crowd, peak / 2, before);
-            // Nodes that were still warming up at first would flatter the result.
+            // Measure the peak again: if the nodes were still warming up the first time, goodput would look too good.
             Period again = print("closed again", crowd.closedLoop(Math.ceilDiv(WIDTHS.getLast(), batch), ROW_SECONDS));
             boolean coped = judge(flood, Math.max(peak, again.goodPerSecond()), recovery);
             return coped && 100 * flood.sent >= 95 * peak * factor * flood.seconds;

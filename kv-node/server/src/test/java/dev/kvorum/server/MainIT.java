@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The process itself: what Kubernetes sees of it. */
+/** Tests a node as a separate process, the way Kubernetes sees it. */
 class MainIT {
 
     private static final String HOST = "127.67.0.1";

@@ -64,7 +64,10 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
         return name.startsWith("consensus.") ? OF_RAFT : Scenario.ofData();
     }
 
-    /** Bugs are looked for with as little healing as they need, because more would hide them. */
+    /**
+     * Chooses the repair mechanisms of a run. A planted bug gets only those that it needs, because others would hide
+     * it.
+     */
     static Healing healing(Flaws flaws, Dice dice) {
         return switch (flaws.area()) {
             case NONE -> Healing.any(dice);

@@ -23,8 +23,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a {@link Recovery} that the nodes must do by themselves. Nobody reads, because a read would repair its
- * key.
+ * Checks that replicas become equal by themselves after the faults have ended. No client reads meanwhile, because a
+ * read would repair its key.
  */
 final class Convergence {
     private static final long STEP_US = 250_000;
@@ -41,7 +41,10 @@ final class Convergence {
         this.patience = patience;
     }
 
-    /** Anti-entropy makes replicas equal after any fault. Hints alone do, unless a fault has cost one (I9). */
+    /**
+     * Waits until the replicas are equal (I9). Anti-entropy must achieve that after any fault; hints alone must, unless
+     * a fault may have destroyed one.
+     */
     void awaitEqual(Dice dice) {
         if (world.healing().has(Feature.ANTI_ENTROPY)) {
             awaitAntiEntropy(dice);
@@ -53,7 +56,10 @@ final class Convergence {
         }
     }
 
-    /** Sometimes a hash is made wrong first. */
+    /**
+     * Waits until anti-entropy has made the replicas equal. Some runs first corrupt a hash, which must be corrected
+     * too.
+     */
     private void awaitAntiEntropy(Dice dice) {
         if (dice.chance(50)) {
             dice.pick(world.nodes()).disk().visible().spoil(dice.pick(keys).slot());
@@ -78,7 +84,7 @@ final class Convergence {
         });
     }
 
-    /** With all nodes back, no hint stays (I8), and no key that is dead by now. */
+    /** Once all nodes are back, waits until no hint (I8) and no deleted or expired key is left on the disks. */
     void awaitCleanDisks(DotChecker checker) {
         patience.until(
                 "no hints are left (I8)",
@@ -98,7 +104,7 @@ final class Convergence {
         }
     }
 
-    /** A client that saw the tombstone can still read with that context. */
+    /** Checks that a client which saw a tombstone can still read with that context after the tombstone was removed. */
     private void awaitRead(Key key, KvObject removed) {
         var read = new ClientRequest(
                 key,

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A checker that catches nothing proves nothing. */
+/** Tests the simulator's checkers: they must find the planted bugs. */
 class BugBenchTest {
 
-    /** Found by one seed in many hundreds: {@code ./kvorum sim --bugs} takes its time for them. */
+    /** Bugs that need many hundreds of seeds. This test skips them; {@code ./kvorum sim --bugs} looks for them. */
     private static final List<String> RARE = List.of(
             "replication.OWN_PAUSE_UNNOTICED",
             "replication.RETURN_IS_NO_TAKE_OVER",
@@ -42,7 +42,9 @@ class BugBenchTest {
                 .isTrue();
     }
 
-    /** Saves the search, unless a change of the code has given the seed another course. */
+    /**
+     * The seed that last found this bug. Trying it first saves the search, unless a code change has altered its run.
+     */
     private static LongStream lastFoundBy(Bug bug) {
         String prefix = bug.name() + " ";
         return Checkout.read(Checkout.BUGS.resolve("seeds.txt"))

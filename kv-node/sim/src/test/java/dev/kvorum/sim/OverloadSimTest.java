@@ -7,7 +7,7 @@ import dev.kvorum.sim.world.Trail;
 import dev.kvorum.sim.world.WorldSettings;
 import org.junit.jupiter.api.Test;
 
-/** Whole clusters behind the narrow gates that every eleventh seed gets. */
+/** Simulates clusters with the low admission limits that every eleventh seed gets. */
 class OverloadSimTest {
     @Test
     void narrowGatesRefuseSomeRequestsAndBreakNoPromise() {

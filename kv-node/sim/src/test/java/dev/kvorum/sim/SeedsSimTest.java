@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whole clusters by seed, always the same. {@code -Dkvorum.sim.seconds=S} adds S seconds of fresh seeds. */
+/** Simulates clusters with a fixed set of seeds. {@code -Dkvorum.sim.seconds=S} adds S seconds of fresh seeds. */
 class SeedsSimTest {
 
     private static final String FRESH_SECONDS = "kvorum.sim.seconds";
@@ -26,7 +26,7 @@ class SeedsSimTest {
 
     /**
      * Seeds that once failed, each with the mistake behind it. When a run draws its random numbers in another order, a
-     * seed becomes another run and may no longer meet its mistake. So seeds are added here, and none stands for all.
+     * seed becomes another run and may no longer meet its mistake. So add new seeds, and keep the old ones.
      */
     private static final String FOUND = """
             PAUSE, 52, a home that stood still for less than a second overwrote what was promised by its stand-in

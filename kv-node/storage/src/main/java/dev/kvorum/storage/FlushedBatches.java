@@ -10,7 +10,10 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 import org.rocksdb.SstFileReaderIterator;
 
-/** Finds out up to which batch the tables reach that RocksDB's manifest lists, leaving the logs aside. */
+/**
+ * Finds the last batch of writes that is in RocksDB's table files, as listed by its manifest. Ignores the write-ahead
+ * logs.
+ */
 final class FlushedBatches {
     private FlushedBatches() {}
 

@@ -144,7 +144,10 @@ final class Inspection {
         return scanned.isPresent() ? scanned.get() : RocksErrors.damage(failure);
     }
 
-    /** With an old copy of its manifest, RocksDB ignores the newer tables and still replays the newest log. */
+    /**
+     * Describes batches that are missing between the tables and the logs. With an old copy of its manifest, RocksDB
+     * ignores the newer tables and still replays the newest log.
+     */
     private Damage gapBehindTables(long flushed) throws IOException {
         String what = "batch " + (flushed + 1) + " is in no table and no log: the manifest is old, or a log is missing";
         return firstDamagedLog().orElse(new Damage(StoreFiles.ROCKSDB, what));

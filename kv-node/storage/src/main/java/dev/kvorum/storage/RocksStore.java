@@ -194,7 +194,10 @@ final class RocksStore implements AutoCloseable {
         }
     }
 
-    /** The same with the caller's options, such as a snapshot. They cannot be used for another read afterwards. */
+    /**
+     * Visits a range of keys with the caller's options, such as a snapshot. They cannot be used for another read
+     * afterwards.
+     */
     void each(Family family, byte[] fromKey, byte[] toKey, ReadOptions range, Visitor visitor) throws RocksDBException {
         try (Slice end = new Slice(toKey);
                 RocksIterator at = database.newIterator(

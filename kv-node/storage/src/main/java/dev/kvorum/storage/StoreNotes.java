@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The notes of the replication machines. They have the family {@code hints} to themselves, under their own names. */
+/**
+ * Stores the notes of the replication machines (hints and horizons) in the column family {@code hints}, keyed by their
+ * names.
+ */
 public final class StoreNotes {
     private final NodeStorage storage;
 

@@ -31,10 +31,12 @@ final class StoredTree {
     private final HashTree tree;
     private final boolean wasUnknown;
 
-    /** The changes of the next batch. Until it is sealed, only the committer's thread touches them. */
+    /**
+     * The hash changes of the batch that is being built. Until {@link #seal}, only the committer's thread touches them.
+     */
     private final WireWriter changes = new WireWriter();
 
-    /** Corrections that the tree in memory has, and the disk has not. */
+    /** Corrections of hashes that are applied in memory but not yet written to the disk. */
     private final WireWriter corrections = new WireWriter();
 
     private boolean isSealed;
@@ -57,7 +59,7 @@ final class StoredTree {
         }
     }
 
-    /** Random hashes match those of no other replica. With zeros, two replicas without trees would seem equal. */
+    /** A tree of random hashes, for a store that has none. With zeros, two such replicas would seem equal. */
     private static HashTree unknown() {
         HashTree tree = new HashTree();
         SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());

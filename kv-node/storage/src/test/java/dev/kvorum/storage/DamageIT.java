@@ -23,9 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDBException;
 
 /**
- * Every kind of file, harmed in every way at several places: the open says so and touches nothing, or a read says so,
- * or the content is whole, under the right identity and count of starts. A volume that opens and lacks something fails
- * the test. Where the open says so, an empty store can take the place.
+ * Damages every kind of file in every way, at several places. Either the open reports it and changes nothing, or a read
+ * reports it, or data, identity and count of starts are intact. After a report by the open, an empty store must be able
+ * to replace the damaged one.
  */
 class DamageIT {
 
@@ -33,7 +33,7 @@ class DamageIT {
     private static final StorageConfig.Memory TINY = new StorageConfig.Memory(8 << 20, 1 << 20, 8 << 20);
     private static final List<String> NEEDED =
             List.of("log", "sst", "MANIFEST", "CURRENT", "commit", "identity", "starts");
-    /** RocksDB's diary, its options and its own identity; locks, whose content nobody reads. */
+    /** Files whose damage is harmless: RocksDB's info log, options and identity, and the lock files. */
     private static final List<String> NOT_NEEDED = List.of("LOG", "OPTIONS", "IDENTITY", "LOCK", "lock");
 
     private static final NodeId ADOPTED = new NodeId(7, 7, 7);
@@ -52,7 +52,7 @@ class DamageIT {
         Volume template = new Volume(directory.resolve("template"));
         Path older = directory.resolve("older");
         makeTemplate(template, older, ADOPTED);
-        // Another node that lived the same life, even under the same name.
+        // The volume of another node with the same name and the same history of writes.
         makeTemplate(new Volume(directory.resolve("foreign")), directory.resolve("earlier"), new NodeId(8, 8, 8));
         long content = content(template);
         assertThat(files(template).stream().map(DamageIT::kind))
@@ -71,7 +71,10 @@ class DamageIT {
         assertThat(harmless).noneMatch(DamageIT::mustBeSeen);
     }
 
-    /** Of the small files all but a flip in one of two marks, and an identity that two others know better. */
+    /**
+     * Whether this damage must be reported. In the small files all must, except where a redundant copy covers it: a
+     * flipped bit in {@code commit}, or an old {@code identity}.
+     */
     private static boolean mustBeSeen(String what) {
         return Stream.of("identity", "commit", "starts").anyMatch(file -> what.contains("of store/" + file + " "))
                 && !what.startsWith("FLIP of store/commit")
@@ -80,7 +83,9 @@ class DamageIT {
 
     private record Case(Path file, Harm harm, long at, long content, String what) {}
 
-    /** Two lives with flushes in both, older copies of most files, and a log that was never flushed at the end. */
+    /**
+     * Builds the volume to damage: two runs with flushes, older copies of most files, and an unflushed log at the end.
+     */
     private static void makeTemplate(Volume template, Path older, NodeId node) throws IOException {
         try (NodeStorage storage = open(template)) {
             Volume.writeTogether(storage, 1, 9_000);
@@ -145,8 +150,8 @@ class DamageIT {
     }
 
     /**
-     * An older commit file says too little; a lost log, or a MANIFEST that ends earlier, may leave a store that is
-     * whole but older than the commit file says. All are made good by the other replicas.
+     * Checks a volume that opens but must fetch missing writes from other replicas. An older commit file, a lost log or
+     * a shortened MANIFEST can cause that.
      */
     private static void judgeMerging(Volume volume, Case harmed) throws RocksDBException {
         assertThat(kind(harmed.file())).as(harmed.what()).isIn("commit", "log", "MANIFEST");
@@ -162,7 +167,9 @@ class DamageIT {
                 .isEqualTo(before);
     }
 
-    /** A flipped bit has a place. Of what is missing the report may name a neighbour that misses it. */
+    /**
+     * Checks that the report of a flipped bit names the file. For missing data it may name a file that refers to it.
+     */
     private static void assertNamed(Damage damage, Case harmed) {
         if (harmed.harm() == Harm.FLIP && !kind(harmed.file()).equals("CURRENT")) {
             assertThat(damage.file())
@@ -243,7 +250,9 @@ class DamageIT {
         };
     }
 
-    /** The last byte first, since tails are the subtle part; then anywhere. */
+    /**
+     * Chooses the offset to damage: first the last byte, because damage there resembles a torn write, then random ones.
+     */
     private long place(SplittableRandom random, Path file, int place) throws IOException {
         long size = Files.size(directory.resolve("template/data").resolve(file));
         if (size == 0) {

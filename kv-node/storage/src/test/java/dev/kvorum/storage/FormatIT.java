@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.RocksDBException;
 
-/** Volumes that a newer release wrote: after a rollback they must be found by that release as it left them. */
+/** Tests that a volume written by a newer release is refused and left unchanged, so that release can still use it. */
 class FormatIT {
 
     private final Volume volume;

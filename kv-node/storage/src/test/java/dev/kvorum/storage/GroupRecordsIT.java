@@ -126,7 +126,7 @@ class GroupRecordsIT {
         return new Order(++lastOp, answers);
     }
 
-    /** Waits until it is durable. */
+    /** Waits until the submitted write is durable. */
     private void accepted(Submitted submitted) {
         assertThat(submitted).isEqualTo(Submitted.ACCEPTED);
         answers.await(1);

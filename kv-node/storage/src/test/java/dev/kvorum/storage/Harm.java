@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** What can happen to a file behind our back. */
+/** The ways in which tests damage a file. */
 enum Harm {
     FLIP {
         @Override
@@ -66,7 +66,7 @@ enum Harm {
     private static final int PAGE_BYTES = 4096;
 
     /**
-     * Does it.
+     * Damages the file.
      *
      * @param other what the file was some time before, or what another node has in its place
      * @param at where, in bytes from the start

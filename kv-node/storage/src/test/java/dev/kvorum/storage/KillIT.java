@@ -45,7 +45,7 @@ class KillIT {
                 // A line cut off by the kill has no dot.
                 last = line.endsWith(".") ? Long.parseLong(line.substring(0, line.length() - 1)) : last;
                 if (last >= from + acknowledgements) {
-                    // By its handle, which leaves the pipe open for what it still said.
+                    // Killing through the handle leaves the pipe open, so the remaining output can be read.
                     writer.toHandle().destroyForcibly();
                 }
             }

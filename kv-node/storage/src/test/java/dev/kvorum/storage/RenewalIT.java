@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RenewalIT {
 
-    /** Up to here a crash leaves the old store. */
+    /** The steps of replacing a store after which a crash still leaves the old one in place. */
     private static final List<Step> BEFORE = List.of(
             Step.FORMER_START_COUNTED,
             Step.DATABASE_MADE,
@@ -39,7 +39,7 @@ class RenewalIT {
         this.former = Identity.mint("nobody");
     }
 
-    /** Two starts, and then a log cut short. */
+    /** Prepares a damaged volume: it is started twice, and then its log is truncated. */
     @BeforeEach
     void damage() throws IOException {
         volume.open().close();

@@ -117,7 +117,7 @@ class StartsIT {
         }
     }
 
-    /** Nothing in the directory shows it; the numbers that the cluster has heard do. */
+    /** An old copy of a whole directory looks intact. Only the higher numbers that other nodes remember reveal it. */
     @Test
     void anOlderCopyOfTheWholeDirectoryIsBehindWhatOthersHeard(@TempDir Path elsewhere) throws IOException {
         Volume copied = new Volume(elsewhere);

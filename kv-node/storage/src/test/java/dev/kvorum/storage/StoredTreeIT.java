@@ -61,7 +61,7 @@ class StoredTreeIT {
         }
     }
 
-    /** A check that saw a write in the objects and not in the tree would correct that, by a batch of its own. */
+    /** A check that raced with a write would store a false correction, which would show here as a sync. */
     @Test
     void checksBesideWritesFindNothingToCorrect() {
         try (NodeStorage storage = volume.open()) {

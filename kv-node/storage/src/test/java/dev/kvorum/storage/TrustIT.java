@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node learns about its volume from others: its id, that it is not to be believed, how far others are. */
+/** Tests how a volume stores what other nodes report: its node id, that it has lost data, and their commit numbers. */
 class TrustIT {
 
     private static final NodeId ADOPTED = new NodeId(1, 2, 3);
@@ -163,7 +163,7 @@ class TrustIT {
         }
     }
 
-    /** What the verdict tells when files are lost, which are then put back. */
+    /** The node id that an open reports while these files are missing. The files are put back afterwards. */
     private NodeId nodeIdWithout(List<String> lost) throws IOException {
         for (String name : lost) {
             Files.move(file(name), volume.directory().resolve(name));

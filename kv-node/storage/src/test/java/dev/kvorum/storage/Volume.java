@@ -31,12 +31,12 @@ final class Volume {
         show("mount", "1");
     }
 
-    /** A new one, under a kernel just started. */
+    /** A new volume, with a new boot id of the kernel. */
     Volume(Path directory) {
         this(directory, UUID.randomUUID());
     }
 
-    /** The same one as another process of the same kernel sees it. */
+    /** An existing volume, as another process sees it under the same boot id. */
     static Volume ofRunningKernel(Path directory) {
         return new Volume(directory, BootId.read(directory.resolve("boot_id")));
     }
@@ -120,7 +120,7 @@ final class Volume {
         }
     }
 
-    /** Opens the volume, and is cut off right after a step. */
+    /** Opens the volume, and simulates a crash right after the given step. */
     Recovery recoverUntil(Passage.Step last) {
         try {
             return new Opening(config(), cutOffAfter(last)).open();
@@ -129,7 +129,7 @@ final class Volume {
         }
     }
 
-    /** Puts an empty store in the place of one that cannot be believed. */
+    /** Replaces a store that has lost data by an empty one. */
     Recovery renew(Recovery verdict) {
         return renewBy(new Opening(config()), verdict);
     }

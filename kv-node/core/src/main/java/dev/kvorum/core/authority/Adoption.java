@@ -64,7 +64,10 @@ final class Adoption {
         rebuilt.put(shard, epoch);
     }
 
-    /** The report of the shards that this node has rebuilt and that still lack it; null when there are none. */
+    /**
+     * The command that reports the shards which this node has rebuilt but is still listed as incomplete for; null if
+     * there are none.
+     */
     @Nullable
     Rebuilt reportRebuilt(AuthorityState durable, NodeId self, VolumeId volume) {
         rebuilt.entrySet().removeIf(each -> {

@@ -125,7 +125,7 @@ public record AuthorityState(
         return Feature.upTo(featureLevel);
     }
 
-    /** The shards of which some replica may still act by an earlier entry. */
+    /** The shards whose barrier has not passed: some replica may still be working under an earlier epoch. */
     public SortedSet<Integer> unsettled() {
         TreeSet<Integer> unsettled = new TreeSet<>();
         for (ShardState shard : shards) {

@@ -14,7 +14,7 @@ final class FeatureLevels {
     /** The highest level that this build knows. */
     static final int KNOWN = 4;
 
-    /** The level from which on nodes know {@link Command.Rebuilt}. */
+    /** The first feature level at which nodes know {@link Command.Rebuilt}. */
     static final int REBUILDS = 2;
 
     static final int WAY_BACK_MS = 3_600_000;

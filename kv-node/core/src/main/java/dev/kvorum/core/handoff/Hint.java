@@ -9,11 +9,12 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 
 /**
- * A write that this node keeps for a replica. As a note, its name is: kind, lane, replica, time, process, number. So
- * the hints for one replica lie together, the oldest first. The content is the key and the object.
+ * A write that this node keeps on its disk for a replica that has missed it. It is stored as a {@link Note} whose name
+ * consists of kind, lane, replica, time, session and a serial number. So the hints for one replica are adjacent, the
+ * oldest first.
  *
- * @param session of the process that wrote the hint
- * @param object absent if this node is a replica itself, and sends what it has at the time
+ * @param session identifies the process that wrote the hint
+ * @param object absent if this node is a replica of the key too; it then delivers its own current object
  */
 record Hint(NodeId replica, long createdMs, long session, Key key, KvObject object) {
     static Note.Range rangeOf(Lane lane) {

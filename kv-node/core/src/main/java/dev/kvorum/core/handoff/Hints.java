@@ -22,15 +22,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hinted handoff: keeps on the disk the writes that a replica has missed, until its {@link Mailbox} has handed them
- * over. As a fallback, this node keeps whole objects. As the home, it notes the keys of writes that neither the replica
- * nor a fallback has acknowledged. Hints are bounded in bytes and age; anti-entropy finds what was dropped.
+ * Hinted handoff: keeps on the disk the writes that a replica has missed, until a {@link Mailbox} has delivered them.
+ * For a shard of which this node is no replica, a hint contains the whole object. For a write that this node
+ * coordinated, it contains only the key. Hints are limited in bytes and age; anti-entropy repairs the keys of dropped
+ * ones.
  */
 public final class Hints {
-    /** How long a replica or its fallback may take to acknowledge a write before it counts as missing there. */
+    /** How long the coordinator waits for a late acknowledgement of a write before it stores a hint for the replica. */
     public static final int PATIENCE_MS = 1_000;
 
-    /** A hint on its way to the disk. If another node asked for it, that one waits for an answer with this id. */
+    /**
+     * A hint that is being written to the disk. If another node asked for it, the answer must carry {@code askerId}.
+     */
     private record Writing(Hint hint, NodeId asker, long askerId) {}
 
     private final Surroundings here;
@@ -40,7 +43,7 @@ public final class Hints {
     private final TreeMap<NodeId, Mailbox> mailboxes = new TreeMap<>();
     private final LongMap<Writing> writing = new LongMap<>();
 
-    /** The hints of earlier processes that are not counted yet; null when all are. */
+    /** After a start, the hints on the disk are counted page by page. This range is left; null when done. */
     private Note.@Nullable Range uncounted;
 
     private long countingId;
@@ -54,12 +57,12 @@ public final class Hints {
         this.uncounted = Hint.rangeOf(lane);
     }
 
-    /** How many hints there were at the last tick. For any thread. */
+    /** The number of hints at the last tick. May be called from any thread. */
     public int size() {
         return count;
     }
 
-    /** How large they were. For any thread. */
+    /** The total size of the hints at the last tick. May be called from any thread. */
     public long bytes() {
         return bytes;
     }
@@ -69,7 +72,10 @@ public final class Hints {
         return late.isEmpty() && !writing.anyUpTo(Long.MAX_VALUE, one -> one.asker.equals(here.self));
     }
 
-    /** Called when the clients of a write have their answers. Waits a little longer for those who may still answer. */
+    /**
+     * Called when a write has been answered. Each replica that is not in {@code served} gets a hint, unless it or its
+     * fallback still acknowledges the write within {@link #PATIENCE_MS}.
+     */
     public void onAnswered(long id, Key key, List<NodeId> served) {
         int shard = here.shardOf(key);
         List<NodeId> missing = new ArrayList<>(2);
@@ -95,7 +101,10 @@ public final class Hints {
         }
     }
 
-    /** If the hint cannot be kept, the home gets no answer, and notes the key itself. */
+    /**
+     * Stores a hint at the request of a write's coordinator. If that fails, this node does not answer, and the
+     * coordinator stores a hint itself.
+     */
     public void onKeepHint(NodeId home, KeepHint asked) {
         if (here.serves()) {
             keep(new Writing(
@@ -212,7 +221,7 @@ public final class Hints {
         }
     }
 
-    /** The present object of a key that the replica lacks is there, and durable. */
+    /** Called with the durable local object that was looked up to deliver a hint which contains only the key. */
     public void onSeen(Look.ForHint look, KvObject object) {
         Mailbox mailbox = mailboxes.get(look.replica());
         if (mailbox != null) {

@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Writes whose clients have their answers, while some live replica has not acknowledged them yet. */
+/** Writes that were answered to their clients, but that some replica or its fallback may still acknowledge. */
 final class LateWrites {
     private record Late(long id, Key key, List<NodeId> missing, long untilMs) {}
 
@@ -32,8 +32,8 @@ final class LateWrites {
     }
 
     /**
-     * Lets go of acknowledged writes before their time. There is one for each write, and the collector would copy them
-     * all.
+     * Reports the replicas whose acknowledgements are overdue. Acknowledged writes are dropped before their deadline,
+     * or the garbage collector would have to copy a record for every recent write.
      */
     void onTick(long nowMs, BiConsumer<NodeId, Key> missed) {
         while (!inOrder.isEmpty() && (inOrder.element().missing.isEmpty() || inOrder.element().untilMs <= nowMs)) {

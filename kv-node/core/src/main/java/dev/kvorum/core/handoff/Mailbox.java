@@ -29,8 +29,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Hands over the hints for one replica: reads a page of them from the disk, sends them, and deletes those that were
- * acknowledged. The others stay for the next pass. While the replica is away, it only deletes hints that are too old.
+ * Delivers the hints for one replica: reads a page of them from the disk, sends them, and deletes those that were
+ * acknowledged. The others are sent again later. While the replica is away, it only deletes hints that are too old.
  */
 final class Mailbox {
     private static final int ANSWER_MS = 3_000;
@@ -49,10 +49,10 @@ final class Mailbox {
     private final NodeId replica;
     private final Note.Range all;
 
-    /** Keys that need no further hint, because one without an object waits on the disk. */
+    /** Keys that already have a key-only hint on the disk. It delivers the newest object, so one is enough. */
     private final Set<Key> noted = new HashSet<>();
 
-    /** Shards of which hints were dropped, until the replica is told. */
+    /** Shards for which hints were dropped. The replica is told when it is back, and repairs them first. */
     private final BitSet dirty = new BitSet();
 
     private final TreeMap<Long, Note> sent = new TreeMap<>();
@@ -65,7 +65,7 @@ final class Mailbox {
     private long oldestExpiresMs;
     private long pageBytes;
 
-    /** Whether the pass has found a hint, or one was written since it began. */
+    /** False once a read has found no hints for the replica on the disk, until another one is written. */
     private boolean mayHaveMore = true;
 
     private int writing;
@@ -84,7 +84,7 @@ final class Mailbox {
         return phase == Phase.RESTING && !mayHaveMore && writing == 0 && dirty.isEmpty();
     }
 
-    /** Whether this key needs a hint. If so, it needs no second one until hints are handed over. */
+    /** Returns false if this key is known to have an undelivered hint. Otherwise remembers that it gets one now. */
     boolean needsHint(Key key) {
         if (noted.size() >= MOST_NOTED) {
             noted.clear();
@@ -113,7 +113,10 @@ final class Mailbox {
         here.trace(Event.HINT_DROPPED, here.shardOf(key));
     }
 
-    /** The hints of a node that is no replica any more go at once, or a lost node would use up the space. */
+    /**
+     * Makes the next tick check the hints. Those for a node that is no replica any more are deleted, to free their
+     * space.
+     */
     void onRingChanged() {
         oldestExpiresMs = 0;
     }
@@ -189,7 +192,7 @@ final class Mailbox {
         Hint hint = Hint.of(note);
         Row row = here.table().row(here.shardOf(hint.key()));
         if (!row.entry().isReplica(replica)) {
-            done.add(note); // whoever has its place copies the whole shard
+            done.add(note); // its successor in the replica set copies the whole shard
         } else if (here.wallMs() >= expiresMs(hint)) {
             onDropped(hint.key());
             done.add(note);

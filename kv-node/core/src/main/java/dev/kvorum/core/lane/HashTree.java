@@ -21,7 +21,7 @@ public final class HashTree {
     private final long[] leaves = new long[Slots.COUNT];
     private final long[] branches = new long[Slots.COUNT / BRANCH_SLOTS];
 
-    /** The share of one object in the hash of its slot. An absent object has none. */
+    /** The hash that one object contributes to its slot by XOR; 0 for an absent object. */
     public static long hashOf(Key key, KvObject object) {
         return hashOf(hashOf(key), object);
     }

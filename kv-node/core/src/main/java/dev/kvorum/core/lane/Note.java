@@ -3,8 +3,9 @@ package dev.kvorum.core.lane;
 import java.util.Arrays;
 
 /**
- * A small record that a machine keeps on its node's disk beside the objects: a hint, or the horizon of a shard. Notes
- * are sorted by name, as unsigned bytes. The first byte of the name says which kind it is.
+ * A small record that a machine keeps on its node's disk beside the objects: a hint, or the time up to which a shard's
+ * tombstones may be removed (its horizon). Notes are sorted by name, as unsigned bytes. The first byte of the name says
+ * which kind it is.
  *
  * @param content empty to delete the note
  */

@@ -30,7 +30,7 @@ final class RepairCodec {
     private static final int FETCH_REQUEST = 17;
     private static final int FETCH_ANSWER = 18;
 
-    /** Builds that remove nothing do not know this kind. They cannot be in a cluster that has a horizon. */
+    /** Sent only once removal of tombstones has begun, so older builds, which cannot decode it, never get it. */
     private static final int FETCH_ANSWER_WITH_HORIZON = 19;
 
     /** The fewest bytes that a stored object takes on the wire: bucket, key length, key, object length. */

@@ -3,9 +3,9 @@ package dev.kvorum.core.lane;
 /**
  * The limits of what a node does in the background, for all its lanes together.
  *
- * @param bytesPerSecond the most that it copies, compares, checks and hands over
- * @param hintBytes the most that it keeps for replicas that are away
- * @param hintMs for how long it keeps that
+ * @param bytesPerSecond the highest rate of all repair work: copies, anti-entropy, checks and hints
+ * @param hintBytes the most disk space for hints, the writes that it keeps for replicas that are away
+ * @param hintMs the age at which a hint is dropped
  * @param removeAfterMs how long a deleted or expired key stays on the disk at least
  */
 public record RepairLimits(long bytesPerSecond, long hintBytes, long hintMs, long removeAfterMs) {

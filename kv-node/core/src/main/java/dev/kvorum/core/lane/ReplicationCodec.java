@@ -40,14 +40,14 @@ public final class ReplicationCodec {
     private static final int READ_REPLICA = 5;
     private static final int READ_ANSWER = 6;
     private static final int REFUSED = 7;
-    // 8, 9 and 15 to 19 are in RepairCodec, those from 20 on in UpkeepCodec.
+    // Message kinds 8, 9 and 15 to 19 are defined in RepairCodec, those from 20 on in UpkeepCodec.
     private static final int PROBE = 10;
     private static final int PROBE_ANSWER = 11;
     private static final int NOT_HOME = 12;
     private static final int YIELD = 13;
     private static final int YIELDED = 14;
 
-    /** Earlier builds expect a list of nodes here, and wait for each of them. */
+    /** The length of an empty list of nodes, which stays in the encoding because earlier builds expect a list. */
     private static final int NO_NODES = 0;
 
     private ReplicationCodec() {}

@@ -82,18 +82,21 @@ public sealed interface ReplicationInput {
     /** The notes could not be read, or may not have been written. */
     record NotesFailed(long id) implements OfNotes {}
 
-    /** The store's hash tree is to be computed anew from the objects: it is unknown, or a person does not trust it. */
+    /**
+     * Asks for the store's hash tree to be recomputed from the objects, because it is missing or an administrator wants
+     * a full check.
+     */
     record CheckAsked() implements ReplicationInput {}
 
     /**
-     * The node uses a new ring: the first one, one with a higher epoch, or the present one with other buckets or
-     * rows. A ring with an older epoch is ignored. {@link ReplicationEffect.Settled} follows once all work begun
-     * under the previous ring has ended.
+     * The node uses a new ring: the first one, one with a higher epoch, or the present one with other buckets or rows.
+     * A ring with an older epoch is ignored. {@link ReplicationEffect.Settled} follows once all work begun under the
+     * previous ring has ended.
      *
      * @param buckets the settings of all buckets, at the index that {@link dev.kvorum.core.ring.Key#bucket()} refers
      *     to; the list never shrinks
      * @param rows of all shards, by number
-     * @param unsettled shards of which some replica may still act by an earlier entry
+     * @param unsettled shards of which some replica may still be working under an earlier epoch
      * @param features the protocols that all nodes know
      */
     record RingChanged(

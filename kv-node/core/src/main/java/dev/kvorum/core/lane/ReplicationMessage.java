@@ -85,9 +85,9 @@ public sealed interface ReplicationMessage {
     record Yield(long id, long epoch, int shard) implements ReplicationMessage {}
 
     /**
-     * The sender does not act as the home of this shard. With the id of a {@link Yield} that it received, it backs the
-     * node that asked. With the id of its own, it has stopped being the home; everything that it wrote was sent before
-     * this.
+     * The sender does not act as the home of this shard. If the id is that of the receiver's {@link Yield}, the sender
+     * accepts the receiver as the home. If it is that of the sender's own, the sender has stopped being the home, and
+     * has sent all its writes before this.
      */
     record Yielded(long id, int shard) implements ReplicationMessage {}
 
@@ -152,7 +152,9 @@ public sealed interface ReplicationMessage {
             TOO_LARGE,
             /** Too many messages already wait at the replica for a newer ring. */
             OVERLOADED,
-            /** The object has a value that may have been deleted by a tombstone which is removed already. */
+            /**
+             * The object has an unknown value so old that it may have been deleted, and its tombstone removed since.
+             */
             BEFORE_HORIZON,
             /** The replica's clock has not reached the time before which keys are to be removed. */
             CLOCK_BEHIND
@@ -185,13 +187,16 @@ public sealed interface ReplicationMessage {
     /** The messages of hinted handoff. */
     sealed interface Handing extends Upkeep {}
 
-    /** Asks a fallback to keep this object for a replica that is away. */
+    /** Asks a node outside the replica set (a fallback) to keep this object for a replica that is unreachable. */
     record KeepHint(long id, NodeId replica, Key key, KvObject object) implements Handing {}
 
     /** Answer to {@link KeepHint}: the hint is on the disk. */
     record HintKept(long id, NodeId replica) implements Handing {}
 
-    /** A fallback's hint for the receiver. It may be hours old, so only a complete replica takes it. */
+    /**
+     * Delivers a write that a node outside the replica set kept for the receiver. It may be hours old, so a replica
+     * that is still being rebuilt refuses it.
+     */
     record HandOver(WriteReplica write) implements Handing {
         @Override
         public long id() {
@@ -199,16 +204,18 @@ public sealed interface ReplicationMessage {
         }
     }
 
-    /** The sender has given up hints of this shard, so the receiver should compare it at once. */
+    /**
+     * The sender has dropped writes that it kept for the receiver, which should run anti-entropy on this shard at once.
+     */
     record HintsDropped(long id, int shard) implements Handing {}
 
     /** The messages by which the replicas of a shard remove deleted and expired keys. */
     sealed interface Sweeping extends Upkeep {}
 
-    /** Asks a replica for one step of removing these objects, which were dead before {@code horizonMs}. */
+    /** Asks a replica to run one stage of removing keys that were deleted or expired before {@code horizonMs}. */
     record SweepStep(long id, long epoch, int shard, Stage stage, long horizonMs, List<DeadKey> keys)
             implements Sweeping {
-        /** All replicas finish one stage before any begins the next. */
+        /** The stages of removing tombstones. All replicas finish one stage before any begins the next. */
         public enum Stage {
             CONFIRM,
             FENCE,
@@ -251,7 +258,8 @@ public sealed interface ReplicationMessage {
      *
      * @param through the last key that was compared, which is earlier than asked if the part is longer than a page
      *     here; null if the comparison reached the end of the slots
-     * @param horizonMs the sender may have removed keys of the shard that were dead before this time; 0 if it has not
+     * @param horizonMs the sender may have removed keys of the shard that were deleted or expired before this time; 0
+     *     if it has not
      */
     record FetchAnswer(
             long id, List<StoredObject> objects, @Nullable Key through, long horizonMs) implements Comparing {}

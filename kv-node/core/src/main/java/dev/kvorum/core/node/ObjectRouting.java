@@ -55,7 +55,7 @@ final class ObjectRouting implements LocalObjects.Listener {
         switch (look) {
             case Look.ForGather gather -> machine.coordinator.onLookFailed(gather);
             case Look.ForPeer peer -> machine.replica.onLookFailed(peer);
-            case Look.ForHint ignored -> {} // The hint stays for the next pass.
+            case Look.ForHint ignored -> {} // The hint stays on the disk and is tried again later.
             case Look.ForCondition condition -> machine.coordinator.onLookFailed(condition);
         }
     }

@@ -93,7 +93,10 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         messages = new MessageRouting(this);
     }
 
-    /** Takes all notes of the kind {@link Note#HORIZON} that are on the disk. Must be called before the first step. */
+    /**
+     * Loads the stored {@link Note#HORIZON} notes, which say up to when each shard's tombstones may have been removed.
+     * Must be called before the first step.
+     */
     public void restore(List<Note> horizons) {
         horizons.forEach(here.horizons::restore);
     }
@@ -113,12 +116,12 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         return hints;
     }
 
-    /** Why shards are not swept for deleted keys, one entry a shard. Can be called from any thread. */
+    /** For each shard whose tombstones cannot be removed at present, the reason. May be called from any thread. */
     public List<Obstacle> removalObstacles() {
         return removal.obstacles();
     }
 
-    /** Can be called from any thread. */
+    /** How far this lane is with copying and comparing shards. May be called from any thread. */
     public RepairProgress repairProgress() {
         return repair.progress();
     }

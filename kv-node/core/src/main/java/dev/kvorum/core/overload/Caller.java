@@ -19,19 +19,23 @@ public final class Caller {
         this.gate = gate;
     }
 
-    /** Asks for admission of the next command. If this returns false, the client is owed {@link Gate#REFUSAL}. */
+    /** Asks for admission of the next command. If this returns false, answer the client with {@link Gate#REFUSAL}. */
     public boolean admit(long nowMs) {
         return begunBytes > 0 || gate.admits(nowMs);
     }
 
-    /** Whether the next command has to wait. True only while this client has an answer to come: ask again then. */
+    /**
+     * Whether the client's next command has to wait. True only while it has a request in flight, so ask again after the
+     * next answer.
+     */
     public boolean holdsNextCommand() {
         return begunBytes > 0 && gate.holdsBack(begunBytes);
     }
 
     /**
-     * Like {@link #holdsNextCommand}, for the next key of an admitted command. In a long queue a command runs in parts.
-     * Otherwise a flood of such commands would keep the loops busy for so long that the nodes take each other for dead.
+     * Whether the next key of an admitted multi-key command has to wait. While the queue is long, only a sixteenth of
+     * the keys are in flight. Otherwise a flood of such commands would block the event loops until the nodes consider
+     * each other dead.
      */
     public boolean holdsNextKey(int keysInFlight, int keys) {
         return PARTS * keysInFlight >= keys && gate.isLong();
@@ -42,7 +46,7 @@ public final class Caller {
         resize(begunBytes + bytes, reservedBytes);
     }
 
-    /** A request of this size got this answer. */
+    /** Takes an answered request out of the queue; {@code bytes} is the size that was passed to {@link #begin}. */
     public void answered(long nowMs, int bytes, ClientReply reply) {
         if (reply.failure() == null) {
             end(nowMs, bytes);
@@ -51,19 +55,22 @@ public final class Caller {
         }
     }
 
-    /** A request of this size was carried out. */
+    /** Takes a successful request out of the queue, and counts it towards the measured throughput. */
     void end(long nowMs, int bytes) {
         gate.onAnswered(nowMs, bytes);
         resize(begunBytes - bytes, reservedBytes);
     }
 
-    /** A request of this size has failed. It adds nothing to the rate, or quick failures would raise the limit. */
+    /**
+     * Takes a failed request out of the queue. It does not count as throughput, or quick failures would make the gate
+     * admit more.
+     */
     void fail(long nowMs, int bytes) {
         gate.onAnswered(nowMs, 0);
         resize(begunBytes - bytes, reservedBytes);
     }
 
-    /** Sets how many bytes count for the keys of an admitted command whose requests have not begun. */
+    /** Sets the queue space that is reserved for those keys of an admitted command that are not submitted yet. */
     public void reserve(long bytes) {
         resize(begunBytes, bytes);
     }

@@ -6,7 +6,7 @@ package dev.kvorum.core.overload;
  */
 final class Flow {
 
-    /** Admitted requests may always wait this long. A shorter queue would make the batches for the disk too small. */
+    /** The lowest target latency under overload. A shorter queue would make the batches for the disk too small. */
     private static final long LEAST_TARGET_US = 20_000;
 
     private static final long MOST_TARGET_US = 250_000;
@@ -34,8 +34,8 @@ final class Flow {
     }
 
     /**
-     * Takes the mean latency of this window as normal for the cluster's network and disks. The estimate rises slowly,
-     * because the window may be the first of an overload.
+     * Updates the estimate of the normal latency with the mean of the current measuring window. The estimate rises only
+     * slowly, because a slow window may be the start of an overload.
      */
     void learnLatency() {
         if (answeredBytes > 0 && !takesLongerThan(MOST_TARGET_US / 1_000)) {

@@ -14,19 +14,22 @@ import dev.kvorum.core.request.Outcome;
  */
 public final class Gate {
 
-    /** What a request counts beside its key and value, for the objects and messages that it causes. */
+    /** Added to the size of each request's key and value, to account for the objects and messages that it causes. */
     public static final int REQUEST_BYTES = 1_024;
 
     /**
      * Shedding ends after this time at the latest. A few clients that retry at once cause as many refusals as a real
-     * overload, and only an open gate shows the difference.
+     * overload, and only admitting everything again shows the difference.
      */
     public static final int SHEDDING_MS = 8_000;
 
-    /** For this time after shedding, a quarter of the clients and half of the slowness start it again at once. */
+    /**
+     * For this long after load shedding has ended, it restarts at lower thresholds: a quarter of the waiting clients,
+     * and half of the queueing delay.
+     */
     public static final int WARY_MS = 2_000;
 
-    /** The answer to a request that was not admitted. RESP has no field for the time, so the detail repeats it. */
+    /** The answer to a request that was not admitted. RESP has no field for the retry delay, so the text repeats it. */
     public static final Failed REFUSAL =
             new Failed(ErrorCode.OVERLOADED, Outcome.NOT_APPLIED, "too many requests wait; retry after 200 ms", 200);
 
@@ -35,10 +38,13 @@ public final class Gate {
     /** A queue is slow if it needs this long to empty: half of a request's default timeout. */
     private static final int SLOW_MS = 1_000;
 
-    /** For how many windows a queue may be slow. They last longer than requests wait for a node that has failed. */
+    /**
+     * For how many measuring windows in a row the queue must be slow before load is shed. That is longer than requests
+     * wait for a failed node, so one failure does not count as overload.
+     */
     private static final int PATIENCE_WINDOWS = 30;
 
-    /** Shedding ends early if less than a tenth of the clients were refused in this many windows. */
+    /** Shedding ends early if less than a tenth of the clients were refused in this many measuring windows. */
     private static final int REVIEW_WINDOWS = 10;
 
     private final GateConfig config;
@@ -86,14 +92,14 @@ public final class Gate {
         return nowMs < sheddingUntilMs;
     }
 
-    /** The size of the queue from which on clients can be refused. */
+    /** The queue size at which new clients may be refused; it is lower while load is shed. */
     public long limitBytes(long nowMs) {
         return isShedding(nowMs)
                 ? Math.clamp(flow.targetBytes(), config.leastBytes(), config.pipelineBytes())
                 : config.queueBytes();
     }
 
-    /** Decides about a client that waits for nothing yet. */
+    /** Whether to admit a client that has no request in flight. Starts shedding load if the loop is overloaded. */
     boolean admits(long nowMs) {
         advance(nowMs);
         if (!isShedding(clockMs) && isOverloaded()) {
@@ -122,7 +128,7 @@ public final class Gate {
         return clients > config.clients() && queuedBytes() >= config.pipelineBytes();
     }
 
-    /** The bytes of one client have changed. */
+    /** Records that one client's share of the queue has changed. A client counts as waiting while it has one. */
     void resize(long fromBytes, long toBytes) {
         flow.add(toBytes - fromBytes);
         if (fromBytes == 0 && toBytes > 0) {
@@ -153,7 +159,10 @@ public final class Gate {
         return clockMs < sheddingUntilMs + WARY_MS;
     }
 
-    /** A pause of the loop counts as one window, however long it was, so it cannot start shedding by itself. */
+    /**
+     * Advances the clock, and ends the measuring window if it is over. A pause of the event loop counts as one window,
+     * however long it was, so it cannot start load shedding by itself.
+     */
     private void advance(long nowMs) {
         if (nowMs > clockMs) {
             flow.pass(nowMs - clockMs);

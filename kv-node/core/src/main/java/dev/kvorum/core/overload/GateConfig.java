@@ -14,12 +14,15 @@ public record GateConfig(int clients, long queueBytes) {
         }
     }
 
-    /** From this size of the queue on pipelines have to wait, so that they leave the rest to other clients. */
+    /** The queue size at which pipelining clients have to wait, so that the rest stays free for other clients. */
     long pipelineBytes() {
         return queueBytes / 4;
     }
 
-    /** The lowest limit during shedding. Without it, a loop that answered nothing for a moment would admit nothing. */
+    /**
+     * The lowest queue limit while load is shed. Without it, an event loop that answered nothing for a moment would
+     * admit nothing.
+     */
     long leastBytes() {
         return queueBytes / 512;
     }

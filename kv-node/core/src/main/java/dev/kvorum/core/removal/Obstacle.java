@@ -6,9 +6,9 @@ public enum Obstacle {
     FEATURE_LEVEL,
     /** A replica is being rebuilt, or is lost. */
     REPLICA_INCOMPLETE,
-    /** A replica cannot be reached, or does not vote. */
+    /** A replica cannot be reached, or does not answer reads at present. */
     REPLICA_AWAY,
-    /** The clock of a replica is behind by more than the time for which dead keys stay. */
+    /** The clock of a replica is behind by more than {@code removeAfterMs}, so it considers the keys too young. */
     CLOCK_BEHIND,
     /** A replica refused the last attempt, for example with a full disk, or did not answer. */
     ATTEMPT_FAILED

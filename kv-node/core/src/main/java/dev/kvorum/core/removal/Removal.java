@@ -25,16 +25,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the shards of one lane are swept, one at a time. A shard is read only if a key of it may have been dead
- * for long enough. This node knows that from its last sweep and the writes since; after a start it reads each shard
- * once.
+ * Schedules the sweeps that remove deleted and expired keys from the shards of one lane, one shard at a time. A shard
+ * is scanned only if it may have a tombstone that is old enough. This node knows that from its last sweep and the
+ * writes since; after a start it scans each shard once.
  */
 public final class Removal {
     private static final int LOOK_EVERY_MS = 250;
     private static final int FIRST_PATIENCE_MS = 5_000;
     private static final int MOST_PATIENCE_MS = 1_200_000;
 
-    /** A shard rests a millisecond for so many bytes that its sweep read: half a minute for each megabyte. */
+    /** Spaces out the sweeps of large shards: the next one waits half a minute for each megabyte that the last read. */
     private static final int BYTES_PER_REST_MS = 32;
 
     private static final class Shard {
@@ -66,7 +66,9 @@ public final class Removal {
         this.steps = new Steps(here, objects, settling, fetching, this::answer);
     }
 
-    /** One entry for each shard that this node would sweep, but cannot. For any thread. */
+    /**
+     * For each shard whose tombstones this node should remove but cannot, the reason. May be called from any thread.
+     */
     public List<Obstacle> obstacles() {
         return obstacles;
     }
@@ -97,7 +99,7 @@ public final class Removal {
         }
     }
 
-    /** Of the shards that are due, begins the one that has waited longest. */
+    /** Starts a sweep of the shard that has been due longest, and records why other shards cannot be swept. */
     private void look() {
         long horizonMs = here.wallMs() - removeAfterMs();
         List<Obstacle> found = new ArrayList<>();
@@ -151,7 +153,7 @@ public final class Removal {
         } else if (obstacle(running.shard) != null) {
             end(running, 0);
         } else if (running.questionId != 0 && here.nowMs() - running.askedMs > shard.patienceMs) {
-            // The answer may be lost. But a replica may also need that long to catch up, each time.
+            // Double the timeout: a replica that needs longer to catch up would otherwise fail every sweep.
             shard.patienceMs = Math.min(MOST_PATIENCE_MS, 2 * shard.patienceMs);
             fail(running.questionId, Obstacle.ATTEMPT_FAILED);
         } else {
@@ -174,7 +176,7 @@ public final class Removal {
         }
     }
 
-    /** What the former replicas have confirmed says nothing about the new ones. */
+    /** Aborts the sweep of a shard whose replicas have changed, because new ones have not confirmed its tombstones. */
     public void onEntryChanged(int shard) {
         if (sweep != null && sweep.shard == shard) {
             end(sweep, 0);

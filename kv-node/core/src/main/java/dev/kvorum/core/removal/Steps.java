@@ -22,17 +22,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each replica does for a {@link Sweep}. After each stage it waits until the requests in progress have ended.
+ * A replica's side of a {@link Sweep}, which removes tombstones older than a given time, the horizon. There are three
+ * stages. The replica reports each as done only when the requests then in progress have ended.
  *
  * <ol>
- *   <li>Confirm: it says which of the dead objects it holds durably. Its new writes are later than the coming horizon.
- *   <li>Fence: no disk has the deleted values any more, but messages and hints may. The replica fetches what it has
- *       missed, and then raises its horizon, so that it refuses them.
- *   <li>Remove: it deletes the objects that have not changed since.
+ *   <li>Confirm: it reports which of the tombstones it holds durably. From now on it gives new writes timestamps after
+ *       the horizon.
+ *   <li>Fence: no replica has the deleted values any more, but late messages and hints may. The replica fetches the
+ *       writes that it has missed, and from then on refuses unknown values from before the horizon.
+ *   <li>Remove: it deletes the tombstones of keys that were not written again.
  * </ol>
  */
 public final class Steps {
-    /** Takes the answer to a step, for the replica that leads the sweep. */
+    /** Delivers this replica's answer to the replica that leads the sweep, which may be this node. */
     interface Answers {
         void answer(NodeId leader, ReplicationMessage answer);
     }

@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pass over a shard, led by its first replica. It reads the shard until it has a batch of dead keys, takes all
- * replicas through the stages of {@link Steps} with it, and reads on.
+ * Removes the deleted and expired keys of one shard; runs on the shard's first replica. It scans until it has a batch
+ * of such keys, leads all replicas through the stages of {@link Steps} for that batch, and scans on.
  */
 final class Sweep {
     private static final int BATCH_KEYS = 1_024;
@@ -34,16 +34,19 @@ final class Sweep {
     private @Nullable Key after;
     private boolean isRead;
 
-    /** Reading begins when this has ended, or it would miss a tombstone that is on its way to the disk. */
+    /**
+     * The work in progress when the sweep began. The scan waits for it, or it could miss a tombstone that is still
+     * being written.
+     */
     private final Settling.Round earlierWork;
 
-    /** The scan or step whose answers are awaited; 0 if there is none. */
+    /** The id of the scan or {@link SweepStep} whose answers are awaited; 0 if there is none. */
     long questionId;
 
     long askedMs;
     long readBytes;
 
-    /** From when on the first of the keys that stay is dead. */
+    /** The earliest time of deletion or expiry among the keys that this sweep leaves. It schedules the next sweep. */
     long nextDeathMs = Long.MAX_VALUE;
 
     Sweep(Surroundings here, Steps own, Settling settling, int shard, long horizonMs) {

@@ -1,7 +1,6 @@
 /**
- * Removes deleted and expired keys from the disks, once every replica provably holds their tombstones. No time-out
- * stands in for that proof, so nothing comes back however long a replica was away. See {@code
- * docs/internals/removal.md}.
+ * Removes deleted and expired keys from the disks, once every replica provably holds their tombstones. This wait has no
+ * timeout, so a deleted value cannot come back, however long a replica was away. See {@code docs/internals/removal.md}.
  */
 @NullMarked
 package dev.kvorum.core.removal;

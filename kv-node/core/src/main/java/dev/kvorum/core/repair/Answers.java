@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Answers other replicas that compare their data with this node's. Keeps nothing from one question to the next. */
+/** Answers other replicas that compare their data with this node's. Keeps no state between their requests. */
 final class Answers {
 
     private record Asked<M>(NodeId from, M request) {}
@@ -34,7 +34,7 @@ final class Answers {
         this.replica = replica;
     }
 
-    /** Needs no fence: hashes only tell the asking node where to look. */
+    /** Answers without checking the sender's epoch: hashes change no data, and only tell it where to look. */
     void onHashRequest(NodeId from, HashRequest request) {
         long id = here.nextId();
         hashes.put(id, new Asked<>(from, request));
@@ -65,7 +65,10 @@ final class Answers {
         }
     }
 
-    /** The two pages can be compared only up to the end of the one that ends first. */
+    /**
+     * Picks from a local page the objects that the asking replica lacks. Its page and the local one may end at
+     * different keys, so the comparison stops at the earlier end.
+     */
     private FetchAnswer answer(FetchRequest request, Scanned page) {
         Key cursor = page.cursor();
         Key through = cursor != null && isUpTo(cursor, request.through()) ? cursor : request.through();

@@ -33,7 +33,7 @@ final class AntiEntropy {
 
     private final Rehashes rehashes;
 
-    /** The nodes that this round has yet to take, each with the shards that it shares with this node. */
+    /** The nodes still to be compared with in this round, each with the shards that it shares with this node. */
     private final TreeMap<NodeId, List<SlotRange>> round = new TreeMap<>();
 
     private final TreeMap<NodeId, Differences> differences = new TreeMap<>();
@@ -82,7 +82,10 @@ final class AntiEntropy {
         }
     }
 
-    /** Fetches all that the other replicas of the shard hold by now, without waiting whether a difference lasts. */
+    /**
+     * Fetches all writes to the shard that other replicas have and this node lacks. Unlike a regular round, it does not
+     * wait to see a difference twice.
+     */
     void catchUp(int shard) {
         List<NodeId> peers = new ArrayList<>(here.table().row(shard).complete());
         if (peers.remove(here.self) && !peers.isEmpty()) {
@@ -119,7 +122,7 @@ final class AntiEntropy {
         descent.compare(ranges);
     }
 
-    /** A round that is due takes turns with urgent shards, so that neither can keep the other waiting for ever. */
+    /** Starts the next comparison. Regular rounds and urgent shards take turns, so that neither starves. */
     private void beginNext() {
         boolean isRoundsTurn = hurried != null && (!round.isEmpty() || here.nowMs() >= nextRoundMs);
         hurried = null;
@@ -153,14 +156,19 @@ final class AntiEntropy {
         }
     }
 
-    /** A node that does not vote is starting, stopping, fenced, or copying its shards anyway. */
+    /**
+     * Whether hashes may be compared with this peer. Nodes that do not vote in reads are left out: they are starting,
+     * stopping, fenced, or copying their shards anyway.
+     */
     private boolean mayCompare(NodeId peer) {
         return here.table().has(Feature.ANTI_ENTROPY)
                 && here.votes()
                 && here.view().isVoting(peer);
     }
 
-    /** The round was planned for the former replicas, so it is given up. */
+    /**
+     * Called when a shard's replicas have changed. Aborts the round of comparisons, which was planned for the old ones.
+     */
     void onEntryChanged(int shard) {
         urgent.remove(shard);
         round.clear();

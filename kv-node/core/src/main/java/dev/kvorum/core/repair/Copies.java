@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies whole shards from other replicas, page by page, and merges them into this node's data. Each shard is copied
  * from as many complete replicas as together hold every acknowledged write. A replica can be copied from even if it is
- * merging itself: only what it holds on its disk counts.
+ * itself recovering unsynced writes: only what it holds on its disk counts.
  *
- * <p>With each question this node sends the hashes of what it has, and gets only the other objects. So the second
+ * <p>With each request this node sends the hashes of what it has, and gets only the other objects. So the second
  * replica sends next to nothing, and a copy that a crash has interrupted costs only reading until it reaches new keys.
  */
 final class Copies {
@@ -52,7 +52,7 @@ final class Copies {
         @Nullable
         Key after;
 
-        /** What the source was asked and has not answered yet. */
+        /** The request for a page that the source replica has not answered yet. */
         @Nullable
         ReplicationMessage question;
 
@@ -111,7 +111,7 @@ final class Copies {
         return missing.containsKey(shard);
     }
 
-    /** Copies this shard from its beginning, once {@link #openStreams} finds time for it. */
+    /** Queues this shard to be copied from its beginning; {@link #openStreams} starts the copy. */
     void add(int shard) {
         if (missing.isEmpty()) {
             lastTickMs = here.nowMs();
@@ -181,8 +181,8 @@ final class Copies {
     }
 
     /**
-     * While clients are served, one page is under way at a time. But a merge is not throttled: after a power failure
-     * of all nodes, no read succeeds until it is over.
+     * Whether the next page may be requested. While clients are served, only one page is in flight. Recovering unsynced
+     * writes is not throttled: after a power failure of all nodes, no read succeeds until it is over.
      */
     private boolean mayAsk() {
         if (here.standing() == Standing.MERGING) {
@@ -221,7 +221,7 @@ final class Copies {
         here.send(stream.source, question);
     }
 
-    /** Takes a page from a node that may not know anti-entropy. */
+    /** Handles a page in the older format without hashes, which is used until all nodes know anti-entropy. */
     void onPage(NodeId from, PageAnswer page) {
         Key through = new Scanned(page.id(), page.objects(), page.end()).cursor();
         onAnswer(from, new FetchAnswer(page.id(), page.objects(), through, 0));
@@ -252,8 +252,8 @@ final class Copies {
     }
 
     /**
-     * Also a horizon of 0 is written. Its sync makes those objects durable that were not sent because this node had
-     * them.
+     * Stores the source's horizon, the time up to which it may have removed tombstones. Even 0 is written: the sync
+     * also makes durable the objects that were not sent because this node already had them.
      */
     private void keepHorizon(Stream stream, long horizonMs) {
         stream.unmerged++;
@@ -281,7 +281,7 @@ final class Copies {
         bytes += received;
     }
 
-    /** Whether this is the second answer to a question that was asked again. */
+    /** Whether this page is a duplicate, which arrives when a request was retried and both tries are answered. */
     private static boolean isRepeated(FetchAnswer page, @Nullable Key after) {
         return after != null && page.through() != null && Key.STORE_ORDER.compare(page.through(), after) <= 0;
     }

@@ -19,7 +19,10 @@ final class Differences {
     private static final int FIRST_WAIT_MS = 10_000;
     private static final int MOST_WAIT_MS = 600_000;
 
-    /** If a fetch changed nothing, the other replica gets this time to fetch its part. Then the hash is doubted. */
+    /**
+     * If a slot still differs this long after a fetch, its hash is recomputed. The delay lets the other replica fetch
+     * first, in case that one is behind.
+     */
     static final int DOUBT_MS = 5_000;
 
     private enum Stage {
@@ -81,7 +84,7 @@ final class Differences {
         difference.waitsSinceMs = nowMs;
     }
 
-    /** Names the slots whose hash may be wrong on this node, each once after each fetch. */
+    /** Reports the slots that a fetch did not make equal, once per fetch. This node's hash of them may be wrong. */
     void doubt(long nowMs, IntConsumer doubted) {
         bySlot.forEach((slot, difference) -> {
             if (difference.stage == Stage.FETCHED && nowMs - difference.waitsSinceMs >= DOUBT_MS) {
@@ -91,7 +94,10 @@ final class Differences {
         });
     }
 
-    /** Adds the slots with lasting differences to the set, and returns the age of the oldest in milliseconds. */
+    /**
+     * Adds to the set the slots that differed in the same way twice in a row. Returns the age of the oldest such
+     * difference in milliseconds.
+     */
     long lasting(long nowMs, BitSet slots) {
         long oldestMs = 0;
         for (var entry : bySlot.entrySet()) {

@@ -6,7 +6,7 @@ import dev.kvorum.core.shard.Surroundings;
 /** One step of anti-entropy with another replica. It waits for one answer at a time, from that node or the store. */
 abstract sealed class Exchange permits Descent, Fetch {
 
-    /** How long an answer may take. A message that is lost with its link gets none. */
+    /** The timeout for an answer. Without it, a request lost on a broken connection would stall anti-entropy. */
     static final int PATIENCE_MS = 10_000;
 
     final Surroundings here;
@@ -21,7 +21,7 @@ abstract sealed class Exchange permits Descent, Fetch {
         this.peer = peer;
     }
 
-    /** Returns the id for the next question. Late or repeated answers to earlier ones are ignored from now on. */
+    /** Returns the id for the next request. Late or repeated answers to earlier ones are ignored from now on. */
     final long nextQuestion() {
         id = here.nextId();
         askedMs = here.nowMs();

@@ -48,7 +48,7 @@ final class Fetch extends Exchange {
         this.work = work;
     }
 
-    /** Begins the next page, unless one is under way or the throttle is closed. */
+    /** Starts to compare the next page, unless one is in flight or the rate limit demands a pause. */
     void goOn() {
         if (waits() || isDone() || !here.throttle.isOpen(here.nowMs())) {
             return;

@@ -19,8 +19,8 @@ import java.util.TreeMap;
  *       shards of which it is a complete replica, and votes in reads only after that.
  *   <li><b>Rebuild.</b> On a new volume everything is missing. The node copies the shards of which it is an incomplete
  *       replica. When it has one, it reports that, and the authority makes its replica complete. It begins a shard only
- *       when no replica acts by an earlier entry of the ring any more. Otherwise a write that was still being
- *       acknowledged by the lost volume could be missing in the copy.
+ *       when no replica works under an earlier epoch any more. Otherwise a write that was still being acknowledged by
+ *       the lost volume could be missing in the copy.
  * </ul>
  */
 public final class Pulls {
@@ -34,7 +34,10 @@ public final class Pulls {
 
     private boolean merging;
 
-    /** Whether this lane has finished the merge. It must not start again while the node waits for its other lanes. */
+    /**
+     * Whether this lane has recovered the unsynced writes that it may have lost. It must not start again while the node
+     * waits for its other lanes.
+     */
     private boolean merged;
 
     Pulls(Surroundings here, LocalObjects objects, Lane lane) {
@@ -54,7 +57,7 @@ public final class Pulls {
             merging = false;
             copies.clear();
         }
-        // Also a node that merges rebuilds. Else two such nodes could each wait for the other to become complete.
+        // Rebuild even while recovering unsynced writes, or two such nodes could wait for each other for ever.
         if (here.coordinates() && here.hasRing()) {
             here.table().lacking().forEach(this::expectRebuild);
         } else if (!merging) {
@@ -88,7 +91,7 @@ public final class Pulls {
         if (here.table().copySources(shard) > 0) {
             copies.add(shard);
         } else {
-            // Nobody has anything of this shard any more, and a person has accepted that.
+            // No replica is left to copy from, and a person has accepted the loss.
             onCopied(shard);
         }
     }

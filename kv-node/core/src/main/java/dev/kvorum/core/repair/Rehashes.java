@@ -8,10 +8,10 @@ import dev.kvorum.core.shard.Throttle;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/** Has the store compute the hashes of slots anew from their objects, a few slots at a time. */
+/** Makes the store recompute the hashes of slots from their objects, a few slots at a time. */
 final class Rehashes {
 
-    /** About so much is read at a time. How many slots that is, is learnt from the last read. */
+    /** The bytes to read at a time. The number of slots that this takes is estimated from the previous read. */
     private static final int PIECE_BYTES = 1 << 20;
 
     private static final int MOST_SLOTS = 64;

@@ -47,7 +47,7 @@ public final class Repair implements Fetching {
         return pulls;
     }
 
-    /** For any thread; a quarter of a second old at most. */
+    /** The progress of this lane's repair work, at most 250 ms old. May be called from any thread. */
     public RepairProgress progress() {
         return progress;
     }
@@ -141,7 +141,7 @@ public final class Repair implements Fetching {
         antiEntropy.onMerged(id);
     }
 
-    /** Called when another replica refused a question, or the store failed. Ids of other work are ignored. */
+    /** Called when another replica refused a request, or the store failed. Ids of other work are ignored. */
     public void onFailed(long id) {
         answers.onScanFailed(id);
         rehashes.onFailed(id);

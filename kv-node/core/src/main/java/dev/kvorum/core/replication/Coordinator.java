@@ -108,7 +108,10 @@ public final class Coordinator implements Settling.Requests {
         gathers.onAnswer(from, answer);
     }
 
-    /** A new backer is sent the writes in progress again, because what it acknowledged before may not have counted. */
+    /**
+     * Called when a replica has accepted this node as the home. Sends it the writes in progress again, because its
+     * earlier acknowledgements may not have counted.
+     */
     public void onBacked(Claim claim, NodeId backer) {
         for (ClientOperation operation : operations.inOrder()) {
             if (operation instanceof WriteOperation write

@@ -30,7 +30,10 @@ final class Fallbacks {
         this.here = here;
     }
 
-    /** Called when the write is sent, and when other nodes have become reachable or unreachable. */
+    /**
+     * Sends the write to a fallback node for each replica that is away. Called when the write is replicated, and again
+     * when the reachable nodes change.
+     */
     void send(WriteOperation lead) {
         List<StandIn> former = lead.standIns;
         lead.standIns = choose(lead);
@@ -41,7 +44,10 @@ final class Fallbacks {
         }
     }
 
-    /** Those that were asked already, and one for each further replica that is away. No node stands in for two. */
+    /**
+     * The fallbacks of this write: those already asked, and a new one for each other replica that is away. No node is
+     * the fallback of two replicas.
+     */
     private List<StandIn> choose(WriteOperation write) {
         if (here.ring().nodes().size() == here.ring().factor()) {
             return write.standIns;
@@ -80,7 +86,10 @@ final class Fallbacks {
         return served;
     }
 
-    /** A write that depends on the present value is never sloppy: two homes could both succeed with it. */
+    /**
+     * Whether hints may count towards W for this write. Never if it depends on the present value, as an increment does:
+     * two coordinators could each reach W with different nodes.
+     */
     boolean isSloppy(WriteOperation write) {
         return here.table().isSloppy(write.key())
                 && Mutations.isUnconditional(write.operation)
@@ -88,13 +97,14 @@ final class Fallbacks {
                         < write.levels().write();
     }
 
-    /** These replicas, and the fallbacks that would count for the others. */
+    /** The given replicas, plus the reachable fallback nodes whose hints would count towards W for this write. */
     List<NodeId> withReachable(List<NodeId> replicas, WriteOperation write) {
         return isSloppy(write) ? with(replicas, choose(write).stream()) : replicas;
     }
 
     /**
-     * These replicas, and the fallbacks that count for the others. One replica must hold the write: hints are dropped.
+     * The given replicas, plus the fallback nodes whose stored hints count towards W. At least one real replica must
+     * hold the write, because hints may be dropped.
      */
     List<NodeId> withKept(List<NodeId> replicas, WriteOperation write) {
         boolean counts =

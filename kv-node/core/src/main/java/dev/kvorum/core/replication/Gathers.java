@@ -179,15 +179,18 @@ final class Gathers {
         }
     }
 
-    /** Whether a replica is left that can be asked once it backs this home. The timer of the hedge looks again. */
+    /**
+     * Whether some replica cannot be read yet only because it has not accepted this node as the home. The hedge timer
+     * checks again.
+     */
     private boolean awaitsBackers(Gather gather) {
         return voters(gather.shard).stream().anyMatch(replica -> mayAsk(gather, replica));
     }
 
     /**
      * Whether a new home must not rely on this replica for a write that depends on the present value. A replica that
-     * still backs the former home may acknowledge an increment of that home after it has answered this one. Of three
-     * replicas, only the former home itself can be such a one, and it knows its own writes.
+     * still backs the former home may acknowledge an increment of that home after it has answered this one. With three
+     * replicas that can only be the former home itself, whose answer includes its own writes.
      */
     private boolean mayBackAnother(Gather gather, NodeId replica) {
         if (!(gather.owner instanceof WriteOperation write) || write.tenure == null) {

@@ -63,7 +63,8 @@ final class Mutations {
 
     Result apply(WriteOperation write) {
         if (here.remainingMs(write.deadlineMs) == 0) {
-            // The timer may be late. The client may have given up and written again, and must not be overtaken.
+            // The deadline's timer may fire late. By now the client may have sent a newer write, which this one must
+            // not replace.
             return refused(ErrorCode.TIMEOUT, "the deadline passed before the write's turn");
         }
         long shownHlc = write.request.contextHlc();

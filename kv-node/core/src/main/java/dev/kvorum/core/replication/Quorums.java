@@ -31,7 +31,7 @@ final class Quorums {
         return isStrict(row, reachable, asked) || isSloppy(reachable, fallbacks.withReachable(reachable, write), asked);
     }
 
-    /** What to tell the client of a write that was sent; null while too few nodes hold it. */
+    /** The replica and zone counts to report to the client of a write; null while too few nodes hold it. */
     @Nullable
     Achieved achieved(WriteOperation write) {
         WriteOperation lead = write.lead;

@@ -20,8 +20,8 @@ final class ReadOperation extends ClientOperation {
     KvObject merged = KvObject.ABSENT;
 
     /**
-     * Whether all that the client has seen is from before the shard's horizon. This node then has those writes, or has
-     * removed them. No replica may cover the context any more, so the read does not look for one.
+     * Whether the client's context is so old that its writes may have been deleted and their tombstones removed.
+     * Possibly no replica covers it any more, so the read does not wait for one that does.
      */
     boolean isContextOld;
 

@@ -84,8 +84,8 @@ final class Requests {
     }
 
     /**
-     * Whether a home that began without backers would send this write to silent replicas. It could not be acknowledged,
-     * but would stay on this disk, and might later count as newer than the increments of the true home.
+     * Whether this write must wait because no majority has accepted this node as the home. It could not be
+     * acknowledged, but would stay on this disk, and might later count as newer than the increments of the true home.
      */
     private boolean lacksBackers(WriteOperation write, Claim tenure) {
 

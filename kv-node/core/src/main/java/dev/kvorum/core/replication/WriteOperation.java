@@ -63,7 +63,10 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
      */
     boolean hasTakenOver;
 
-    /** Whether a sloppy write goes on although too few replicas can be read. What it misses becomes a sibling. */
+    /**
+     * Whether this write to a sloppy bucket proceeds although too few replicas could be read first. Values that it has
+     * not seen stay as siblings.
+     */
     boolean readsTooFew;
 
     // ---- state of the whole group, kept in its first write
@@ -89,8 +92,8 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     int open = 1;
 
     /**
-     * Whether the result of the group depends on the value that it replaced. If so, only acknowledgements of replicas
-     * count that back this node as the home.
+     * Whether the result of these writes depends on the value that they replaced. If so, an acknowledgement counts only
+     * if its replica accepts this node as the home.
      */
     boolean isDependent;
 

@@ -140,7 +140,7 @@ final class Writes {
         objects.finish(first.key());
     }
 
-    /** Applies the group and replicates its result. */
+    /** Applies the writes that wait for one key together, and replicates the resulting object. */
     private void applyGroup(WriteOperation first) {
         WriteOperation lead = apply(first, null);
         WriteOperation last = first;
@@ -246,8 +246,8 @@ final class Writes {
     }
 
     /**
-     * The next write of the key may not find this one, neither here nor on the replicas to which it is on its way. If
-     * these could still acknowledge an increment, two clients would get one number.
+     * Called when the local disk has refused a write. One that depends on the present value ends as {@code unknown}.
+     * The next increment may not see it, so two clients could otherwise get the same number.
      */
     void onSelfNotStored(WriteOperation lead) {
         for (WriteOperation write = lead; lead.isDependent && write != null; write = write.next) {

@@ -12,7 +12,9 @@ import dev.kvorum.core.wire.WireWriter;
  * @param sloppy whether a write that a fallback node keeps for a missing replica counts towards W
  */
 public record BucketSettings(String name, Mode mode, Conflict conflict, Level read, Level write, boolean sloppy) {
-    /** Stands for the mode in the binary form, so that other buckets keep the bytes that older builds read. */
+    /**
+     * Encoded in place of the mode of a sloppy bucket. A new field would make all buckets unreadable for older builds.
+     */
     private static final String SLOPPY_QUORUM = "sloppy quorum";
 
     /** How the replicas of a shard agree on a value. */

@@ -71,7 +71,7 @@ public record Row(ShardEntry entry, List<NodeId> complete, Loss loss, List<List<
                 : complete.stream().filter(sets.getFirst()::contains).toList();
     }
 
-    /** Whether these replicas are W of each set. */
+    /** Whether these nodes include W replicas; while the shard moves, W of both the old and the new replica set. */
     public boolean isEnoughToWrite(List<NodeId> holders, int write) {
         if (sets.size() == 1) {
             return holders.size() >= write;
@@ -80,7 +80,7 @@ public record Row(ShardEntry entry, List<NodeId> complete, Loss loss, List<List<
                 .allMatch(set -> set.stream().filter(holders::contains).count() >= write);
     }
 
-    /** Whether the chosen replicas are a majority of each set, so that no other home can have one. */
+    /** Whether the chosen replicas are a majority of each replica set, so that no other home can have one. */
     public boolean isEnoughToTakeOver(Predicate<NodeId> chosen) {
         for (List<NodeId> set : sets) {
             int count = 0;

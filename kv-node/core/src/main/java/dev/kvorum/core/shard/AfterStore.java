@@ -21,6 +21,6 @@ public sealed interface AfterStore {
     /** For an object that anti-entropy fetched from another replica: count it as merged. */
     record CountFetched(long fetchId) implements AfterStore {}
 
-    /** For a step of removal: count one key as confirmed or removed. */
+    /** For the removal of tombstones: count one key as confirmed or removed. */
     record CountSwept(long stepId) implements AfterStore {}
 }

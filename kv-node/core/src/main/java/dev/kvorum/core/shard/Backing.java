@@ -9,12 +9,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * As a replica, backs one home of each shard at a time: the one that this node itself considers the home.
+ * A replica's promise to accept only one node at a time as the home of a shard, which is called backing it. The replica
+ * backs the node that it considers the home itself.
  *
  * <p>While a home that this node backs can be reached, no other one is backed, until the first says that it has
- * stopped. If it has been silent, or another node has been the home in this node's view for {@link
- * Claims#MOST_WAIT_MS}, this node tells it that it is not backed any more. Links preserve the order of messages, so the
- * former home hears that before any acknowledgement of this node that the next home may not know of.
+ * stopped. If it has been silent, or another node has been the home in this node's view for
+ * {@link Claims#MOST_WAIT_MS}, this node tells it that it is not backed any more. Links preserve the order of messages,
+ * so the former home hears that before any acknowledgement of this node that the next home may not know of.
  */
 final class Backing {
 
@@ -27,7 +28,9 @@ final class Backing {
         }
     }
 
-    /** A node that wants to be backed, and the other home that it was told of last. */
+    /**
+     * A node's unanswered request to be accepted as the home, and the other home that this replica last named to it.
+     */
     private record Asked(Yield claim, @Nullable NodeId told, long sinceMs, long untilMs) {}
 
     private final Surroundings here;
@@ -35,7 +38,7 @@ final class Backing {
     private final TreeMap<Integer, Backed> backed = new TreeMap<>();
     private final TreeMap<Question, Asked> asked = new TreeMap<>();
 
-    /** When each former home that did not say that it has stopped must have noticed that it was left, by shard. */
+    /** By shard: the time by which a home that was replaced without its consent must have noticed that. */
     private final TreeMap<Integer, Long> stoppedMs = new TreeMap<>();
 
     Backing(Surroundings here, Links links) {
@@ -84,15 +87,15 @@ final class Backing {
     }
 
     /**
-     * From when on no former home makes new writes. A home that cannot hear its backers any more notices that within a
-     * second. An increment that it makes until then is not acknowledged, but stays on its disk. If it were later than
-     * those of the next home, it would count as the newest value once both nodes meet again.
+     * The time after which no former home of the shard writes. A home that cannot hear the other replicas any more
+     * notices that within a second. An increment that it makes until then is not acknowledged, but stays on its disk.
+     * If it were later than those of the next home, it would count as the newest value once both nodes meet again.
      */
     long formerStoppedMs(int shard) {
         return stoppedMs.getOrDefault(shard, 0L);
     }
 
-    /** Answers the questions that can be answered by now. */
+    /** Answers the waiting requests of nodes that want to be the home, where that can be decided by now. */
     void answer() {
         if (asked.isEmpty()) {
             return;
@@ -122,7 +125,7 @@ final class Backing {
     }
 
     /**
-     * Backs this claim, unless another home may still rely on this node.
+     * Accepts the given node as the shard's only home, unless another home may still rely on this replica.
      *
      * @param sinceMs when the claim was first heard of
      */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class Claim {
 
     enum State {
-        /** The node waits until a majority of the replicas backs it. */
+        /** The node waits until a majority of the replicas accepts it as the home. */
         ASKING,
         /** The node acts as the home. */
         HOME,
@@ -25,7 +25,7 @@ public final class Claim {
     final int shard;
     final long sinceMs;
 
-    /** The claim before this one, to whose writes acknowledgements may still come. */
+    /** This node's previous claim to the shard. Acknowledgements of writes made under it may still arrive. */
     @Nullable
     Claim former;
 
@@ -42,7 +42,7 @@ public final class Claim {
      */
     public long dependentFromMs;
 
-    /** What a replica said last instead of backing this claim; null if none did. */
+    /** The last answer of a replica that named another node as the home; null if none did. */
     public @Nullable Guide guide;
 
     /** A replica that considers another node the home, and can pass writes on to it. */
@@ -57,7 +57,7 @@ public final class Claim {
         this.sinceMs = sinceMs;
         this.former = former;
         if (former != null && former.former != null) {
-            // Nobody would notice any more if one of its backers backed another home.
+            // Claims this old are no longer told when a replica turns to another home, so none may count for them.
             former.former.backers.clear();
             former.former = null;
         }
@@ -98,7 +98,7 @@ public final class Claim {
         return true;
     }
 
-    /** The replicas that know of this claim. */
+    /** The replicas that were asked to accept this node as the home. */
     List<NodeId> asked() {
         return List.copyOf(askedMs.keySet());
     }

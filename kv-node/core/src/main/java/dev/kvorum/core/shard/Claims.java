@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 public final class Claims {
 
     /**
-     * How long replicas wait for a home that they backed to stop by itself. By then each node has noticed which others
-     * are silent.
+     * How long a replica waits for the former home to resign before it accepts a new one anyway. By then each node has
+     * noticed which others are silent.
      */
     public static final int MOST_WAIT_MS = 2 * Links.SILENT_MS;
 
@@ -40,7 +40,7 @@ public final class Claims {
     private final Lane lane;
     private final Backing backing;
 
-    /** Claims that not all replicas back yet, by shard. */
+    /** By shard: this node's claims to be the home that some replica has not accepted yet. */
     private final TreeMap<Integer, Claim> open = new TreeMap<>();
 
     /** For each shard that this node has just taken over: from when on no former home writes any more. */
@@ -106,8 +106,8 @@ public final class Claims {
     }
 
     /**
-     * Increments keep the time at which their key was last read from other replicas. After one more read, they are
-     * later than all that the former home stored before it noticed that it was left.
+     * Makes this home read each key from other replicas once more, when the former home must have stopped. Increments
+     * take their timestamp from that read, and so outrank all that the former home stored.
      */
     private void readAgainIfUndisputed(int shard) {
         if (here.nowMs() >= undisputedMs.getOrDefault(shard, 0L)) {
@@ -233,7 +233,7 @@ public final class Claims {
         }
     }
 
-    /** Called when a claim has lost a backer, so that this node asks it again. */
+    /** Called when a replica no longer accepts this node as the home, so that it is asked again. */
     private void reopen(Claim claim) {
         if (claim.state != Claim.State.ENDED) {
             open.put(claim.shard, claim);

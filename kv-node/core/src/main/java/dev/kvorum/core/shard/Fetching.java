@@ -2,11 +2,11 @@ package dev.kvorum.core.shard;
 
 /** What the removal of tombstones needs from anti-entropy. */
 public interface Fetching {
-    /** Begins to fetch all that the other replicas of the shard hold by now. */
+    /** Starts to fetch all writes to the shard that other replicas have and this node lacks. */
     void catchUp(int shard);
 
     boolean isCatchingUp(int shard);
 
-    /** Ignores objects of this shard that were asked for until now. */
+    /** Discards the answers to fetches of this shard that are in flight, because they may contain deleted values. */
     void forgetAnswers(int shard);
 }

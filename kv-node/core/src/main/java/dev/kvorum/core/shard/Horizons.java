@@ -18,7 +18,7 @@ public final class Horizons {
     private long[] horizonsMs = new long[0];
     private long[] announcedMs = new long[0];
 
-    /** In milliseconds since 1970; 0 while nothing of the shard was removed. */
+    /** The time before which the shard's tombstones may be gone, in milliseconds since 1970; 0 if none was removed. */
     public long ms(int shard) {
         return shard < horizonsMs.length ? horizonsMs[shard] : 0;
     }
@@ -28,7 +28,7 @@ public final class Horizons {
         return shard < announcedMs.length ? Hlc.next(announcedMs[shard], -1) : 0;
     }
 
-    /** Called when other replicas may soon have this horizon. */
+    /** Makes new writes get timestamps after this horizon, because other replicas may soon refuse older ones. */
     public void announce(int shard, long horizonMs) {
         if (shard >= announcedMs.length) {
             announcedMs = Arrays.copyOf(announcedMs, 2 * shard + 1);
@@ -37,7 +37,7 @@ public final class Horizons {
         announcedMs[shard] = Math.max(announcedMs[shard], horizonMs);
     }
 
-    /** Raises the horizon at once. Returns the note that the caller must write. */
+    /** Raises the shard's horizon in memory. Returns the record that the caller must write to the disk. */
     public Note raise(int shard, long horizonMs) {
         announce(shard, horizonMs);
         horizonsMs[shard] = Math.max(horizonsMs[shard], horizonMs);
@@ -46,7 +46,7 @@ public final class Horizons {
                 new WireWriter().putLong(horizonsMs[shard]).toBytes());
     }
 
-    /** Takes a note that an earlier process wrote. */
+    /** Loads a horizon that an earlier process wrote to the disk. */
     public void restore(Note note) {
         raise(new WireReader(note.name(), 1, Short.BYTES).getShort(), new WireReader(note.content()).getLong());
     }

@@ -35,7 +35,7 @@ public final class LocalObjects {
     /** A task that reads the object of a key, changes it and stores the result. */
     public sealed interface Modification extends Turn permits ClientWrite, Merge, Sweeper {}
 
-    /** Confirms or removes the object of a dead key, if it still has this digest. */
+    /** Confirms or removes the object of a deleted or expired key, if it still has this digest. */
     public record Sweeper(Key key, long digest, long stepId) implements Modification {}
 
     /** A write of a client that this node coordinates. */
@@ -56,7 +56,7 @@ public final class LocalObjects {
 
         record ForPeer(NodeId from, long id, Key key, Detail detail, long deadlineMs) implements Look {}
 
-        /** Shows a replica the object of which it has not acknowledged the last write ({@code Hints}). */
+        /** A look-up of the object to send to a replica that has missed a write of this key ({@code Hints}). */
         record ForHint(NodeId replica, long id, Key key) implements Look {}
 
         /** Shows a client the state for which the condition of its write failed, once that state is durable. */

@@ -72,7 +72,10 @@ public final class Replica {
         }
     }
 
-    /** An incomplete replica may not know the horizon of the shard yet, and would take a deleted value. */
+    /**
+     * Handles a hint that another node kept for this one. A replica that is being rebuilt refuses it: it may not know
+     * yet which tombstones were removed, and could bring a deleted value back.
+     */
     public void onHandOver(NodeId from, WriteReplica write) {
         if (shows(from, write.id(), here.shardOf(write.key()))) {
             onWrite(from, write);

@@ -64,7 +64,7 @@ public final class Settling {
 
     /** The client requests that this node is working on. */
     public interface Requests {
-        /** Whether one with an id up to {@code lastId} concerns a shard that has changed. */
+        /** Whether a request with an id up to {@code lastId} concerns a shard that has changed. */
         boolean hasAny(Round round, long lastId);
     }
 

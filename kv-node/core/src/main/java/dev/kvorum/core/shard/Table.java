@@ -96,7 +96,7 @@ public final class Table {
         return lacking;
     }
 
-    /** Whether no replica of the shard acts by an earlier entry any more. */
+    /** Whether the shard's barrier has passed: no replica works under an earlier epoch any more. */
     public boolean isSettled(int shard) {
         return !unsettled.contains(shard);
     }

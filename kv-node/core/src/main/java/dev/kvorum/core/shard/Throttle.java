@@ -3,19 +3,25 @@ package dev.kvorum.core.shard;
 /**
  * Paces the repair work of one lane. The lane keeps to its share of the node's limit in bytes per second. While it
  * serves clients, it also rests after each page for longer than the page took. A page takes longer when a disk, a
- * processor or the network is busy, so repair slows down whichever of them is short.
+ * processor or the network is busy, so repair slows down whichever of them is the bottleneck.
  */
 public final class Throttle {
 
     private static final int REST_FACTOR = 4;
 
-    /** Repair must end some time even on an overloaded node, because the data have too few copies until then. */
+    /**
+     * The longest pause after a page. Repair must finish even on an overloaded node, because the data have too few
+     * copies until then.
+     */
     private static final int MOST_REST_MS = 250;
 
     /** For so long after the last request, clients count as active. */
     private static final int CLIENTS_MS = 100;
 
-    /** Waiting work goes on only at ticks. The allowance of this time is kept, or the limit would never be reached. */
+    /**
+     * Unused allowance is saved for this long. Paused work resumes only at ticks, and would otherwise never reach the
+     * permitted rate.
+     */
     private static final int BURST_MS = 20;
 
     private final long bytesPerSecond;
@@ -35,12 +41,15 @@ public final class Throttle {
         return nowMs < clientsUntilMs;
     }
 
-    /** Whether the next page may be begun. */
+    /** Whether repair may start its next page of objects now. */
     public boolean isOpen(long nowMs) {
         return nowMs >= restsUntilMs && nowMs * 1_000 >= paidUntilUs;
     }
 
-    /** Called when a page is done. Its time counts against the limit, or a page and the wait for it would add up. */
+    /**
+     * Charges a finished page to the rate limit. The time that the page took counts as part of the wait which its bytes
+     * require.
+     */
     public void spend(long bytes, long begunMs, long nowMs) {
         paidUntilUs = Math.max(paidUntilUs, (begunMs - BURST_MS) * 1_000) + bytes * 1_000_000 / bytesPerSecond;
         if (bytes > 0 && hasClients(nowMs)) {

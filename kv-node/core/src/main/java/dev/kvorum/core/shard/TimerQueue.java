@@ -3,15 +3,18 @@ package dev.kvorum.core.shard;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Timers of one cause, sorted by time, in a ring of numbers. Each request leaves a timer that outlives it by seconds.
- * As objects, the garbage collector would copy them all; and since they come nearly in order, they need no heap.
+ * Timers of one kind, sorted by time, in a ring buffer of longs. Each request leaves a timer that outlives it by
+ * seconds; if these were objects, the garbage collector would copy them all. They arrive nearly in order, so no
+ * priority queue is needed.
  */
 final class TimerQueue {
 
-    /** A timer that would have to overtake more than so many is refused, so that adding takes constant time. */
+    /**
+     * A new timer that is due before more than this many queued ones is refused, so that adding takes constant time.
+     */
     private static final int MOST_OVERTAKEN = 64;
 
-    /** Each timer is its time, its number in the order of all timers, and the id of its operation. */
+    /** The longs per timer: its time, its serial number among all timers, and the id of its operation. */
     private static final int WORDS = 3;
 
     private final Timers.Cause cause;

@@ -69,8 +69,8 @@ public final class KvObject {
     }
 
     /**
-     * From when on all siblings are written, and deleted or expired, in milliseconds since 1970. {@link Long#MAX_VALUE}
-     * if one stays for ever, or if there is none.
+     * The time since which the key has had only deleted or expired siblings, in milliseconds since 1970; it may lie
+     * ahead. {@link Long#MAX_VALUE} if a value never expires, or if there is no sibling.
      */
     public long deadSinceMs() {
         long sinceMs = siblings.length == 0 ? Long.MAX_VALUE : 0;

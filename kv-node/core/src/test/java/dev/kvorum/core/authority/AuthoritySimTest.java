@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Whole groups by seed; {@code -Dauthority.seed=S} replays one. */
+/** Simulates the authority on several nodes, one run per seed; {@code -Dauthority.seed=S} replays one. */
 class AuthoritySimTest {
 
     private static final long FIRST = Long.getLong("authority.seed", 0);
@@ -32,7 +32,7 @@ class AuthoritySimTest {
         assertThat(census).containsKeys("Registered", "SessionOpened", "Refused", "Done");
     }
 
-    /** Whether some seed breaks a law. The simulator's {@code CoreChecksTest} calls this with bugs planted. */
+    /** Whether some seed violates an invariant. The simulator's {@code CoreChecksTest} calls this with bugs planted. */
     static boolean findsABug() {
         for (long seed = 0; seed < SEEDS_PER_BUG; seed++) {
             try {

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** A log by hand: commands in, answers out, one node after the other by number. */
+/** Applies a test's commands to the authority's state, without Raft. Nodes are named by small numbers. */
 final class Cluster {
 
     static final String ID = "c-1";
@@ -28,7 +28,7 @@ final class Cluster {
         this.nodes = nodes;
     }
 
-    /** Founded, every node registered on volume 100 + its number, start 1. */
+    /** A bootstrapped cluster in which node n has registered its first start on volume 100 + n. */
     static Cluster running(int nodes) {
         Cluster cluster = new Cluster(nodes);
         cluster.apply(new Found(document(nodes)));
@@ -56,7 +56,7 @@ final class Cluster {
         return ((Answer.Refused) apply(command)).code();
     }
 
-    /** Where the ring of the present state has the node. */
+    /** The node as the current ring describes it. */
     RingNode placeOf(int node) {
         return Objects.requireNonNull(state.ring().node(id(node)));
     }

@@ -8,7 +8,7 @@ import dev.kvorum.core.authority.Command.SetSetting;
 import dev.kvorum.core.ring.BucketSettings;
 import java.util.random.RandomGenerator;
 
-/** What people and operators ask for at the doors of a group. */
+/** Generates the commands that administrators and operators send to the simulated nodes. */
 final class Doors {
 
     private Doors() {}

@@ -32,7 +32,7 @@ class FeatureLevelsTest {
         assertThat(levels.due(4 * HOUR, cluster.state)).isNull();
     }
 
-    /** Nobody can want to go back to a build that never ran here. */
+    /** A new cluster has no earlier build to roll back to, so it need not wait. */
     @Test
     void aNewClusterDoesNotWait() {
         for (int node = 0; node < 3; node++) {

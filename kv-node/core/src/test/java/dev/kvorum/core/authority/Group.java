@@ -26,8 +26,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes on a log that is right by construction, under crashes, wiped and old volumes, lost messages and changing
- * leaders. What is checked is what the machine adds to the rules.
+ * Runs the authority's state machines on a fault-free log, under crashes, wiped and old volumes, lost messages and
+ * changing leaders. This tests the machines apart from Raft.
  */
 final class Group {
 
@@ -136,7 +136,7 @@ final class Group {
         }
     }
 
-    /** The log takes one of what the leader proposed. */
+    /** Commits one of the leader's proposals. */
     private void commit() {
         for (int left = calm ? 5 : 1; left > 0 && !proposed.isEmpty(); left--) {
             log.append(term, proposed.removeFirst());
@@ -163,7 +163,7 @@ final class Group {
         hosts.forEach(Host::tellOfLog);
     }
 
-    /** One address with a volume in it. */
+    /** A simulated host: an address and the volume that is mounted there. */
     private final class Host {
         private final int number;
         private StoredState disk = StoredState.EMPTY;
@@ -391,7 +391,7 @@ final class Group {
         return tickets.answered();
     }
 
-    /** What the log came to, for the tests' own check that it was no desert. */
+    /** The answers to all committed commands, so that tests can check that the run did real work. */
     List<Answer> answers() {
         return log.answers();
     }

@@ -22,12 +22,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What must be true of any log, kept beside it: the book sees every entry with the state before and after, remembers
- * what the state may forget, and throws at the first broken law. It asks the state nothing that it could lie about.
+ * Checks the authority's invariants. It sees every log entry with the state before and after, and throws at the first
+ * violation. It keeps its own records, so that a wrong state cannot hide a bug.
  */
 final class LawBook {
 
-    /** A law was broken. */
+    /** An invariant was violated. */
     static final class Broken extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -58,7 +58,10 @@ final class LawBook {
         this.sessions = sessions;
     }
 
-    /** A book for a log that goes on from the same place, as after a recovery: what numbers mean is shared. */
+    /**
+     * A checker for a log that branches off here, as after a forced recovery. Both share the record of numbers already
+     * used.
+     */
     LawBook fork() {
         LawBook other = new LawBook(ownersByEpoch, sessions);
         other.givenUp.addAll(givenUp);
@@ -244,7 +247,7 @@ final class LawBook {
         }
     }
 
-    /** A further loss needs another word. */
+    /** Expects a possible loss if too few replicas are complete. Accepting an earlier loss does not cover this one. */
     private void doubt(ShardState shard, Set<NodeId> without) {
         if (!isEnough(shard, without)) {
             accepted.remove(shard.shard());
@@ -252,7 +255,7 @@ final class LawBook {
         }
     }
 
-    /** A copy counts when nobody acted by an earlier entry any more, and the shard has not changed since. */
+    /** Counts a replica as complete again if it copied the shard at its current epoch, after the barrier had passed. */
     private void complete(AuthorityState before, NodeId node, ShardEpoch copied) {
         Set<NodeId> without = incomplete.getOrDefault(copied.shard(), new TreeSet<>());
         ShardState was =
@@ -273,7 +276,10 @@ final class LawBook {
         law(shard.loss() != Loss.ACCEPTED || accepted.contains(shard.shard()), "nobody accepted the loss of " + shard);
     }
 
-    /** By the levels at the time of the loss: writes at a weaker one came later, and are where the survivors are. */
+    /**
+     * Whether N−W+1 replicas are left. W is the lowest up to the loss: later writes with a lower W went to the
+     * survivors.
+     */
     private boolean isEnough(ShardState shard, Set<NodeId> without) {
         int replicas = shard.entry().replicas().size();
         return replicas - without.size() >= replicas - Math.min(replicas, weakestWrite) + 1;

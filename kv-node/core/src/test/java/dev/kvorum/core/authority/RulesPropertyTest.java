@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Laws over random logs; {@code -Dauthority.seed=S} replays one. */
+/** Checks the authority's invariants on random logs; {@code -Dauthority.seed=S} replays one. */
 class RulesPropertyTest {
 
     private static final long FIRST = Long.getLong("authority.seed", 0);
@@ -31,7 +31,7 @@ class RulesPropertyTest {
         }
     }
 
-    /** Whether some seed breaks a law. The simulator's {@code CoreChecksTest} calls this with bugs planted. */
+    /** Whether some seed violates an invariant. The simulator's {@code CoreChecksTest} calls this with bugs planted. */
     static boolean findsABug() {
         for (long seed = 0; seed < SEEDS_PER_BUG; seed++) {
             try {
@@ -105,7 +105,9 @@ class RulesPropertyTest {
         return log;
     }
 
-    /** A log, and then a recovery from an earlier place of it, as if the tail had been lost with the majority. */
+    /**
+     * Plays a random log, then a forced recovery from an earlier index, as if the tail had been lost with the majority.
+     */
     private static int tell(long seed, Map<String, Integer> answers) {
         Story story = new Story(seed);
         boolean isLong = seed % 50 == 7;
@@ -129,7 +131,7 @@ class RulesPropertyTest {
         return entries + 32;
     }
 
-    /** One log under the eyes of its law book. */
+    /** A log whose entries a {@link LawBook} checks. */
     private static final class Log {
         private final Rules rules;
         private final LawBook laws;

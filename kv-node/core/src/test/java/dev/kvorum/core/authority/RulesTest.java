@@ -237,7 +237,7 @@ class RulesTest {
         assertThat(Objects.requireNonNull(cluster.state.node(id(0))).state()).isEqualTo(NodeState.ACTIVE);
     }
 
-    /** Node 0 does. Returns the shards as they are then. */
+    /** Replaces the volume of node 0. Returns the shards with their epochs after that. */
     private List<ShardEpoch> comeBackOnANewVolume() {
         cluster.apply(new DeclareLost(id(0), volume(100), Cause.VOLUME_GONE));
         cluster.apply(new NewVolume(start(0, 200, 1), new Proof.None()));

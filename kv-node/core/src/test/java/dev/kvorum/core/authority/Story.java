@@ -30,7 +30,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Draws commands that honest nodes, copies, thieves, confused operators and slow networks would send. */
+/**
+ * Draws random commands: valid ones, and those of copied volumes, impostors, mistaken operators and delayed messages.
+ */
 final class Story {
 
     private final SplittableRandom random;
@@ -57,7 +59,7 @@ final class Story {
         return send(0, 0, new Found(Cluster.document(nodes)));
     }
 
-    /** What comes before anything is founded. */
+    /** A command that arrives before the cluster is bootstrapped. */
     Submission early() {
         return send(0, 0, new OpenSession("early"));
     }
@@ -151,7 +153,7 @@ final class Story {
         return new VolumeStart(last.volume(), last.boot() + starts, random.nextLong(), last.syncedCommit() + commits);
     }
 
-    /** A copy: fewer starts, the same number, or one more with less in it. */
+    /** The start of a copied volume: its count of starts is lower, equal, or one higher with fewer writes. */
     private VolumeStart old(VolumeStart last) {
         long boot = Math.max(1, last.boot() + random.nextInt(-1, 2));
         return new VolumeStart(

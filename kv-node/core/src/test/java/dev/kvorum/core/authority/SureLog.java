@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A log that is right by construction, with what every entry came to, under the eyes of a law book. */
+/** A fault-free log that records the result of each entry, and has a {@link LawBook} check it. */
 final class SureLog {
 
     private final Rules rules = Rules.standard();

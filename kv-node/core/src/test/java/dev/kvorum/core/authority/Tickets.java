@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What doors were told, held against the log. */
+/** Compares the answers that clients got with the results in the log. */
 final class Tickets {
 
     private final Map<Long, Long> sessions = new TreeMap<>();

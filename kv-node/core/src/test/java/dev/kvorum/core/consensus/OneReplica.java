@@ -31,7 +31,7 @@ final class OneReplica {
     /** Whether stores wait for {@link #sync}. */
     boolean storesWait;
 
-    /** Whether applications wait for ever. */
+    /** Whether applying committed entries never completes. */
     boolean appliesWait;
 
     private final ArrayDeque<ConsensusInput> unsynced = new ArrayDeque<>();
@@ -42,7 +42,7 @@ final class OneReplica {
         input(new Recovered(saved, damage));
     }
 
-    /** One of so many founding voters. */
+    /** Replica 0 of a new group with this many voters. */
     static OneReplica of(int voters) {
         return of(Saved.nothing(configuration(voters)));
     }
@@ -82,7 +82,7 @@ final class OneReplica {
         return Entry.of(new Position(index, term), Entry.Kind.CONFIGURATION, configuration.toPayload());
     }
 
-    /** Stands and is elected by replicas 1 and 2, of whom it is enough. */
+    /** Lets the election timeout expire, and grants the votes of replicas 1 and 2 as far as they are needed. */
     void win() {
         pass(2 * ELECTION_MS);
         for (int voter = 1; voter <= 2 && machine.role() == Role.PRE_CANDIDATE; voter++) {
@@ -103,7 +103,7 @@ final class OneReplica {
         return effects;
     }
 
-    /** A message of this replica's term. */
+    /** Delivers a message that carries this replica's current term. */
     List<ConsensusEffect> hear(int from, ConsensusMessage message) {
         return hear(from, machine.term(), message);
     }

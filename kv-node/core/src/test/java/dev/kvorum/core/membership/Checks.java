@@ -9,10 +9,10 @@ import java.util.Arrays;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 
-/** What must hold after every step of every node, whatever the world does; and counts of what happened. */
+/** Checks the invariants of membership after every step of every simulated node, and counts events. */
 final class Checks {
 
-    /** A broken promise; the message says which, by whom and when. */
+    /** A violated invariant; the message says which, on which node and when. */
     static final class Broken extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -21,16 +21,16 @@ final class Checks {
         }
     }
 
-    /** Nothing but pauses of processes happens: a failed probe needs a target that was paused. */
+    /** Set if pauses are the only faults. A probe may then fail only if its target was paused. */
     boolean onlyPauses;
 
-    /** Nothing happens that could justify a suspicion. */
+    /** Set if the run has no fault that could justify a suspicion. */
     boolean nothingWrong;
 
-    /** Counts only; for machines with planted mistakes, whose harm is measured. */
+    /** Set to count events without failing, to measure the harm of a planted bug. */
     boolean lenient;
 
-    /** Whose suspicions and deaths are counted. */
+    /** Selects the nodes for which being suspected or declared dead is counted. */
     IntPredicate victims = number -> true;
 
     long suspicions;

@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** One machine, and the others played by the test: what they say goes in, what the machine does comes out. */
+/** Drives one membership machine. The test plays all other nodes and inspects the effects. */
 final class Conversation {
 
     static final String CLUSTER = "cluster-1";
@@ -72,7 +72,7 @@ final class Conversation {
         return effects;
     }
 
-    /** The same, while every ping is answered at once by whom it was sent to, in its first incarnation. */
+    /** Like {@link #pass}, but each ping is answered at once by its target, in its first incarnation. */
     List<MembershipEffect> passAnswered(long ms) {
         List<MembershipEffect> effects = new ArrayList<>();
         for (long untilMs = nowMs + ms; nowMs < untilMs; ) {

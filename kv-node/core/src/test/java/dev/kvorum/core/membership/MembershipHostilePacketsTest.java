@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A bug of the machine ends the process, so nothing that anybody can send it may be one. */
+/** An exception in the membership machine ends the process, so no packet may be able to cause one. */
 class MembershipHostilePacketsTest {
 
     private static final int LIVES = 300;
@@ -28,7 +28,7 @@ class MembershipHostilePacketsTest {
         assertThat(answers).isGreaterThan(LIVES * PACKETS / 10);
     }
 
-    /** One machine among liars; how much it said. */
+    /** Feeds random packets to one machine, and returns how much it sent. */
     private static long live(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Conversation talk = new Conversation(Conversation.seed(1), Conversation.seed(2));

@@ -8,7 +8,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Whole worlds by seed; {@code -Dmembership.seeds=N} tries more of them, {@code -Dmembership.seed=S} replays one. */
+/**
+ * Simulates one cluster per seed; {@code -Dmembership.seeds=N} tries more of them, {@code -Dmembership.seed=S} replays
+ * one.
+ */
 class MembershipSimTest {
 
     private static final long FIRST = Long.getLong("membership.seed", 0);
@@ -31,7 +34,7 @@ class MembershipSimTest {
         assertThat(SEEDS < 500 ? Set.of(Swarm.Fault.values()) : faults).containsExactlyInAnyOrder(Swarm.Fault.values());
     }
 
-    /** Whether some seed breaks a law. The simulator's {@code CoreChecksTest} calls this with bugs planted. */
+    /** Whether some seed violates an invariant. The simulator's {@code CoreChecksTest} calls this with bugs planted. */
     static boolean findsABug() {
         for (long seed = 0; seed < SEEDS_PER_BUG; seed++) {
             try {

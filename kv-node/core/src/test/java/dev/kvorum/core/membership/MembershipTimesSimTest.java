@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/** How long things take and what they cost, in virtual time: each figure is printed, and bounded. */
+/** Measures detection times and traffic in virtual time. Each figure is printed and checked against a bound. */
 class MembershipTimesSimTest {
 
     private static final int[] SIZES = {3, 6, 12, 60};
@@ -112,7 +112,8 @@ class MembershipTimesSimTest {
     }
 
     /**
-     * Six seeds of 16 nodes, 4 of which read late and stand still half of the time; counts what befalls the other 12.
+     * Six seeds of 16 nodes, 4 of which read late and stand still half of the time; counts how often the other 12 are
+     * suspected or declared dead.
      */
     private static long[] slowNodes(String what, MembershipConfig config) {
         long deaths = 0;

@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Recorded conversations: the machine must do today what it did when they were read and found right. */
+/** Replays recorded conversations, and compares the machine's effects with the recorded ones. */
 class MembershipTranscriptTest {
 
     @ParameterizedTest

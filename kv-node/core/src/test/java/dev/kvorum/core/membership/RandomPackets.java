@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Packets that can be read, whether or not an honest node would ever send them.
+ * Random well-formed packets, including those that no correct node would send.
  *
- * @param nodes whom they speak of; any ids when empty
+ * @param nodes the nodes that the packets mention; any ids when empty
  */
 record RandomPackets(SplittableRandom random, List<NodeId> nodes) {
 
-    /** Of one cluster, between few nodes, so that much of what they say is of each other. */
+    /** A packet within one cluster of few nodes, so that its rumours often concern sender or receiver. */
     static MembershipPacket between(SplittableRandom random, String clusterId, List<NodeId> nodes) {
         return new RandomPackets(random, nodes).packet(clusterId);
     }

@@ -29,7 +29,7 @@ final class SimNode {
     boolean gone;
 
     long downSinceMs = NEVER;
-    /** How late its overloaded loop looks at what has arrived, at most. */
+    /** The longest delay with which this node's overloaded event loop reads a packet. */
     long mostLagMs;
 
     boolean paused;
@@ -45,7 +45,7 @@ final class SimNode {
     final TreeMap<NodeId, Long> incarnationSeen = new TreeMap<>();
     final TreeMap<NodeId, Member> held = new TreeMap<>();
 
-    /** On the clock of this node's running time. */
+    /** When this node began to suspect each member, on a clock that leaves out its own pauses. */
     final TreeMap<NodeId, Long> suspectSinceMs = new TreeMap<>();
 
     final TreeMap<NodeId, TreeSet<NodeId>> accusers = new TreeMap<>();

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * One seed: draws how large the world is and which faults exist in it, lets them happen for a while, heals
- * everything, and demands that all live nodes come to hold the same.
+ * One simulated run: draws the cluster's size and faults, injects them for a while, ends them, and checks that all live
+ * nodes reach the same view.
  */
 final class Swarm {
 
@@ -37,13 +37,15 @@ final class Swarm {
     static final long HEAL_MS = 30_000;
     private static final long QUIET_MS = 15_000;
 
-    /** A crash just before healing is found by nodes that have just learned to be careful, and takes its time. */
+    /**
+     * The time allowed to declare a crashed node dead. It is long because nodes probe more slowly just after faults.
+     */
     private static final long BURY_MS = 60_000;
 
     /**
-     * What a seed showed.
+     * The result of a run.
      *
-     * @param convergedMs how long after healing all live nodes held the same
+     * @param convergedMs how long after healing all live nodes had the same view
      * @param story a hash of all packets
      */
     record Outcome(Set<Fault> faults, long convergedMs, long virtualMs, long story) {}
@@ -179,7 +181,7 @@ final class Swarm {
             case PARTITION -> {
                 cut(side, true);
                 if (plan.nextInt(3) == 0) {
-                    world.runUntil(world.nowMs + 40_000); // long enough for each side to bury the other
+                    world.runUntil(world.nowMs + 40_000); // each side declares the other dead
                 }
             }
             case ONE_WAY -> cut(side, false);
@@ -314,7 +316,7 @@ final class Swarm {
         return world.nowMs - healedMs;
     }
 
-    /** Once all is told, nothing is repeated, and nobody changes their mind about who lives. */
+    /** Checks that gossip stops once all nodes agree, and that they keep agreeing. */
     private void beQuiet() {
         for (int tries = 0; tries < 6; tries++) {
             world.runUntil(world.nowMs + QUIET_MS);
@@ -322,7 +324,7 @@ final class Swarm {
             long told = world.checks.pureGossipSent;
             world.runUntil(world.nowMs + 2_000);
             if (world.checks.pureGossipSent == told) {
-                return; // else there may have been news: dead for one was gone for good for another
+                return; // else try again: a member may have changed from dead to left
             }
         }
         demand(false, "gossip goes on although there is no news");

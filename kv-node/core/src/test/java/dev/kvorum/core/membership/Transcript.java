@@ -41,7 +41,7 @@ final class Transcript {
     String replay(List<String> lines) {
         for (String line : lines) {
             if (line.startsWith("  ")) {
-                continue; // what was recorded of the effects; written anew
+                continue; // a recorded effect; it is generated anew
             }
             written.append(line).append('\n');
             if (!line.isBlank() && !line.startsWith("#")) {
@@ -173,7 +173,9 @@ final class Transcript {
         return members.stream().map(Transcript::text).collect(Collectors.joining(", ", " of [", "]"));
     }
 
-    /** Small numbers are those of the other nodes. */
+    /**
+     * Prints the tested node's sequence numbers as #1, #2 and so on. Numbers below 1,000 are the test's own, and stay.
+     */
     private String label(long sequence) {
         if (sequence < 1_000) {
             return String.valueOf(sequence);

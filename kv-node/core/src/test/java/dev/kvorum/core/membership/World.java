@@ -22,7 +22,7 @@ final class World {
     static final String CLUSTER = "cluster-1";
     private static final int MOST_BUFFERED = 300;
 
-    /** What waits for its time. */
+    /** An event that is scheduled in virtual time. */
     sealed interface Event {}
 
     /** A node's next tick, unless it was restarted or woken since. */

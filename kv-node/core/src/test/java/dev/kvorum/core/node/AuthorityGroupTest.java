@@ -10,7 +10,7 @@ import dev.kvorum.core.ring.BucketSettings;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Whole nodes as far as the authority goes, on virtual time and a network without faults of its own. */
+/** Tests Raft and the authority together on several nodes, on virtual time and a reliable network. */
 class AuthorityGroupTest {
 
     @Test

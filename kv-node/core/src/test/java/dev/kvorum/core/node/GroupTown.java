@@ -44,7 +44,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes at their addresses; every millisecond whatever was sent or stored in the one before arrives. */
+/** Simulated nodes that run the authority. Messages and disk writes complete after one millisecond. */
 final class GroupTown {
 
     private static final int MOST_MS = 120_000;
@@ -149,7 +149,10 @@ final class GroupTown {
         return group(leader()).authority().state();
     }
 
-    /** Everybody is registered and has the leader's state, every barrier has passed, the log votes as decided. */
+    /**
+     * Whether all nodes are registered and have the leader's state, all barriers have passed, and the chosen nodes
+     * vote.
+     */
     boolean isAtRest() {
         if (leader() < 0) {
             return false;

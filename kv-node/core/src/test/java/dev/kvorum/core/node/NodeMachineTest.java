@@ -39,7 +39,7 @@ class NodeMachineTest {
         requires(State.DRAINING, DRAINING);
     }
 
-    /** It takes part in everything for which it has the data, but no other node may be stopped meanwhile. */
+    /** A node that is being rebuilt serves what it can, but no other node may be stopped meanwhile. */
     @Test
     void whoLostItsVolumeIsNotReadyBeforeItHasTheDataAgain() {
         take(new NodeInput.Rebuilds(true));

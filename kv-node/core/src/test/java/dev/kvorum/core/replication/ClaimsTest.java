@@ -25,12 +25,12 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Version;
 import org.junit.jupiter.api.Test;
 
-/** Homes that follow one another; node 0 is the machine under test. */
+/** Tests how the role of a shard's home passes between nodes; node 0 is the machine under test. */
 class ClaimsTest {
 
     private final OneOfThree node = new OneOfThree();
 
-    /** Others may have acted in its place, so it has to ask before it is the home again. */
+    /** Tells node 0 that it was paused, so that it must ask the replicas before it is the home again. */
     private void becomeHomeAnew() {
         node.yielding = false;
         node.step(new ReplicationInput.WasAway());
@@ -65,7 +65,7 @@ class ClaimsTest {
         node.effects.clear();
     }
 
-    // ---- the home to be
+    // ---- a node that asks to be the home
 
     @Test
     void newHomeWritesNothingBeforeAMajorityBacksIt() {

@@ -29,14 +29,14 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Writes that wait for one key, and those that are made of what is there. */
+/** Tests writes of one key that are applied together, and writes that depend on the present value. */
 class GroupsTest {
 
     private static final Operation INCREMENT = new Operation.Add(1);
 
     private final OneOfThree home = new OneOfThree();
 
-    /** The home has settled the key, and two stores of it are under way: the next writes wait. */
+    /** The home has read the key from the other replicas, and two stores of it are under way: the next writes wait. */
     @BeforeEach
     void keepStoresWaiting() {
         home.settle();

@@ -34,7 +34,7 @@ class LastWriteWinsTest {
         assertThat(home.stored().siblingCount()).isEqualTo(2);
     }
 
-    /** The value that it would miss may have a later timestamp. */
+    /** Without the read, the new home could miss a value with a later timestamp, which would win over its write. */
     @Test
     void aContextDoesNotSpareANewHomeTheRead() {
         keep(Conflict.LWW);

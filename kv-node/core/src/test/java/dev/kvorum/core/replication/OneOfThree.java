@@ -68,21 +68,21 @@ final class OneOfThree {
     final List<ReplicationEffect> effects = new ArrayList<>();
     final TreeSet<NodeId> deaf = new TreeSet<>();
 
-    /** What the peers say of themselves; while all warm up, the first of the replicas is the home. */
+    /** Whether the peers report themselves as steady. While all nodes warm up, the first replica is the home. */
     Pace peers = Pace.WARMING_UP;
 
-    /** Whether peers that are asked back node 0 at once. */
+    /** Whether peers accept node 0 as the home as soon as it asks. */
     boolean yielding = true;
 
     /** By how much the peers' wall clocks are ahead of the home's. */
     long peersAheadMs;
 
-    /** The row's epoch; what peers answer under. */
+    /** The shard's epoch, which the peers put into their answers. */
     long epoch = 1;
 
     List<BucketSettings> buckets = List.of(bucket("default", 2));
 
-    /** Shards of which some replica may still act by an earlier entry. */
+    /** Shards of which some replica may still be working under an earlier epoch. */
     final TreeSet<Integer> unsettled = new TreeSet<>();
 
     final EnumSet<Feature> features = EnumSet.noneOf(Feature.class);
@@ -111,7 +111,7 @@ final class OneOfThree {
         effects.clear();
     }
 
-    /** The same, having met nobody yet. */
+    /** A node 0 that has just started, and has no links to its peers yet. */
     static OneOfThree justStarted() {
         OneOfThree fresh = new OneOfThree();
         fresh.machine = new Replication(id(0), ReplicationConfig.standard(), Lane.WHOLE, new SplittableRandom(8));
@@ -147,7 +147,7 @@ final class OneOfThree {
 
     // ---- the only row
 
-    /** The row as it stands from this epoch on; peers answer under it from now on. */
+    /** Gives the shard a new epoch, loss state and incomplete replicas. The peers use that epoch from now on. */
     void become(long at, Loss loss, Integer... incomplete) {
         epoch = at;
         Ring ring = ring(at);
@@ -308,21 +308,21 @@ final class OneOfThree {
         return new ClientRequest(KEY, operation, new Levels(2, 2, Durability.FSYNC, 1), context, 0, 2_000);
     }
 
-    /** Every replica that was asked to show the key shows this. */
+    /** Answers all pending reads of other replicas with this object. */
     void answerReads(KvObject object) {
         for (var asked : sent(ReadReplica.class)) {
             step(new Received(asked.to(), new ReadAnswer(asked.message().id(), epoch, object.digest(), object)));
         }
     }
 
-    /** Every replica that was asked to take a write has it. */
+    /** Acknowledges all writes that were sent to other replicas. */
     void acknowledgeWrites() {
         for (var asked : sent(WriteReplica.class)) {
             step(new Received(asked.to(), new WriteAck(asked.message().id(), epoch)));
         }
     }
 
-    /** Has the key read by the home that took over, so that it may overwrite it without another look. */
+    /** Makes the new home read the key from the other replicas, so that later writes need no such read. */
     void settle() {
         put("first", null);
         answerReads(KvObject.ABSENT);
@@ -357,7 +357,7 @@ final class OneOfThree {
         return found;
     }
 
-    /** The epochs that it said to be settled at since the effects were cleared. */
+    /** The epochs of the {@code Settled} effects since the effects were cleared. */
     List<Long> settled() {
         return effects.stream()
                 .filter(ReplicationEffect.Settled.class::isInstance)

@@ -101,7 +101,7 @@ class RebuildTest {
                 .containsExactly(Refused.Reason.STORE_FAILED);
     }
 
-    /** Each replica that was asked for a page since the last call has nothing more. */
+    /** Answers each page request since the last call with an empty last page. */
     private void answerPages() {
         List<OneOfThree.Sent<PageRequest>> asked = node.sent(PageRequest.class);
         node.effects.clear();

@@ -23,7 +23,7 @@ class ReplicationCodecTest {
         return out.toBytes();
     }
 
-    /** Null when the bytes are malformed; anything but that and a message fails the test. */
+    /** Decodes a message; null if the bytes are malformed. Any other exception fails the test. */
     private static @Nullable ReplicationMessage decode(byte[] bytes) {
         WireReader in = new WireReader(bytes);
         try {
@@ -35,7 +35,7 @@ class ReplicationCodecTest {
         }
     }
 
-    /** Puts carry an array, which records compare by identity: so by what is written of them. */
+    /** Compares encoded bytes, because a put contains an array, which records compare by identity. */
     @Test
     void everyMessageIsReadAsItWasWritten() {
         TreeSet<String> kinds = new TreeSet<>();

@@ -166,7 +166,7 @@ class ReplicationTest {
         assertThat(home.sent(WriteReplica.class)).hasSize(2);
     }
 
-    // ---- what counts as there
+    // ---- when a key counts as present
 
     /** What a former home left on its own disk, beside a deletion that the next one acknowledged later. */
     private static KvObject deletedBesideAnOlderValue() {
@@ -210,7 +210,7 @@ class ReplicationTest {
         assertThat(stampMs).isGreaterThanOrEqualTo(5_000 + 1_000 + Admission.PATIENCE_MS);
     }
 
-    // ---- before it has met the others
+    // ---- before the node has links to its peers
 
     @Test
     void requestOfTheFirstMomentsWaitsUntilEnoughReplicasAreMet() {

@@ -40,7 +40,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Rows of which replicas are incomplete, that stop, and that change while requests are on their way. */
+/** Tests shards with incomplete replicas, with a possible loss, and whose replicas change during requests. */
 class RowsTest {
 
     private static final KvObject OBJECT =
@@ -266,7 +266,7 @@ class RowsTest {
         assertThat(askedTo(ReadReplica.class)).containsExactlyInAnyOrder(id(1), id(2));
     }
 
-    // ---- settled
+    // ---- reporting that work of an earlier epoch has ended
 
     @Test
     void idleMachineIsSettledAtOnceAtEachRing() {

@@ -30,7 +30,7 @@ class RowTest {
         }
     }
 
-    /** Whoever reads so many replicas meets one of those that acknowledged the write, whichever they were. */
+    /** Any N−W+1 replicas include one of the W that acknowledged a write. */
     @Test
     void thoseWhoReadToSeeAllMeetEveryWrite() {
         for (int write = 1; write <= 3; write++) {

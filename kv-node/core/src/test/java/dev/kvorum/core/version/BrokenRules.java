@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Plausible mistakes. The laws and the histories must catch every one, or they prove nothing. */
+/** Plausible bugs in the handling of versions. The property tests must catch every one, or they prove nothing. */
 final class BrokenRules {
 
     private BrokenRules() {}
@@ -89,7 +89,7 @@ final class BrokenRules {
         return new KvObject(object.siblings().toArray(new Sibling[0]), version);
     }
 
-    /** Each single dot becomes a claim about all before it. */
+    /** Turns a version into a plain vector: each single dot then also covers all earlier writes of its actor. */
     static Version flat(Version version) {
         Version flat = version;
         for (int i = 0; i < version.dots.length; i += 2) {

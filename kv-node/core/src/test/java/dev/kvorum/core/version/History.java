@@ -94,7 +94,7 @@ final class History {
         KvObject object = replicas[r].disk;
         List<Sibling> live = object.live(0);
         List<Sibling> shown = random.nextInt(3) == 0 && !live.isEmpty() ? List.of(live.getFirst()) : live;
-        // who was shown all that lives has also seen that the rest is deleted
+        // a client that was shown all live siblings has also seen that the others are deleted
         long seen = maskOf(shown.size() == live.size() ? object.siblings() : shown);
         clients[c].shown(rules.contextOf(object, shown), seen, random.nextBoolean());
         transcript.add("client %d reads %s of %s at %d".formatted(c, shown, object, r));
@@ -200,10 +200,10 @@ final class History {
                 : writes.get(Long.numberOfTrailingZeros(unexplained)) + " is gone without a killer: " + all;
     }
 
-    /** All writes from which a chain of killers leads to one that is alive. */
+    /** All writes that a surviving write has replaced, directly or through a chain of writes. */
     private long explained(long alive) {
         long explained = alive;
-        // a killer is always a later write than what it kills
+        // a write replaces only earlier ones, so one backward pass is enough
         for (int i = writes.size() - 1; i >= 0; i--) {
             explained |= (killersOf(i) & explained) != 0 ? 1L << i : 0;
         }

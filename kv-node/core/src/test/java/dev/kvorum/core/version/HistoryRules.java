@@ -2,7 +2,7 @@ package dev.kvorum.core.version;
 
 import java.util.List;
 
-/** The decisions of a replica that a {@link History} plays with; as they are here, they are the product's. */
+/** The decisions of a replica in a {@link History}. This class decides as the product does; subclasses plant bugs. */
 class HistoryRules {
 
     /** Which dots a replica issues after a crash. */

@@ -41,7 +41,7 @@ class KvObjectTest {
         assertThat(written.version()).hasToString("[a→3 +b:7]");
     }
 
-    /** The reason for single dots: one replica, two clients, no failure at all. */
+    /** Plain version vectors would lose a write here, with one replica, two clients and no failure. */
     @Test
     void plainVectorLosesAcknowledgedWrites() {
         KvObject first = KvObject.ABSENT.write(Version.EMPTY, value(A, 1));

@@ -20,7 +20,7 @@ final class MergeLaws {
         this.merge = merge;
     }
 
-    /** What the first bad triple is and does, or null if all are good. */
+    /** Describes the first three objects for which the merge breaks a law; null if there are none. */
     @Nullable
     String firstViolation(long seed, int triples) {
         SplittableRandom random = new SplittableRandom(seed);

@@ -89,7 +89,7 @@ public record DoorConfig(
         return idleTimeoutMs == 0 ? HTTP_IDLE_MS : idleTimeoutMs;
     }
 
-    /** The limits of each loop's gate. */
+    /** The limits at which an event loop refuses client requests as overload. */
     public GateConfig gate() {
         return new GateConfig(overloadClients, requestQueueBytes);
     }

@@ -86,7 +86,7 @@ public final class Founded {
     }
 
     /**
-     * The same, but with another durability for requests that do not choose one.
+     * A copy with another durability for requests that do not choose one.
      *
      * @param wanted {@code os} or {@code fsync}; null for the one with which the cluster was founded
      */

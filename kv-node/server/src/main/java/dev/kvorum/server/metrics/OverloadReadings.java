@@ -8,7 +8,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
-/** The figures of the gates and the doors' queues, summed over all event loops. May be used from any thread. */
+/**
+ * The metrics of admission control and of the request queues, summed over all event loops. May be used from any thread.
+ */
 public final class OverloadReadings {
 
     private static final String QUEUE_HELP = "Bytes that wait in a queue of this process.";

@@ -57,8 +57,9 @@ final class PrometheusText implements AutoCloseable {
     }
 
     /**
-     * Users' queries match {@code le="1"} as text, and their scripts compare whole numbers and search for labels that
-     * begin with the protocol. The client would write {@code 1.0} and {@code 5.0E-5}, and sort the labels.
+     * Rewrites the Prometheus client's text to the spelling that users' queries and scripts match: {@code le="1"},
+     * whole numbers, and the protocol as the first label. The client writes {@code 1.0} and {@code 5.0E-5}, and sorts
+     * the labels.
      */
     private static String respelled(String text) {
         String plain = NUMBER.matcher(text)

@@ -123,7 +123,10 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
         onTick();
     }
 
-    /** Ends the ticks before Vert.x closes its threads: a tick that found another one closed would count as a bug. */
+    /**
+     * Stops this loop's timer before Vert.x closes its threads. A tick that reached a closed thread would throw, which
+     * is treated as a bug.
+     */
     Future<Void> end() {
         return Contexts.on(context, () -> {
             vertx.cancelTimer(tickTimer);

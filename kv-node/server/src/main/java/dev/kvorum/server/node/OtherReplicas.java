@@ -21,7 +21,7 @@ record OtherReplicas(NodeView node, NodeId self, String volumeId) {
                         .allMatch(self::equals);
     }
 
-    /** Whether, beyond that, all replicas are alive, so that this node would be the only one missing. */
+    /** Whether the other replicas hold all data and are alive, so that this node would be the only one missing. */
     boolean canStandIn() {
         Founded founded = node.founded();
         return founded != null
@@ -31,7 +31,10 @@ record OtherReplicas(NodeView node, NodeId self, String volumeId) {
                                 >= shard.entry().replicas().size());
     }
 
-    /** A state from before this volume was registered, such as the bootstrap document's, may miss other losses. */
+    /**
+     * Whether this node's copy of the authority's state lists its present volume. An older state may not show that
+     * other replicas have lost data too.
+     */
     private boolean knowsVolume(Founded founded) {
         NodeEntry entry = founded.state().node(self);
         return entry != null

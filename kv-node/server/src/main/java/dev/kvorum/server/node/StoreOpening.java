@@ -84,7 +84,10 @@ final class StoreOpening {
         };
     }
 
-    /** Without the horizons of its shards a node might take deleted values back, so it does not begin without them. */
+    /**
+     * Reads up to when each shard's tombstones may have been removed. The node must not serve without that, or it could
+     * accept deleted values again.
+     */
     private Future<Opened> withHorizons(NodeStorage opened, Standing standing) {
         return Workers.call(vertx, () -> new Opened(opened, standing, horizons(opened)))
                 .recover(failure -> judge(new Recovery.Unavailable(String.valueOf(failure.getMessage()))));

@@ -70,7 +70,7 @@ final class VolumeWatch {
                 : restMs(config, unchecked.getLast().sizeBytes(), roundBytes);
     }
 
-    /** The rest before a table is read: its share of the interval, or more if the rate would be too high. */
+    /** The pause before a table is read: its share of the interval, or more if the rate would be too high. */
     static long restMs(RepairConfig config, long tableBytes, long roundBytes) {
         long shareMs = Math.round((double) tableBytes / roundBytes * config.fileCheckIntervalMs());
         return Math.max(shareMs, Math.ceilDiv(tableBytes * 1_000, config.repairBytesPerSecond()));

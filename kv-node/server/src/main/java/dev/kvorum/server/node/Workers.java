@@ -16,7 +16,8 @@ final class Workers {
         try {
             return vertx.executeBlocking(task, false).map(Objects::requireNonNull);
         } catch (RejectedExecutionException closed) {
-            // A stopping Vert.x closes the pool before the loops. A last tick would take the exception for a bug.
+            // Vert.x closes the worker pool before the event loops. Throwing here would make a normal stop look like a
+            // bug.
             return Future.failedFuture(closed);
         }
     }

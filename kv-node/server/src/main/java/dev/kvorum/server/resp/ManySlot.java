@@ -60,7 +60,10 @@ final class ManySlot extends Slot {
         }
     }
 
-    /** What the keys that have not begun count at the gate. Those beyond a full pipeline count only their own bytes. */
+    /**
+     * The queue space to reserve for the keys that are not submitted yet. Keys beyond the pipeline's depth count only
+     * their own bytes, without the overhead of a request.
+     */
     long unbegunBytes() {
         long beyond =
                 Math.max(0, keys.length - begun - connection.door().config().respPipelineDepth());

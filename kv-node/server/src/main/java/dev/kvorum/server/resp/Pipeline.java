@@ -34,7 +34,7 @@ final class Pipeline {
         this.caller = new Caller(door.requests().gate());
     }
 
-    /** Whether the connection has reached its own limit. */
+    /** Whether the pipeline is at its maximum depth, or a multi-key command still has keys to submit. */
     boolean isFull() {
         return unfinished != null || open >= door.config().respPipelineDepth();
     }
@@ -44,7 +44,9 @@ final class Pipeline {
         return caller.holdsNextCommand();
     }
 
-    /** Asks the gate about the present command. If this returns false, the command has been refused. */
+    /**
+     * Asks admission control whether the present command may run. If this returns false, the command has been refused.
+     */
     boolean admit(Operation first) {
         if (caller.admit(connection.turnNs() / 1_000_000)) {
             return true;
@@ -111,7 +113,7 @@ final class Pipeline {
         if (unfinished.begin()) {
             unfinished = null;
         }
-        // Without open requests, an MGET waits for its client to read. That may never happen, and must not stop others.
+        // An MGET with nothing in flight waits for its client to read, maybe for ever, so it reserves no queue space.
         caller.reserve(unfinished == null || open == 0 ? 0 : unfinished.unbegunBytes());
     }
 

@@ -159,7 +159,7 @@ final class WebPeer extends ChannelDuplexHandler {
         return body || (halfSinceMs != 0 && nowMs - halfSinceMs > ms);
     }
 
-    /** Closes the connection without a word. */
+    /** Closes the connection without sending a response. */
     void close() {
         var _ = channel.close();
     }

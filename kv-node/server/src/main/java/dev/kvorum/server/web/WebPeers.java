@@ -41,7 +41,7 @@ final class WebPeers {
         });
     }
 
-    /** Null if the connection has closed. */
+    /** Finds the peer of an HTTP connection; null if the connection has closed. */
     @Nullable
     WebPeer of(HttpConnection connection) {
         WebPeer known = byConnection.get(connection);

@@ -49,7 +49,7 @@ class AdminDoorIT {
     @TempDir
     private @Nullable Path directory;
 
-    /** Accepts one document. */
+    /** A fake node control that accepts one bootstrap document. */
     private static final class Control implements ClusterControl {
         @Override
         public RepairControl repair() {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What administrators and operators ask of the authority, by its own rules. */
+/** Tests the admin API's commands to the authority, against the authority's real rules. */
 class AuthorityDoorIT {
 
     private static final String BUCKET = "{\"name\":\"carts\",\"mode\":\"quorum\",\"conflict\":\"siblings\","
@@ -39,7 +39,7 @@ class AuthorityDoorIT {
     private final HttpClient client = HttpClient.newHttpClient();
     private final int port = opened();
 
-    /** Nothing here founds or drains. */
+    /** A stub: these tests neither bootstrap nor drain a node. */
     private static final class NoControl implements ClusterControl {
         @Override
         public RepairControl repair() {

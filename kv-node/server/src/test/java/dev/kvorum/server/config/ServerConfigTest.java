@@ -55,7 +55,7 @@ class ServerConfigTest {
         assertThat(config.ports().respPort()).isEqualTo(7000);
     }
 
-    /** Notepad's "Unicode" and the files of PowerShell's {@code >}. */
+    /** Notepad's "Unicode" and PowerShell's {@code >} write files in UTF-16. */
     @Test
     void theEncodingOfAFileMayBeAnyOfUnicode() throws IOException {
         Path file = file("");

@@ -45,7 +45,7 @@ public final class DoorFixture implements AutoCloseable {
         return new GatedRequests(config(variables).doors().now().gate(), requests);
     }
 
-    /** Runs on the loop and waits for what it promises. */
+    /** Runs the work on the event loop, and waits for its future. */
     public <T> T on(Supplier<Future<T>> work) {
         Promise<T> done = Promise.promise();
         loop.runOnContext(now -> work.get().onComplete(done));
@@ -84,7 +84,7 @@ public final class DoorFixture implements AutoCloseable {
         }
     }
 
-    /** Waits until the node keeps so many requests. */
+    /** Waits until the fake node holds back this many unanswered requests. */
     public void waitUntilHeld(int count) {
         long deadline = System.nanoTime() + 10_000_000_000L;
         int[] held = {-1};

@@ -15,7 +15,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The authority's own rules without a log: what is asked is decided at once, or not at all. */
+/** Applies the authority's real rules without a log. A command is decided at once, or not at all. */
 public final class FakeAuthority implements AuthorityControl {
 
     private final Rules rules = Rules.standard();
@@ -29,7 +29,7 @@ public final class FakeAuthority implements AuthorityControl {
         return new VolumeId(0xA0L + node, node);
     }
 
-    /** Founded, and every node has registered its third start. */
+    /** Starts as a bootstrapped cluster in which every node has registered its third start. */
     public FakeAuthority() {
         decideNow(0, new Command.Found(FakeNode.DOCUMENT));
         for (int node = 0; node < 3; node++) {
@@ -52,7 +52,7 @@ public final class FakeAuthority implements AuthorityControl {
         return Future.succeededFuture(instead == null ? decideNow(session, command) : instead);
     }
 
-    /** What the rules make of it. */
+    /** Applies the command, and returns the decision. */
     public synchronized Decision decideNow(long session, Command command) {
         var submission = new Submission(new CommandId(4711, ++index), index - 1, session, command);
         Rules.Applied applied = rules.apply(state, index, submission);
@@ -70,7 +70,7 @@ public final class FakeAuthority implements AuthorityControl {
         insteadOfAnswers = new Decision.Unanswered(trouble, outcome);
     }
 
-    /** As before the store has been opened. */
+    /** Behaves from now on like a node whose store is not open yet. */
     public void switchOff() {
         isOff = true;
         state = AuthorityState.EMPTY;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A node of a cluster of three with 16 shards, whose homes go round; it can be told to be in any other state. */
+/** A fake node in a cluster of three, with 16 shards whose homes are assigned round-robin. Tests can set its state. */
 public final class FakeNode implements NodeView {
 
     public static final Bootstrap DOCUMENT = document();
@@ -86,13 +86,13 @@ public final class FakeNode implements NodeView {
         founded = new Founded(AuthorityState.of(document(latest)), RING);
     }
 
-    /** As before the bootstrap document. */
+    /** Behaves from now on like a node that has no bootstrap document yet. */
     public void becomeUnfounded() {
         founded = null;
         standing = NodeStanding.because(NodeStanding.State.EMPTY, "waits for the bootstrap document");
     }
 
-    /** As before the store has been opened. */
+    /** Behaves from now on like a node whose store is not open yet. */
     public void becomeUnopened() {
         founded = null;
         identity = null;
@@ -119,7 +119,7 @@ public final class FakeNode implements NodeView {
         return RING.entry(shard).replicas().getFirst();
     }
 
-    /** As when these nodes have fallen silent. */
+    /** Behaves from now on as if these nodes had stopped answering. */
     public void lose(NodeId... nodes) {
         gone = List.of(nodes);
     }
@@ -132,7 +132,7 @@ public final class FakeNode implements NodeView {
                 .count();
     }
 
-    /** As when an event loop hangs. */
+    /** Behaves as if an event loop had hung for this long. */
     public void standStillFor(long ms) {
         stillForMs = ms;
     }

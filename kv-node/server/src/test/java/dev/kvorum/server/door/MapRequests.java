@@ -21,8 +21,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica of everything, in a map. It answers within the call, or, when told to hold, as soon as it is released:
- * newest request first, so that replies come in the wrong order.
+ * A fake store in a map. It answers requests at once, unless told to hold them. Held requests are answered newest
+ * first, so that replies come out of order.
  */
 public final class MapRequests implements Requests {
 
@@ -47,12 +47,12 @@ public final class MapRequests implements Requests {
         }
     }
 
-    /** Keeps what is submitted from now on. */
+    /** Holds back the answers to all further requests, until {@link #release}. */
     public void hold() {
         holding = true;
     }
 
-    /** Answers all that was kept, the newest first. */
+    /** Answers all held requests, the newest first. */
     public void release() {
         holding = false;
         while (!heldBack.isEmpty()) {
@@ -161,7 +161,7 @@ public final class MapRequests implements Requests {
                         dot, newest.kind(), newest.contentType(), expiresAtMs, lastHlc, NO_ID, newest.value());
             }
             case Operation.Modify modify -> {
-                // The length of the key matters to the limit alone, which was looked at before.
+                // The key's length (0 here) matters only for the size limit, which was checked before.
                 var made = (Change.Made) Change.of(modify, 0, newest);
                 long expiresAtMs = newest == null ? 0 : newest.expiresAtMs();
                 yield new Sibling(dot, made.kind(), made.contentType(), expiresAtMs, lastHlc, NO_ID, made.value());

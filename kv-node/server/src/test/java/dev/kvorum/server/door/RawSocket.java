@@ -10,7 +10,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 
-/** A client that writes and reads bytes as they are; texts stand for Latin-1. */
+/** A client that writes and reads bytes as they are; strings are encoded as Latin-1. */
 public final class RawSocket implements AutoCloseable {
 
     private static final int PATIENCE_MS = 10_000;
@@ -50,7 +50,7 @@ public final class RawSocket implements AutoCloseable {
         }
     }
 
-    /** As many bytes, or fewer if the connection ends before. */
+    /** Reads this many bytes, or fewer if the connection ends first. */
     public String read(int count) {
         try {
             return new String(socket.getInputStream().readNBytes(count), StandardCharsets.ISO_8859_1);
@@ -59,7 +59,7 @@ public final class RawSocket implements AutoCloseable {
         }
     }
 
-    /** Everything up to this text and with it. */
+    /** Reads up to and including this text. */
     public String readThrough(String end) {
         ByteArrayOutputStream read = new ByteArrayOutputStream();
         try {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the door does to clients that are too many, send too much, or meet it when it closes. */
+/** Tests the HTTP door with too many clients, oversized requests, and requests during its shutdown. */
 class HttpDoorLimitsIT extends HttpTalk {
 
     private static final String GET = "GET /v1/buckets/default/keys/k HTTP/1.1\r\nHost: x\r\n\r\n";
@@ -146,7 +146,7 @@ class HttpDoorLimitsIT extends HttpTalk {
                 LockSupport.parkNanos(pauseMs * 1_000_000L);
             }
         } catch (RuntimeException cutOff) {
-            // This is what the test waits for, on the reading side.
+            // Expected: the reading side of the test checks the outcome.
         }
     }
 }

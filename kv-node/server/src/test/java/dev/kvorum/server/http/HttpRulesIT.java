@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What HTTP and JSON themselves ask of a server. */
+/** Tests that the door follows the HTTP and JSON standards. */
 class HttpRulesIT extends HttpTalk {
 
     private static final String KEYS = "/v1/buckets/default/keys/";

@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The authority of three whole nodes: decides at any of them, and is not needed for data. */
+/**
+ * Tests on three real nodes that each accepts commands for the authority, and that reads and writes work without it.
+ */
 class AuthorityIT {
 
     @TempDir
@@ -101,7 +103,7 @@ class AuthorityIT {
         LoopbackNodes.awaitTrue("node " + node + " is registered", () -> boot(nodes, node, node) > 0);
     }
 
-    /** The start of {@code of} that is registered in what {@code node} knows; 0 for none. */
+    /** The registered count of starts of node {@code of}, as {@code node} knows it; 0 for none. */
     static long boot(LoopbackNodes nodes, int node, int of) {
         AuthorityState state = view(nodes, node).state();
         NodeId id =

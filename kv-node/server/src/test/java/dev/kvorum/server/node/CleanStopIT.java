@@ -53,7 +53,10 @@ class CleanStopIT {
         }
     }
 
-    /** How many commands were answered; each by the number that follows the one before. */
+    /**
+     * Increments the counter until the connection ends, checks that the replies are consecutive, and returns their
+     * count.
+     */
     private static long countUntilTheEnd(String host, String counter) throws IOException {
         List<List<String>> commands = new ArrayList<>();
         for (int i = 0; i < PIPELINE; i++) {

@@ -14,7 +14,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Counting on three whole nodes at once. */
+/** Tests concurrent increments through three real nodes. */
 class CountersIT {
 
     private static final int CLIENTS = 6;
@@ -24,7 +24,7 @@ class CountersIT {
     @TempDir
     Path directory;
 
-    /** One home counts for all. Homes that change promise no more than a failover of Redis: such a round is void. */
+    /** This test covers a single home, so a round during which the home changed is repeated. */
     @Test
     void noTwoClientsOfOneHomeAreGivenOneNumber() throws Exception {
         try (LoopbackNodes nodes = new LoopbackNodes(directory);

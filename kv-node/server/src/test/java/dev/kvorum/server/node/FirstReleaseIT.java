@@ -41,7 +41,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class FirstReleaseIT {
 
-    /** The kernel under which it was written: only under the same one is nothing to be merged. */
+    /**
+     * The boot id under which the directory was written. Under another one the node would assume that unsynced writes
+     * are lost.
+     */
     private static final UUID KERNEL = UUID.fromString("35ede231-fcde-4ea1-93ae-6c74f6114ea8");
 
     private static final PageLimits EVERYTHING = new PageLimits(Integer.MAX_VALUE, Long.MAX_VALUE);
@@ -98,7 +101,7 @@ class FirstReleaseIT {
         assertThat(kept.document().buckets()).extracting(BucketSettings::name).containsExactly("default", "last");
     }
 
-    /** What the authority had decided, and this node's part of its log. */
+    /** Checks the stored state of the authority, and this node's copy of its log. */
     private static void assertRegistered(NodeStorage storage) throws IOException {
         FoundingDocument.Kept kept = Objects.requireNonNull(new FoundingDocument(storage).load());
         ServerConfig config = ServerConfig.load(null, new TreeMap<>(Map.of("KVORUM_NAME", "node-0")));

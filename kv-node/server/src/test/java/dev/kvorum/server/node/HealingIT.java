@@ -32,7 +32,10 @@ class HealingIT {
             return file() + ": " + harm.words();
         }
 
-        /** A directory has no bytes, and the note of damage is written only once. */
+        /**
+         * Whether this harm can be done to this file. A directory has no bytes, and the file {@code damage} has no
+         * older version.
+         */
         boolean isPossible() {
             return kind == FileKind.DIRECTORY
                     ? harm == FileHarm.DELETED || harm == FileHarm.OLDER_COPY

@@ -51,7 +51,7 @@ class HintsIT {
         }
     }
 
-    /** With one vote, a node shows its own replica and asks nobody. */
+    /** Reads with R = 1, so that the node answers from its own replica and repairs nothing. */
     static String ownReplica(HttpClient client, String host, String key) {
         URI uri = URI.create("http://" + host + ":8080/v1/buckets/default/keys/" + key + "?r=1");
         try {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Processes that are not who they seem to be: refused with the reason, and nothing changes. */
+/** Tests that a process with a false identity is refused with the reason, and changes nothing. */
 class IdentityIT {
 
     @TempDir

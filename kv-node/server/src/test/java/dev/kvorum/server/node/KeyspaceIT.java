@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which keys there are, asked of three whole nodes. */
+/** Tests listing and counting keys on three real nodes. */
 class KeyspaceIT {
 
     @TempDir
@@ -99,7 +99,7 @@ class KeyspaceIT {
         }
     }
 
-    /** What happens between two pages. */
+    /** An action that a test runs between two pages of a scan. */
     @FunctionalInterface
     private interface Meanwhile {
         void happens() throws IOException;

@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of requests that lay before a node while it stood still. */
+/** Tests requests that waited in a node's sockets while it was paused. */
 class LateFramesIT {
 
     private static final int TIMEOUT_MS = 600;
@@ -46,7 +46,7 @@ class LateFramesIT {
         }
     }
 
-    /** What happens meanwhile. */
+    /** An action that a test runs while the node is paused. */
     @FunctionalInterface
     private interface Meanwhile {
         void happens() throws IOException;

@@ -36,10 +36,10 @@ final class LoopbackNodes implements AutoCloseable {
     private static final AtomicInteger NETWORKS = new AtomicInteger(1);
     private static final int WAIT_SECONDS = 30;
 
-    /** Nodes of one cluster need not have equally many event loops; most tests have each kind. */
+    /** The nodes' numbers of event loops. They differ so that most tests cover a mixed cluster. */
     private static final List<Integer> LOOPS = List.of(1, 3, 2);
 
-    /** Those of the bootstrap document. */
+    /** The buckets of the bootstrap document. */
     final List<BucketSettings> buckets = new ArrayList<>(List.of(BucketSettings.named("default")));
 
     private final Path directory;
@@ -110,7 +110,7 @@ final class LoopbackNodes implements AutoCloseable {
         }
     }
 
-    /** Until the node shows this state. */
+    /** Waits until the node shows this state. */
     void awaitState(int node, NodeStanding.State state) {
         awaitTrue(
                 "node " + node + " is " + state,
@@ -136,7 +136,7 @@ final class LoopbackNodes implements AutoCloseable {
         await(servers.get(node).stop());
     }
 
-    /** The node's part of the authority falls silent, and nothing else. */
+    /** Stops the authority on this node; the rest of the node keeps running. */
     void endAuthority(int node) throws Exception {
         NodeProcess process = servers.get(node).process();
         await(Contexts.on(process.controlContext(), process.belonging()::close));
@@ -198,7 +198,7 @@ final class LoopbackNodes implements AutoCloseable {
         awaitLinked();
     }
 
-    /** Waits until every node reckons with both others, so that a quorum is there for the first request. */
+    /** Waits until every node considers both others live, so that a quorum is there for the first request. */
     void awaitLinked() throws IOException {
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
         for (int node = 0; node < servers.size(); node++) {

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page of metrics says what a node exposes once it serves. */
+/** Checks that the reference page of metrics lists what a serving node exposes. */
 class MetricsPageIT {
 
     private static final Path PAGE = Path.of("../../docs/reference/metrics.md");
@@ -72,7 +72,7 @@ class MetricsPageIT {
         return metrics;
     }
 
-    /** Pauses and phases of a garbage collector appear with its first collection, so the page leaves them to chance. */
+    /** Renders the page. The garbage collector's metrics are left out, because they appear only after its first run. */
     private static String page(SortedMap<String, Metric> metrics) {
         metrics.keySet().removeIf(name -> name.startsWith("jvm_gc_"));
         StringBuilder page = new StringBuilder("""

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Links with a peer that is a bare socket here, so that it can do what no node does. */
+/** Tests links between nodes against a plain socket, which can misbehave as no real node does. */
 class PeerLinksIT {
 
     private static final NodeId SELF = new NodeId(1, 0, 1);
@@ -115,7 +115,7 @@ class PeerLinksIT {
                 new Greeting.Witnessed(volume, 0));
     }
 
-    /** Welcomes everybody. */
+    /** A local node that accepts every peer's greeting. */
     private record Polite(Ring ring) implements PeerLinks.Self {
 
         @Override

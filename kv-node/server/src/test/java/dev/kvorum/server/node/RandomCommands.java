@@ -65,7 +65,7 @@ final class RandomCommands {
         };
     }
 
-    /** So far from all others that the time which passes meanwhile decides nothing. */
+    /** A random expiry. The regular ones are 1,000 s apart, so that the test's own duration changes no comparison. */
     private String time(long fromS, String zeros) {
         return luck.nextInt(6) == 0 ? one(ODD_TIMES) : fromS + 1_000L * luck.nextInt(1, 1_000_000) + zeros;
     }

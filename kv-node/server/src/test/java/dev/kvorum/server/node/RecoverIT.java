@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three of five voters gone for good, and back again after the two that were left had been recovered. */
+/** Tests forced recovery: three of five voters are lost, the other two recover the cluster, and the three return. */
 class RecoverIT {
 
     private static final List<Integer> GONE = List.of(2, 3, 4);

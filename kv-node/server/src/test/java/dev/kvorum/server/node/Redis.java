@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** One command over one connection, and the raw reply up to where the server has said it all. */
+/** A minimal Redis client: sends one command over a new connection, and returns the raw reply. */
 final class Redis {
 
     private static final int PORT = 6379;

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One connection to anything that speaks RESP. Texts stand for Latin-1, replies look as they were sent. */
+/** One connection to anything that speaks RESP. Strings are encoded as Latin-1, and replies are returned raw. */
 final class RedisTalk implements AutoCloseable {
 
     private final SocketChannel channel;

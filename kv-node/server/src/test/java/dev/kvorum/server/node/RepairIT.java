@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Replicas become equal without a read and without hints. */
 class RepairIT {
 
-    /** Half of them share a slot, which then takes several pages. */
+    /** Half of the keys share a slot, which then takes several pages. */
     private static final int KEYS = 1_200;
 
     @TempDir
@@ -88,7 +88,10 @@ class RepairIT {
         }
     }
 
-    /** The storage writes what it has accepted before it closes. */
+    /**
+     * Ignores the results of writes. No wait is needed, because the storage commits all accepted writes before it
+     * closes.
+     */
     private static final class Unheard implements CommitListener {
         @Override
         public void committed(long[] ids, int count) {}

@@ -63,7 +63,7 @@ class SameAsRedisIT {
         }
     }
 
-    /** Without a number the nodes have different ones. */
+    /** The parameter is the number of event loops; if it is empty, each node has a different number. */
     @ParameterizedTest
     @ValueSource(strings = {"", "1", "4"})
     void randomCommandsGetTheSameAnswers(String loops) throws Exception {
@@ -133,7 +133,7 @@ class SameAsRedisIT {
                 .toList();
     }
 
-    /** Errors may say more than those of Redis, and times have gone on by some seconds. */
+    /** Compares a reply with that of Redis. Our errors may be longer, and times may differ by a few seconds. */
     private static boolean isSame(String command, String ours, String theirs) {
         if (theirs.startsWith("-")) {
             return ours.startsWith(theirs);

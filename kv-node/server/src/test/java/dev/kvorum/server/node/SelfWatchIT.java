@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node of which a loop hangs says of itself, asked through its admin door. */
+/** Tests what the admin API reports while an event loop of the node hangs. */
 class SelfWatchIT {
 
     private static final int WAIT_SECONDS = 30;
@@ -95,7 +95,7 @@ class SelfWatchIT {
         }
     }
 
-    /** What is asked again and again. */
+    /** A check that the test polls. */
     @FunctionalInterface
     private interface Question<T> {
         T ask() throws IOException, InterruptedException;

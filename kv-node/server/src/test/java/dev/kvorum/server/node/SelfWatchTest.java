@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.storage.commit.CommitStats;
 import org.junit.jupiter.api.Test;
 
-/** The parts by which a node judges itself. */
+/** Tests the classes with which a node measures its own health. */
 class SelfWatchTest {
 
     @Test

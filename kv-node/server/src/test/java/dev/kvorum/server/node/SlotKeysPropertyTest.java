@@ -44,7 +44,9 @@ class SlotKeysPropertyTest {
         assertThat(next.keys()).hasSize(10);
     }
 
-    /** The staying keys that the pages brought, while others came and went between them. */
+    /**
+     * Scans all pages while other keys are added and deleted in between. Returns the permanent keys that were found.
+     */
     private static List<String> walk(List<String> stay, int most, SplittableRandom random) {
         List<String> met = new ArrayList<>();
         long from = 0;

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes whose volume is not the one they had: taken back on a new one, and given all data again. */
+/** Tests that a node whose volume was lost or replaced rejoins on a new one, and gets all its data back. */
 class VolumesIT {
 
     private static final int LOST = 2;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Commands that make a new value of the one that they meet. */
+/** Tests commands that compute a new value from the present one. */
 class ChangeCommandsIT extends RespTalk {
 
     @Test

@@ -13,10 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What one connection asks of one key, with a node that answers the newest request first. */
+/**
+ * Tests that one connection's commands on a key keep their order, with a node that answers the newest request first.
+ */
 class CommandOrderIT extends RespTalk {
 
-    /** What is there, how many requests begin at once, what is sent and answered, and what is left. */
+    /**
+     * Each case has the initial data, how many requests start at once, the commands and replies, and the final data.
+     */
     private static final String CONVERSATIONS = """
             k 5 | 1 | INCR k; EXPIRE k 60           | :6 :1                  | TTL k | :60
             k 5 | 1 | INCR k; DEL k                 | :6 :1                  | GET k | $-1

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a door does to clients that stop half way, stay silent, are too many, or meet it when it closes. */
+/** Tests the RESP door with incomplete commands, idle clients, too many clients, and commands during its shutdown. */
 class RespDoorLimitsIT {
 
     private final DoorFixture fixture = new DoorFixture();
@@ -84,7 +84,7 @@ class RespDoorLimitsIT {
         int port = fixture.on(() -> door.listen("127.0.0.1", 0));
         String half = "*300\r\n" + ("$10240\r\n" + "v".repeat(10_240) + "\r\n").repeat(120);
         try (RawSocket socket = new RawSocket(port)) {
-            // One byte more than there is room for: what a door does not read any more can reset the connection.
+            // Exceed the limit by only one byte: closing a socket with unread data can reset the connection.
             socket.send(half.substring(0, 1_048_577));
             assertThat(socket.readThrough("\r\n"))
                     .isEqualTo("-BUSY overloaded too many half-sent requests on this node; try again\r\n");

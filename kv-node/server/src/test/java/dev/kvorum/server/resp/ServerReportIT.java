@@ -6,7 +6,7 @@ import dev.kvorum.server.door.RawSocket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What monitors read. */
+/** Tests the replies that monitoring tools read, such as that of {@code INFO}. */
 class ServerReportIT extends RespTalk {
 
     @Test

@@ -20,7 +20,7 @@ class SlowReadersIT extends RespTalk {
     private static final int KEYS = 1_000;
     private static final int VALUE_BYTES = 10_000;
 
-    /** 256 KiB for each, and what the allocator takes beyond it. */
+    /** The memory allowed: 256 KiB for each client, and what the allocator takes beyond it. */
     private static final long MOST_BYTES = CLIENTS * 262_144L + 33_554_432L;
 
     @ParameterizedTest
@@ -81,7 +81,7 @@ class SlowReadersIT extends RespTalk {
         try {
             socket.send(commands);
         } catch (RuntimeException closedByTheTest) {
-            // It waited for the door to read on, as it should.
+            // Expected: the sender was blocked because the door had stopped reading.
         }
     }
 

@@ -2,7 +2,7 @@ package dev.kvorum.server.resp;
 
 import org.junit.jupiter.api.Test;
 
-/** Transactions, which are not there: what a client sends as a part of one must not happen. */
+/** Transactions are not supported. Tests that commands sent as part of one have no effect. */
 class TransactionsIT extends RespTalk {
 
     private static final String NOT_THERE = "MULTI is not available: this release has no transactions";

@@ -191,10 +191,7 @@ final class VolumeLaws {
         law(shard.loss() != Loss.ACCEPTED || accepted.contains(shard.shard()), "nobody accepted the loss: %s", shard);
     }
 
-    /**
-     * A replica is complete again when it has copied a shard of which no replica acted by an earlier entry any more,
-     * and which has not changed since.
-     */
+    /** Counts a replica as complete again if it copied the shard at its current epoch, after the barrier had passed. */
     private void complete(AuthorityState before, NodeId node, ShardEpoch copied) {
         Set<NodeId> without = incomplete.getOrDefault(copied.shard(), new TreeSet<>());
         ShardState was = before.shards().get(copied.shard());

@@ -55,7 +55,7 @@ public final class DotChecker {
             return false;
         }
 
-        /** The highest horizon that any node has had for the key's shard. */
+        /** The latest time up to which any node may have removed tombstones of the key's shard. */
         default long horizonMs(Key key) {
             return 0;
         }
@@ -84,7 +84,7 @@ public final class DotChecker {
     private final int factor;
     private final Terms terms;
 
-    /** What reads showed of fewer replicas than W was then. W may have fallen since. */
+    /** Read results that fewer than W replicas held at the time. Recorded because W may be lowered later. */
     private final Set<Promise> belowW = new HashSet<>();
 
     private final Map<Key, KeyLedger> ledgers = new LinkedHashMap<>();
@@ -296,7 +296,10 @@ public final class DotChecker {
         }
     }
 
-    /** Before the horizon, a replica cannot tell a write that was removed from one whose only copies were lost. */
+    /**
+     * Whether this read may miss writes of its context because they are older than the removed tombstones. A replica
+     * cannot tell such a write that was removed from one whose only copies were lost.
+     */
     private boolean mayBeForgotten(Attempt read) {
         boolean mayBeLost = terms.volumeLostUs() > 0 || (unsyncedKeys.contains(read.key()) && terms.lostSince(0) > 0);
         return mayBeLost && Hlc.millis(read.request().contextHlc()) < terms.horizonMs(read.key());

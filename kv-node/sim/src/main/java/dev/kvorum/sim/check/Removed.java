@@ -7,7 +7,10 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** What nodes have removed of one key. Checks that it was dead, and that nothing which it replaced comes back (I7). */
+/**
+ * The tombstones and expired values that nodes have removed of one key. Checks that no live value was removed, and that
+ * no value which they replaced comes back (I7).
+ */
 final class Removed {
     /** The tombstones and expired values themselves. They may come back, and be removed again. */
     final TreeSet<Dot> dots = new TreeSet<>();
@@ -27,7 +30,10 @@ final class Removed {
         last = object;
     }
 
-    /** A value that expired before the horizon may come back: it is a tombstone. */
+    /**
+     * Fails if a node stores a deleted value again. A value that expired before the removal horizon may come back,
+     * because it acts as a tombstone.
+     */
     void requireStillGone(KvObject stored, LongSupplier horizonMs) {
         if (revives(stored)) {
             deadSinceMs = Math.max(deadSinceMs, horizonMs.getAsLong());

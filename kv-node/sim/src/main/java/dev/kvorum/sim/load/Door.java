@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gate through which simulated clients reach one node, and its checker. The checker keeps its own count of what
- * waits, and judges each decision of the gate by it.
+ * The admission control ({@link Gate}) of one simulated node, and its checker. The checker counts the waiting requests
+ * itself, and judges each admission and refusal by that count.
  */
 final class Door {
 
@@ -33,8 +33,8 @@ final class Door {
     }
 
     /**
-     * Some runs get gates so narrow that a burst overloads them. Runs in which each retry must succeed do not, nor do
-     * those with a bug elsewhere, which refusals could hide.
+     * Chooses the admission limits of a run. Some get limits so low that a burst overloads a node, but not if each
+     * retry must succeed, or if refusals could hide a planted bug.
      */
     static GateConfig configOf(long seed, LoadSettings load, WorldSettings.Flaws flaws) {
         boolean narrow = flaws.equals(WorldSettings.Flaws.NONE)

@@ -15,7 +15,7 @@ public final class Contents {
     final TreeMap<Key, byte[]> objects = new TreeMap<>(Key.STORE_ORDER);
     private HashTree tree = new HashTree();
 
-    /** Whether a write has failed, so that a later one may replace another object than its machine thinks. */
+    /** Whether a write has failed. The hash change of a later write may then assume an object that was never stored. */
     private boolean hasGaps;
 
     private int wrongChanges;
@@ -52,7 +52,7 @@ public final class Contents {
         hasGaps = true;
     }
 
-    /** Called when writes are lost. Their changes of the tree are lost with them. */
+    /** Resets the objects and their hash tree to what has survived a loss of writes. */
     void become(Map<Key, byte[]> kept) {
         objects.clear();
         objects.putAll(kept);

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  *
  * @param number grows with each decision, also if the ring and its epoch stay the same
  * @param rows of all shards, by number
- * @param unsettled shards of which some replica may still act by an earlier entry
+ * @param unsettled shards of which some replica may still be working under an earlier epoch
  */
 public record Decided(
         long number, Ring ring, List<BucketSettings> buckets, List<Row> rows, SortedSet<Integer> unsettled) {

@@ -11,7 +11,7 @@ import java.util.EnumSet;
  * @param sloppy whether hints count towards W in the first bucket
  */
 public record Healing(EnumSet<Feature> features, RepairLimits limits, boolean sloppy) {
-    /** As in a cluster that was just updated: only homes keep hints. */
+    /** The least repair, as in a cluster that was just updated: only the coordinator of a write keeps hints. */
     public static final Healing LEAST = new Healing(EnumSet.noneOf(Feature.class), RepairLimits.STANDARD, false);
 
     public static Healing any(Dice dice) {
@@ -30,7 +30,10 @@ public record Healing(EnumSet<Feature> features, RepairLimits limits, boolean sl
         return new Healing(EnumSet.of(Feature.ANTI_ENTROPY), limits(0, dice), false);
     }
 
-    /** With limits so low that hints are dropped, and tombstones removed while their writes are still on the way. */
+    /**
+     * All repair mechanisms, with limits so low that hints are dropped, and tombstones removed while their writes are
+     * in flight.
+     */
     public static Healing all(Dice dice) {
         return new Healing(
                 EnumSet.allOf(Feature.class), limits(dice.of(2_000, 1 << 20, 1 << 20), dice), dice.chance(200));

@@ -14,7 +14,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The notes on a simulated disk. A write takes effect, and is durable, some time before its machine hears of it. */
+/**
+ * The hints and horizons on a simulated disk. A write takes effect, and is durable, some time before its machine hears
+ * of it.
+ */
 final class Notes {
     private final Node node;
     private final Disk disk;

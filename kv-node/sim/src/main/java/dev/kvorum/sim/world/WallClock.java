@@ -28,12 +28,12 @@ public final class WallClock {
         return STARTED_MS + nowMs + offsetMs + nowMs * driftPerMillion / 1_000_000;
     }
 
-    /** No node can have derived a later time from this clock so far. */
+    /** An upper bound of all times that this clock has shown so far. */
     public long latestMs(long nowMs) {
         return STARTED_MS + nowMs + mostOffsetMs + nowMs * Math.abs(driftPerMillion) / 1_000_000 + 1;
     }
 
-    /** The true time. */
+    /** The simulation's wall time, without this clock's error. */
     public static long trueMs(long nowMs) {
         return STARTED_MS + nowMs;
     }

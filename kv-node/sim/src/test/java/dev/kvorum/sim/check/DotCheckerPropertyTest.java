@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Legal histories pass, and each way to spoil one is found, whatever went before. */
+/** Tests that the checker accepts random correct histories, and finds each kind of violation appended to them. */
 class DotCheckerPropertyTest {
 
     private static final int LEGAL = 10_000;

@@ -54,7 +54,7 @@ class DotCheckerTest {
         return new Attempt(number, new ClientRequest(KEY, new Operation.Add(1), levels, null, 0, 1_000), 0);
     }
 
-    /** What the count of this attempt leaves. */
+    /** The sibling that this increment stores. */
     private static Sibling count(Attempt attempt, String count, long actor, long sequence) {
         byte[] digits = count.getBytes(StandardCharsets.UTF_8);
         return new Sibling(new Dot(actor, sequence), Kind.BYTES, "", 0, 100 + attempt.number(), new byte[0], digits);
@@ -102,7 +102,7 @@ class DotCheckerTest {
         return object;
     }
 
-    // ---- what it accepts
+    // ---- histories that the checker accepts
 
     @Test
     void valueThatAReaderReplacedMayVanish() {
@@ -148,7 +148,7 @@ class DotCheckerTest {
         assertThatCode(() -> written(other, there, there.version(), 20)).doesNotThrowAnyException();
     }
 
-    // ---- what it finds
+    // ---- violations that the checker finds
 
     @Test
     void findsANumberThatTwoClientsWereGiven() {

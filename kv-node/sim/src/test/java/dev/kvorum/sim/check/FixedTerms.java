@@ -3,7 +3,7 @@ package dev.kvorum.sim.check;
 import dev.kvorum.core.ring.Key;
 import java.util.function.LongUnaryOperator;
 
-/** Of a cluster in which W is 2 for ever and nobody accepts a loss. */
+/** The checker's view of a cluster in which W is always 2 and no loss is ever accepted. */
 record FixedTerms(LongUnaryOperator lost) implements DotChecker.Terms {
 
     @Override

@@ -128,7 +128,7 @@ class WitnessCheckerTest {
         return history;
     }
 
-    /** One change that no order can explain; tells whether there was an occasion. */
+    /** Changes the history so that it is not linearizable. Returns false if it found no place for that. */
     private static boolean spoil(List<Op> history, SplittableRandom random) {
         List<Op> acknowledged =
                 history.stream().filter(op -> op.isWrite && !op.isUnknown).toList();

@@ -139,7 +139,7 @@ public final class ObjectCache {
         }
     }
 
-    /** A value is replaced in place where it can be. Otherwise overwrites would push other keys out of the log. */
+    /** Tries to overwrite a cached value in place. Appending every update would push other keys out of the cache. */
     private boolean replaces(long position, byte[] value) {
         return !log.isAging(position) && log.replace(position, value);
     }

@@ -110,7 +110,10 @@ final class RecordLog {
         return value;
     }
 
-    /** Overwrites the value of a record that is still there, if the new one is as long. Returns whether it is. */
+    /**
+     * Overwrites the value of a record that is still in the log, if the new value has the same length. Returns whether
+     * it did.
+     */
     boolean replace(long position, byte[] value) {
         ByteBuffer chunk = chunk(position);
         int at = at(position);

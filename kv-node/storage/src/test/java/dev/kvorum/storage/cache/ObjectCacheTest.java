@@ -125,7 +125,7 @@ class ObjectCacheTest {
         assertThat(larger.sizeBytes()).isEqualTo(8L * RecordLog.CHUNK_BYTES);
     }
 
-    /** Against a map that forgets nothing: the cache may have forgotten, but never shows anything but the newest. */
+    /** Compares the cache with a map: it may have evicted a key, but never returns an outdated value. */
     @Test
     void nothingButTheNewestIsEverShown() {
         for (long seed = 1; seed <= 5; seed++) {
