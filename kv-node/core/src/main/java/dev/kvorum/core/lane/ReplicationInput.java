@@ -83,8 +83,8 @@ public sealed interface ReplicationInput {
     record NotesFailed(long id) implements OfNotes {}
 
     /**
-     * Asks for the store's hash tree to be recomputed from the objects, because it is missing or an administrator wants
-     * a full check.
+     * Asks for the store's hash tree to be recomputed from the objects, because it is missing or a full check was
+     * requested.
      */
     record CheckAsked() implements ReplicationInput {}
 
