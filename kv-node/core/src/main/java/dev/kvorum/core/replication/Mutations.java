@@ -63,8 +63,7 @@ final class Mutations {
 
     Result apply(WriteOperation write) {
         if (here.remainingMs(write.deadlineMs) == 0) {
-            // The deadline's timer may fire late. By now the client may have sent a newer write, which this one must
-            // not replace.
+            // The timer may be late. The client may have given up and sent a newer write, which must stay.
             return refused(ErrorCode.TIMEOUT, "the deadline passed before the write's turn");
         }
         long shownHlc = write.request.contextHlc();
