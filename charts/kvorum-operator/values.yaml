@@ -21,7 +21,7 @@ nameOverride: ""
 fullnameOverride: ""
 
 crds:
-  # The definition stays when the release is uninstalled, and so do all clusters.
+  # The CRD stays when the release is uninstalled, and so do all clusters.
   install: true
 
 serviceAccount:
@@ -37,7 +37,7 @@ rbac:
 leaderElection:
   # Only with one replica may it be switched off; an update then stops the old operator before it starts the new one.
   enabled: true
-  # A leader that vanished without a word is replaced after so long; one that is asked to stop hands over at once.
+  # A leader that crashed is replaced after this time; one that is asked to stop hands over at once.
   leaseDurationSeconds: 15
   # A leader that could not renew for so long exits. Shorter than the lease.
   renewDeadlineSeconds: 10
@@ -45,7 +45,7 @@ leaderElection:
   retryPeriodSeconds: 2
 
 polling:
-  # Pauses between two questions to a node, as ISO 8601 durations: while its cluster settles, and at rest.
+  # Intervals for polling a node, as ISO 8601 durations: while its cluster is changing, and otherwise.
   whileSettling: PT0.2S
   atRest: PT3S
 

@@ -36,7 +36,7 @@ spec:
     spec:
       serviceAccountName: {{ include "kvorum.serviceAccount" . }}
       automountServiceAccountToken: true
-      # A Service beside it would else set variables that look like the operator's settings.
+      # Otherwise a Service in this namespace could set variables that look like the operator's settings.
       enableServiceLinks: false
       terminationGracePeriodSeconds: 20
       securityContext:

@@ -12,7 +12,7 @@ spec:
       {{- include "kvorum.selector" . | nindent 6 }}
   policyTypes: [Ingress, Egress]
   ingress:
-  # Health and metrics, for the operator's own namespace and whom values name.
+  # Health and metrics, for the operator's own namespace and the peers listed in the values.
   - from:
     - podSelector: {}
     {{- with .Values.networkPolicy.metricsFrom }}
@@ -21,16 +21,16 @@ spec:
     ports:
     - {port: 8090, protocol: TCP}
   egress:
-  # The API server; it is no pod, so only its ports say who it is.
+  # The API server. No pod selector can match it, so the rule names only its ports.
   - ports:
     {{- range .Values.networkPolicy.apiServerPorts }}
     - {port: {{ . }}, protocol: TCP}
     {{- end }}
-  # Names.
+  # DNS.
   - ports:
     - {port: 53, protocol: UDP}
     - {port: 53, protocol: TCP}
-  # The admin doors of nodes.
+  # The admin API of the nodes.
   - to:
     - namespaceSelector: {}
       podSelector:

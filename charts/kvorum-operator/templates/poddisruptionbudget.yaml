@@ -8,7 +8,7 @@ metadata:
     {{- include "kvorum.labels" . | nindent 4 }}
 spec:
   maxUnavailable: 1
-  # One that is broken never holds up its host.
+  # An unhealthy operator may always be evicted, so that it never blocks a drain.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:

@@ -1,4 +1,4 @@
-# Values that the chart refuses, and a part of what it says.
+# Values that the chart refuses, each with a part of the error message.
 - {set: "replicas=-1", says: "/replicas"}
 - {set: "replicas=6", says: "/replicas"}
 - {set: "replicas=two", says: "/replicas"}

@@ -1,4 +1,4 @@
-# Who lives where, for reachable.txt.
+# The namespaces and endpoints that reachable.txt refers to.
 namespaces:
   kvorum-system: {}
   shop: {}

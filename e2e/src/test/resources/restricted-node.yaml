@@ -1,4 +1,4 @@
-# A node without an operator, as tightly held as Kubernetes can: any user id, group 0, nothing writable but two volumes.
+# A node without an operator, with minimal privileges: any user id, group 0, nothing writable but two volumes.
 apiVersion: v1
 kind: Namespace
 metadata: {name: restricted-node, labels: {pod-security.kubernetes.io/enforce: restricted}}

@@ -20,23 +20,23 @@ spec:
       app.kubernetes.io/instance: kvorum-operator
   policyTypes: [Ingress, Egress]
   ingress:
-  # Health and metrics, for the operator's own namespace and whom values name.
+  # Health and metrics, for the operator's own namespace and the peers listed in the values.
   - from:
     - podSelector: {}
     ports:
     - {port: 8090, protocol: TCP}
   egress:
-  # The API server; it is no pod, so only its ports say who it is.
+  # The API server. No pod selector can match it, so the rule names only its ports.
   - ports:
     - {port: 443, protocol: TCP}
     - {port: 6443, protocol: TCP}
     - {port: 8443, protocol: TCP}
     - {port: 16443, protocol: TCP}
-  # Names.
+  # DNS.
   - ports:
     - {port: 53, protocol: UDP}
     - {port: 53, protocol: TCP}
-  # The admin doors of nodes.
+  # The admin API of the nodes.
   - to:
     - namespaceSelector: {}
       podSelector:
@@ -63,7 +63,7 @@ metadata:
     helm.sh/chart: kvorum-operator-0.1.0
 spec:
   maxUnavailable: 1
-  # One that is broken never holds up its host.
+  # An unhealthy operator may always be evicted, so that it never blocks a drain.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:
@@ -257,7 +257,7 @@ spec:
     spec:
       serviceAccountName: kvorum-operator
       automountServiceAccountToken: true
-      # A Service beside it would else set variables that look like the operator's settings.
+      # Otherwise a Service in this namespace could set variables that look like the operator's settings.
       enableServiceLinks: false
       terminationGracePeriodSeconds: 20
       securityContext:

@@ -210,7 +210,7 @@ spec:
     spec:
       serviceAccountName: kvorum-operator
       automountServiceAccountToken: true
-      # A Service beside it would else set variables that look like the operator's settings.
+      # Otherwise a Service in this namespace could set variables that look like the operator's settings.
       enableServiceLinks: false
       terminationGracePeriodSeconds: 20
       securityContext:

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Alerts: each fires when it should, stands on metrics that exist, and has a page that helps. */
+/** Tests that each alert fires when it should, uses only metrics that exist, and has a runbook. */
 class AlertsTest {
 
     private static final Path ALERTS = Manifests.CHART.resolve("files/alerts.yaml");

@@ -43,7 +43,7 @@ class ChartTest {
                 .hasContent(rendered);
     }
 
-    /** Without what other tests compare with its own source: the definition and the dashboard. */
+    /** Removes the CRD and the dashboard from the rendered chart. Other tests compare those with their source files. */
     private static String withoutFiles(String rendered) {
         return Stream.of(rendered.split("(?m)^---\n", -1))
                 .filter(document -> !document.startsWith(SOURCE + "crds.yaml"))
@@ -103,7 +103,7 @@ class ChartTest {
         assertThat(pod.at("/containers/0/env").findValuesAsText("name")).contains("KVORUM_OPERATOR_ASSIGNED_USERS");
     }
 
-    /** The condition of a parent chart, as Helm's own pages write it. */
+    /** A parent chart usually switches a dependency on with the value {@code enabled}, so the schema must accept it. */
     @Test
     void chartCanBeADependencyWithACondition() {
         assertThat(Tool.HELM
@@ -164,6 +164,6 @@ class ChartTest {
         return names;
     }
 
-    /** A value given on the command line, and a part of the refusal. */
+    /** An invalid argument of {@code helm --set}, and text that Helm's error message must contain. */
     record BadValue(String set, String says) {}
 }

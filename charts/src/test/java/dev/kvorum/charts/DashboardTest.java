@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The dashboard: loads, asks what Prometheus can answer, and shows metrics that exist. */
+/** Tests that the Grafana dashboard parses, that its queries are valid, and that its metrics exist. */
 class DashboardTest {
 
     private static final Path FILE = Manifests.CHART.resolve("files/dashboards/kvorum.json");

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The least that a role can allow: a verb on a resource, with its door, of a group. */
+/** One RBAC permission: a verb on a resource or subresource of an API group. */
 record Grant(String group, String resource, String verb) implements Comparable<Grant> {
 
     private static final Comparator<Grant> ORDER =
@@ -30,7 +30,7 @@ record Grant(String group, String resource, String verb) implements Comparable<G
         return grants;
     }
 
-    /** Whether this says that it is missing: in the words of the server, or of the client whose watch it refused. */
+    /** Whether the line reports that this permission is missing, as a server's refusal or a client's failed watch. */
     boolean isComplaint(String line) {
         return line.contains("cannot %s resource \"%s\"".formatted(verb, resource))
                 || (verb.equals("watch") && line.contains("Received 403") && line.contains("/" + resource + "?"));

@@ -19,12 +19,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two operators over one cluster: one acts, the other is ready to. */
+/** Tests leader election with two operators: one acts, and the other stands by. */
 class LeaderIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** Half of what a Lease lasts here: who waits for it to run out takes longer. */
+    /** Half the duration of the Lease. A take-over within this time did not wait for the Lease to expire. */
     private static final Duration AT_ONCE = Duration.ofSeconds(5);
 
     private static final Duration SOON = Duration.ofMillis(1);
@@ -56,7 +56,7 @@ class LeaderIT {
         }
     }
 
-    /** Asked to stop in the middle of making a cluster. */
+    /** The leader is asked to stop while it creates a cluster. */
     @Test
     void leaderThatIsAskedToStopGivesTheLeaseBackAfterItsLastWriteAndTheOtherGoesOnAtOnce() throws IOException {
         var givenBack = new AtomicReference<>(Instant.MAX);

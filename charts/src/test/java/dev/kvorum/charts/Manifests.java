@@ -72,7 +72,7 @@ record Manifests(List<ObjectNode> objects) {
         return found.getFirst();
     }
 
-    /** Kinds of objects by which tests look. */
+    /** The kinds of Kubernetes objects that tests look up. */
     enum Kind {
         DEFINITION("CustomResourceDefinition"),
         DEPLOYMENT("Deployment"),

@@ -10,7 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The metrics that nodes and operator expose, from the pages that tests of theirs compare with a scrape. */
+/** The metrics that nodes and operator expose, read from the reference pages. Other tests keep those pages true. */
 record Metrics(SortedSet<String> names) {
 
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z_]+)(\\{[^`]*})?` \\|");
@@ -26,7 +26,7 @@ record Metrics(SortedSet<String> names) {
         return new Metrics(names);
     }
 
-    /** What an expression uses and nobody exposes. */
+    /** The metrics in a PromQL expression that neither nodes nor operator expose. */
     List<String> unknownIn(String expression) {
         Stream<String> used = USED.matcher(expression).results().map(MatchResult::group);
         return used.distinct()

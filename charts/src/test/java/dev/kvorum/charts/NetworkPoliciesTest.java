@@ -54,7 +54,7 @@ class NetworkPoliciesTest {
         assertThat(rows.stream().filter(Row::isOpen)).hasSizeGreaterThan(80);
     }
 
-    /** Without policies everything is open: what stops a row is a policy, not the evaluator. */
+    /** Shows that the blocked connections in the other tests are due to a policy, and not to a bug in the evaluator. */
     @Test
     void withoutPoliciesNothingIsStopped() throws IOException {
         Network open = new Network(namespaces(), List.of());
@@ -70,7 +70,7 @@ class NetworkPoliciesTest {
         return new Network(namespaces(), policies);
     }
 
-    /** The policy of a KVCluster, as the operator makes it at first sight. */
+    /** The NetworkPolicy that the operator creates for a new KVCluster. */
     private static JsonNode policy(Map.Entry<String, JsonNode> cluster) {
         KVClusterSpec spec =
                 Serialization.unmarshal(cluster.getValue().path("spec").toString(), KVClusterSpec.class);
@@ -156,7 +156,7 @@ class NetworkPoliciesTest {
         }
     }
 
-    /** One cell of the table, under the chart's policy with these values. */
+    /** One connection from {@code reachable.txt}, and whether it should be allowed with these Helm values. */
     private record Row(String values, Endpoint from, Endpoint to, String port, String cell) {
 
         Door door() {

@@ -71,7 +71,7 @@ class RestIT {
         }
     }
 
-    /** Selectors are one value to the server: whoever adds a key takes every pod from the Service. */
+    /** The API server treats a selector as one value. With an added key, the Service would select no pod. */
     @Test
     void keyAddedToTheSelectorOfAServiceIsTakenAwayAgain() throws IOException {
         try (Stand stand = new Stand(directory, recorder);
@@ -97,7 +97,7 @@ class RestIT {
                 .toList();
     }
 
-    /** Whether a look at every cluster led to no write. */
+    /** Whether the operator reconciles every cluster once more without writing anything. */
     private boolean isCalm(StandOperator operator) {
         writes.clear();
         awaitRounds(operator, 1);

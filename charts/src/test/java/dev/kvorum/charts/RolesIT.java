@@ -30,10 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The roles of the chart are what the operator does, no more and no less; and it lives without any part of them.
+ * Tests that the chart's RBAC roles grant exactly what the operator uses, and that it survives a missing permission.
  *
- * <p>No more: everything granted is done here. No less: here, and in all tests of the operator's own module, whose API
- * server in memory knows these roles and refuses what they do not grant.
+ * <p>The operator must use every permission here. The fake API server of the operator's own tests also enforces these
+ * roles.
  */
 class RolesIT {
 
@@ -95,7 +95,10 @@ class RolesIT {
                 .allSatisfy(grant -> assertThat(grant.toString()).doesNotContain("*"));
     }
 
-    /** Each grant taken away alone, from one operator each: it says which, does not end, and goes on with it. */
+    /**
+     * Runs one operator per permission, without that permission. It must name what it lacks, stay up, and continue once
+     * it is granted.
+     */
     @Test
     void withoutAnyOneGrantTheOperatorSaysWhatItLacksAndGoesOnOnceItHasIt() throws Exception {
         List<Grant> grants = List.copyOf(granted());
@@ -117,7 +120,7 @@ class RolesIT {
         }
     }
 
-    /** On one server, one after the other. */
+    /** Withholds each of these permissions in turn, on one API server. */
     private static @Nullable Void liveWithoutEach(List<Grant> grants, Path state, LogLines log) throws Exception {
         Map<String, Grant> lacking = new ConcurrentHashMap<>();
         Guard guard = call -> !Grant.of(call).equals(lacking.get(call.agent()));
@@ -150,12 +153,12 @@ class RolesIT {
         }
     }
 
-    /** Of operator, namespace and cluster. */
+    /** The name for the operator, namespace and cluster that test this permission. */
     private static String nameOf(Grant grant) {
         return "%s-%s".formatted(grant.verb(), grant.resource().replace('/', '-'));
     }
 
-    /** In the status of the cluster, in the readiness of the operator, or in its log. */
+    /** The operator's messages: from the cluster's status, the readiness probe and the log. */
     private static List<String> said(Grant about, StandCluster cluster, StandOperator operator, LogLines log) {
         List<String> said = new ArrayList<>(cluster.messages());
         said.add(operator.lease().getData().toString());
@@ -164,8 +167,8 @@ class RolesIT {
     }
 
     /**
-     * Everything that a cluster goes through: a pod that cannot be made, a start that fails, a spec that mends it,
-     * hands that change it, and a restart for another setting.
+     * Makes the operator use all its permissions. The cluster meets a blocked pod, a failed start, a corrected spec,
+     * manual edits and a rolling restart.
      */
     private static void live(StandCluster cluster) {
         ObjectNode other = cluster.takePodName("-zone-a-0");

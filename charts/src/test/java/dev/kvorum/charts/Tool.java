@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A program of the machine that tests ask. */
+/** An installed command-line program that tests run. */
 enum Tool {
     HELM("helm", "go install helm.sh/helm/v3/cmd/helm@v3.19.2"),
     KUBECTL("kubectl", "apt-get install kubernetes-client"),
@@ -40,7 +40,7 @@ enum Tool {
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
     }
 
-    /** Runs it to its end. */
+    /** Runs the program and waits until it exits. */
     Said run(String... arguments) {
         List<String> command = new ArrayList<>(List.of(program));
         command.addAll(List.of(arguments));

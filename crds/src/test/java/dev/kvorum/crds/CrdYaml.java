@@ -69,7 +69,10 @@ final class CrdYaml {
         }
     }
 
-    /** A rule on a record component sits on its field and on its accessor, and would be written twice. */
+    /**
+     * Removes duplicate rules. An annotation on a record component lands on both field and accessor, so the generator
+     * emits it twice.
+     */
     private static void sayRulesOnce(JsonNode node) {
         if (node.get("x-kubernetes-validations") instanceof ArrayNode rules) {
             var once = new LinkedHashSet<JsonNode>();
@@ -90,12 +93,14 @@ final class CrdYaml {
         node.forEach(CrdYaml::spellOutNumbers);
     }
 
-    /** A schema of its values would have the API server remove what is below them, whatever their map preserves. */
+    /** Removes the schema of the affinity's values. With it, the API server would prune their nested fields. */
     private static void keepAffinityWhole(ObjectNode affinity) {
         affinity.remove("additionalProperties");
     }
 
-    /** No schema can say "a text or an object"; the operator judges the names. */
+    /**
+     * Lets the list hold any item. A schema cannot say "a string or an object", so the operator validates the items.
+     */
     private static void takeNamesAndReferences(ObjectNode list) {
         list.putObject("items").put("x-kubernetes-preserve-unknown-fields", true);
     }

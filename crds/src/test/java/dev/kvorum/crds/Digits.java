@@ -8,8 +8,8 @@ import java.util.function.UnaryOperator;
  * Spells {@code digit(n)}, {@code digits(n)} and {@code number(n)} out in plain CEL, for numbers of up to one, three
  * and five digits.
  *
- * <p>{@code string(n)} would be shorter, but the API server takes its length for unbounded and refuses the whole
- * definition as too costly; of a part of a literal it knows the length.
+ * <p>{@code string(n)} would be shorter, but the API server assumes an unbounded length and refuses the CRD as too
+ * costly. It does know the length of a substring of a literal.
  */
 final class Digits {
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What users apply first is what the definition lets in. */
+/** Tests that the example manifests are valid. */
 class ExamplesTest {
 
     private static final Path EXAMPLES = Path.of("../examples");

@@ -30,7 +30,9 @@ class KVClusterCrdTest {
                 .isEqualTo(KVClusterReference.generated());
     }
 
-    /** Whoever applies a file by a three-way merge would see a difference in each list for ever. */
+    /**
+     * With such defaults, the three-way merge of {@code kubectl apply} would find a difference in the list every time.
+     */
     @Test
     void noDefaultIsWrittenIntoAnItemOfAList() {
         assertThat(schema.at("/properties/spec").findParents("items"))
@@ -48,7 +50,7 @@ class KVClusterCrdTest {
         assertThat(byTypes(spec)).isEqualTo(withZonesOf(spec, bySchema));
     }
 
-    /** Items of lists get theirs from the types alone. */
+    /** Copies in the zones as the Java types default them, because the schema has no defaults for list items. */
     private static JsonNode withZonesOf(JsonNode spec, JsonNode bySchema) {
         ObjectNode whole = bySchema.deepCopy();
         whole.set("zones", byTypes(spec).get("zones"));

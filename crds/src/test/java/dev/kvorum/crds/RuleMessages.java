@@ -14,7 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What each rule of the definition says when it is broken: the first such answer in the corpus of refusals. */
+/**
+ * Finds an example error message for each validation rule of the CRD, among the recorded answers of a real API server.
+ */
 final class RuleMessages {
 
     private static final Path CORPUS = Path.of("src/test/resources/corpus");
@@ -27,7 +29,7 @@ final class RuleMessages {
 
     private RuleMessages() {}
 
-    /** By rule and its words, an example; empty where no case breaks the rule. */
+    /** An example message for each rule; empty if no recorded case breaks the rule. */
     static Map<String, Optional<String>> ofAllRules() {
         var messages = new RuleMessages();
         messages.collect(CrdYaml.committed().at("/spec/versions/0/schema/openAPIV3Schema"));

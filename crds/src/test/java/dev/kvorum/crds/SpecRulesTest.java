@@ -8,7 +8,10 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** That these rules are those of the definition is tested where its corpus is, in {@code local}. */
+/**
+ * Tests the operator's validation of specs. {@code CorpusTest} in module {@code local} checks that it agrees with the
+ * CRD.
+ */
 class SpecRulesTest {
 
     @Test

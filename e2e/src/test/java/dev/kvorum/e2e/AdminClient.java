@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 
-/** Asks the admin doors of a cluster's nodes. For any number of threads. */
+/** Calls the admin API of a cluster's nodes. Thread-safe. */
 final class AdminClient implements AutoCloseable {
 
     private static final int PORT = 9600;
@@ -25,7 +25,7 @@ final class AdminClient implements AutoCloseable {
             .build();
     private final String token;
 
-    /** What a door answered; {@code body} is an object, empty where the door sent none. */
+    /** A node's HTTP answer; {@code body} is an empty object if it sent none. */
     record Answer(int status, JsonNode body) {}
 
     AdminClient(Ground ground, String cluster) {
@@ -36,7 +36,7 @@ final class AdminClient implements AutoCloseable {
     }
 
     /**
-     * Looks at a document of a node.
+     * Sends a GET request to a node.
      *
      * @throws IOException when the node does not answer
      */

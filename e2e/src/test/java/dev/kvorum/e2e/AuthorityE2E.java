@@ -21,7 +21,9 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The authority's leader ends again and again while clients open sessions and declare buckets. */
+/**
+ * Repeatedly kills the leader of the authority (the nodes' Raft group) while clients open sessions and declare buckets.
+ */
 @Needs(Ability.KILL_NODE)
 class AuthorityE2E {
 
@@ -51,13 +53,13 @@ class AuthorityE2E {
         }
     }
 
-    /** The time without a leader that so many of a hundred rounds did not exceed. */
+    /** The given percentile of the times without a leader. */
     private static long ofHundred(int rounds, List<Long> gapsMs) {
         List<Long> sorted = gapsMs.stream().sorted().toList();
         return sorted.get((int) Math.ceil(sorted.size() * rounds / 100.0) - 1);
     }
 
-    /** Prints what was seen. */
+    /** Prints the times without a leader and the numbers of commands. */
     private static void report(List<Long> gapsMs, CommandLoad load) {
         System.out.printf(
                 "%d leaders killed: a new one after %d ms (median), %d ms (p99), %d ms (most); %d sessions and %d"
@@ -72,7 +74,7 @@ class AuthorityE2E {
                 load.refused());
     }
 
-    /** Milliseconds without a leader. */
+    /** Kills the leader, and returns the milliseconds until there is a new one. */
     private long killLeader(AdminClient admin) throws Exception {
         List<Node> nodes = ground.nodes("demo");
         Node leader = Awaitility.await()
@@ -87,7 +89,7 @@ class AuthorityE2E {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MS));
         }
         long gapMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killedNs);
-        // A container that ends again and again is started later and later; a pod that was deleted, at once.
+        // Delete the pod too, or the kubelet's back-off would delay each further restart.
         ground.kubectl("delete", "pod", leader.name(), "--force", "--grace-period=0", "--wait=false")
                 .mustSucceed();
         Node successor = ground.awaitSuccessor(leader, READY_LIMIT);
@@ -138,7 +140,7 @@ class AuthorityE2E {
         }
     }
 
-    /** Numbers follow the order of the log, and no more were given than were asked for. */
+    /** Checks that session numbers rise in the order of the Raft log, and that no request opened two sessions. */
     private void assertSessions(AdminClient admin, CommandLoad load) throws Exception {
         SortedMap<Long, Long> acknowledged = load.sessions();
         assertThat(acknowledged).hasSizeGreaterThan(ROUNDS);

@@ -9,7 +9,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
-/** How much this machine lets the cluster answer: where that is little, a fixed load would be a second fault. */
+/**
+ * Measures the cluster's throughput on this machine. On a slow machine, a fixed request rate would add overload to the
+ * fault under test.
+ */
 final class Capacity {
 
     private static final int CLIENTS = 16;
@@ -24,7 +27,7 @@ final class Capacity {
         this.client = client;
     }
 
-    /** A rate that leaves two thirds of the machine to whatever a test does to it, and is at most {@code most}. */
+    /** A third of the measured requests per second, but at most {@code most}. */
     static int share(RetryingClient client, int most) {
         int carried = new Capacity(client).measure();
         int share = Math.min(most, carried / 3);
@@ -32,7 +35,7 @@ final class Capacity {
         return share;
     }
 
-    /** Operations in a second, half of them writes, of clients that each wait for their answers. */
+    /** Measures operations per second, half of them writes, with clients that wait for each answer. */
     private int measure() {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int number = 0; number < CLIENTS; number++) {
@@ -59,7 +62,7 @@ final class Capacity {
                 }
                 answers.increment();
             } catch (IOException failed) {
-                // Not an answer; the tests that follow judge failures.
+                // A failed request does not count; the tests themselves check for failures.
             }
         }
     }

@@ -16,15 +16,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Clients of the authority that open sessions and declare buckets through every node, one after the other each, and
- * keep what they were told: each acknowledged command with its place in the log, each unknown one.
+ * Clients that send commands to the nodes' Raft group: they open sessions and declare buckets through every node. They
+ * record the log index of each acknowledged command, and each command with an unknown outcome.
  */
 final class CommandLoad implements AutoCloseable {
 
     private static final int CLIENTS = 4;
     private static final int PAUSE_MS = 25;
 
-    /** Of the 1,024 buckets that a cluster can have. */
+    /** Keeps the load below the limit of 1,024 buckets per cluster. */
     private static final int MOST_BUCKETS = 900;
 
     private static final int BUCKET_EVERY = 8;
@@ -42,9 +42,7 @@ final class CommandLoad implements AutoCloseable {
     private volatile List<Node> nodes;
     private volatile boolean ended;
 
-    /**
-     * @param nodes the cluster's, of which some may end meanwhile
-     */
+    /** @param nodes the cluster's nodes; some may be killed while the load runs */
     CommandLoad(AdminClient admin, List<Node> nodes) {
         this.admin = admin;
         this.nodes = nodes;
@@ -116,7 +114,7 @@ final class CommandLoad implements AutoCloseable {
         return System.nanoTime() / 1_000;
     }
 
-    /** From now on these are asked. */
+    /** Sends further commands to these nodes. */
     void ask(List<Node> present) {
         nodes = present;
     }
@@ -155,7 +153,7 @@ final class CommandLoad implements AutoCloseable {
         return refused;
     }
 
-    /** Judges the answers by their places in the log. */
+    /** Checks that the answers are linearizable in the order of the Raft log. */
     synchronized void judge() {
         witness.judge();
     }

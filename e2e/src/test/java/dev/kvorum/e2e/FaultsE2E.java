@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Nodes killed, zones away, homes frozen, under an open-loop load: no request fails for a client that tries once more
- * on another node, and no acknowledged write is missing afterwards.
+ * Kills and freezes nodes and takes zones away, under an open-loop load. No request may fail if retried once on another
+ * node, and no acknowledged write may be lost.
  */
 @TestMethodOrder(MethodOrderer.MethodName.class)
 class FaultsE2E {
@@ -29,10 +29,13 @@ class FaultsE2E {
     private static final int KEYS = 5_000;
     private static final int PER_SECOND = 2_000;
 
-    /** At more than that nine nodes on a machine of two cores are tried by hunger and not by the fault. */
+    /**
+     * The request rate for the six-node cluster. With more, it and the three demo nodes would starve for CPU on two
+     * cores.
+     */
     private static final int PER_SECOND_OF_SIX = 500;
 
-    /** From the moment when a node says that it is ready. */
+    /** How soon the other nodes must see a node alive after it reports that it is ready. */
     private static final Duration ALIVE_LIMIT = Duration.ofSeconds(5);
 
     private static final Duration READY_LIMIT = Duration.ofSeconds(90);
@@ -145,7 +148,7 @@ class FaultsE2E {
         }
     }
 
-    /** Neighbours are in other zones, so that the second try goes to another zone. */
+    /** The nodes' addresses, ordered so that a retry at the next address goes to another zone. */
     private List<String> addressesOfSix() {
         return ground.addresses(SIX).stream()
                 .sorted(Comparator.comparing(address -> address.substring(address.lastIndexOf('.'))))
@@ -200,7 +203,10 @@ class FaultsE2E {
         return false;
     }
 
-    /** Nine young processes share what they compile with; a fault before they are done would be two at once. */
+    /**
+     * Waits for 5 s without a retry. New JVMs compete for CPU while they compile, which would add to the fault under
+     * test.
+     */
     private static void awaitSteady(RetryingClient client) {
         long[] before = {-1};
         Awaitility.await("5 s without a second try")
@@ -213,7 +219,7 @@ class FaultsE2E {
         pause(Duration.ofSeconds(5));
     }
 
-    /** Lets the load run on; the length of the pause is the fault's, not a wait for something to come true. */
+    /** Lets a fault last for a fixed time while the load runs; there is no condition to wait for. */
     private static void pause(Duration length) {
         java.util.concurrent.locks.LockSupport.parkNanos(length.toNanos());
     }

@@ -26,13 +26,13 @@ record Filling(int keys, int valueBytes) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration BACK_OFF = Duration.ofMillis(500);
 
-    /** Returns when every key is acknowledged. */
+    /** Writes all keys, and returns when each is acknowledged. */
     void write(List<String> doors) throws Exception {
         assertThat(run(doors, new Talk(key -> new String[] {"SET", "filled-" + key, value(key)}, key -> "OK")))
                 .isZero();
     }
 
-    /** How many keys do not show their value. */
+    /** Reads all keys, and counts those with a missing or wrong value. */
     int missing(List<String> doors) throws Exception {
         return run(doors, new Talk(key -> new String[] {"GET", "filled-" + key}, this::value));
     }

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A newcomer's way on a cluster, from the example to the last volume, in a namespace that admits restricted pods only.
+ * Follows a new user from applying the example to deleting the last volume, in a namespace that admits restricted pods
+ * only.
  */
 @Needs(Ability.CLIENT_POD)
 class FirstValueE2E {
@@ -141,7 +142,10 @@ class FirstValueE2E {
                 .out();
     }
 
-    /** What the Service answers; the end of what is sent would end the connection, so it comes later. */
+    /**
+     * Sends text to the Service and returns its answer. The sleep keeps {@code nc} from closing the connection too
+     * early.
+     */
     private String told(int port, String said) {
         return inPod("(printf '" + said + "'; sleep 2) | nc " + CLUSTER + "-kv " + port);
     }

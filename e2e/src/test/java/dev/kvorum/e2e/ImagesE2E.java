@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What {@code ./kvorum images} makes, looked at with tar. */
+/** Inspects the archives that {@code ./kvorum images} builds. */
 class ImagesE2E {
 
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(5);

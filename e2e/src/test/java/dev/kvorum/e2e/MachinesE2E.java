@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * What befalls machines, their networks, and objects in the hands of people, under load: no request fails for a client
- * that tries once more on another node, and no acknowledged write is missing afterwards.
+ * Breaks hosts and networks and deletes Kubernetes objects, under load. No request may fail if retried once on another
+ * node, and no acknowledged write may be lost.
  */
 @TestMethodOrder(MethodOrderer.MethodName.class)
 class MachinesE2E {
@@ -119,7 +119,7 @@ class MachinesE2E {
                 .orElseThrow();
     }
 
-    /** The length of the pause is the fault's, not a wait for something to come true. */
+    /** Lets a fault last for a fixed time; there is no condition to wait for. */
     private static void pause(Duration length) {
         LockSupport.parkNanos(length.toNanos());
     }

@@ -8,10 +8,13 @@ final class NodeHealth {
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
-    /** For so long nothing is tried again on a node whose connection broke. */
+    /** How long retries avoid a node after its connection broke. */
     private static final Duration SHUNNED = Duration.ofSeconds(2);
 
-    /** For so long an answer stands: hundreds of retries at once would otherwise open as many connections to ask. */
+    /**
+     * How long a node counts as healthy after an answer. Otherwise hundreds of retries would each open a connection to
+     * check.
+     */
     private static final Duration KNOWN = Duration.ofMillis(250);
 
     private final String host;
@@ -30,12 +33,14 @@ final class NodeHealth {
         brokeNs = System.nanoTime();
     }
 
-    /** How long ago it last answered. */
+    /** The time since the node last answered. */
     long silentNs() {
         return System.nanoTime() - workedNs;
     }
 
-    /** Whether it says, now or a moment ago, that the cluster works; one thread asks for all that want to know. */
+    /**
+     * Whether the node reports that the cluster works. One thread asks at a time, and the others reuse a recent answer.
+     */
     synchronized boolean works() {
         if (System.nanoTime() - brokeNs < SHUNNED.toNanos()) {
             return false;

@@ -24,7 +24,7 @@ final class OpenLoad implements AutoCloseable {
 
     private static final int MOST_FAILURES_KEPT = 20;
 
-    /** Operations on their way at once; what becomes due beyond that starts late, and is not left out. */
+    /** The limit of concurrent operations. Further ones start late, but are not skipped. */
     private static final int MOST_IN_FLIGHT = 512;
 
     /** What is known of one key: the newest acknowledged value and the newest one that was tried. */
@@ -33,7 +33,7 @@ final class OpenLoad implements AutoCloseable {
         volatile long acknowledged;
         volatile long tried;
 
-        /** Values of which a try failed: it may take effect at any later time. */
+        /** The values of failed write attempts, which may still take effect at any time. */
         final Set<Long> open = ConcurrentHashMap.newKeySet();
 
         boolean mayShow(@Nullable String shown, long atLeast) {

@@ -12,7 +12,7 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Operators that end and take over, in the middle of their work. */
+/** Kills the leading operator in the middle of its work, and checks that another one takes over. */
 @Needs({Ability.TWO_OPERATORS, Ability.KILL_OPERATOR})
 class OperatorChurnE2E {
 
@@ -23,7 +23,7 @@ class OperatorChurnE2E {
 
     private final Ground ground = Grounds.shared();
 
-    /** In each round a port is changed by hand as the leader ends: whoever leads next has to put it right. */
+    /** Each round edits a port just as the leader is killed. The next leader has to restore it. */
     @Test
     void leadersEndedAgainAndAgainDoubleAndLoseNothing() {
         leaseSeconds("PT3S", "PT2S", "PT0.5S");
@@ -45,7 +45,7 @@ class OperatorChurnE2E {
         System.out.println(ROUNDS + " leaders ended, every object is the one it was");
     }
 
-    /** The default of 15 s is for calm clusters; here leaders end all the time. */
+    /** Sets the times of the operators' Lease. With the default of 15 s, the many take-overs would be slow. */
     private void leaseSeconds(String lasts, String renewed, String retried) {
         ground.kubectl(
                         "set",

@@ -100,7 +100,7 @@ class OperatorE2E {
         assertThat(versions()).isEqualTo(resources);
     }
 
-    /** As Kubernetes asks: SIGTERM to the program of the image. One that said nothing is replaced after 15 s. */
+    /** The leader gets SIGTERM. If it did not release the Lease, a take-over would need 15 s. */
     @Test
     @Needs({Ability.TWO_OPERATORS, Ability.CONTAINERS})
     void aLeaderAskedToStopGivesTheLeaseBack() throws Exception {
@@ -138,7 +138,7 @@ class OperatorE2E {
                 .until(() -> !reason("ScalingLimited").equals("RingChangeUnavailable"));
     }
 
-    /** Of more bytes than characters, in two changes: what follows the first must be heard, too. */
+    /** Multi-byte characters must not break the operator's watch. The second change shows that events still arrive. */
     @Test
     void theOperatorHearsWhatIsWrittenInAnyLanguage() {
         for (String word : List.of("größer …", "größte …")) {
@@ -169,7 +169,10 @@ class OperatorE2E {
                         && !files().contains("live.json"));
     }
 
-    /** What the operator keeps for nodes that start later; it follows once a node has taken the settings. */
+    /**
+     * The cluster's ConfigMaps, with the settings for nodes that start later. The operator updates them once a node has
+     * accepted a change.
+     */
     private String files() {
         return ground.kubectl("get", "configmaps", "-l", "kvorum.dev/cluster=demo", "-o", "yaml")
                 .mustSucceed()
@@ -181,7 +184,7 @@ class OperatorE2E {
                 .mustSucceed();
     }
 
-    /** How safe a write is that does not say. */
+    /** The durability that the node gives to a write that asks for none. */
     private static String durability(Node node) {
         URI key = URI.create("http://" + node.address() + ":8080/v1/buckets/default/keys/durability");
         try (HttpClient client = HttpClient.newHttpClient()) {

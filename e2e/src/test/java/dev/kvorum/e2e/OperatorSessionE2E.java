@@ -20,7 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the operator asks of a cluster's authority and says of it. On a cluster of its own: a session is taken away. */
+/**
+ * Tests the operator's session with the nodes' Raft group, which entitles it to make changes. The test ends that
+ * session, so it uses a cluster of its own.
+ */
 class OperatorSessionE2E {
 
     private static final String CLUSTER = "shop";
@@ -45,7 +48,7 @@ class OperatorSessionE2E {
                 .mustSucceed();
     }
 
-    /** In one life of the cluster: what comes last takes it from the operator for good. */
+    /** The steps share one cluster. The last one locks the operator out for good, so their order matters. */
     @Test
     void bucketsOfTheSpecAreDeclaredUntilAnotherOperatorTakesOver() throws Exception {
         try (AdminClient admin = new AdminClient(ground, CLUSTER)) {

@@ -22,13 +22,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** A node that was away becomes equal to the others by itself. */
+/** Tests that a node that was down catches up with the other replicas by itself. */
 class RepairE2E {
 
     private static final int KEYS = 20_000;
     private static final int CLIENTS = 8;
 
-    /** Eight lanes compare with two nodes, and a difference shows when it was seen twice. */
+    /**
+     * Comparisons in two anti-entropy rounds: eight groups of shards with two other nodes, twice. A difference counts
+     * only when seen twice.
+     */
     private static final int TWO_ROUNDS = 32;
 
     private static final Duration AWAY = Duration.ofMinutes(2);
@@ -42,7 +45,7 @@ class RepairE2E {
         void run(int key) throws Exception;
     }
 
-    /** The other nodes are killed before it returns, so that only what is on their disks can help it. */
+    /** The other nodes are killed before the absent one returns, so the repair can rely only on their disks. */
     @Test
     @Needs({Ability.ZONE_AWAY, Ability.KILL_NODE})
     void nodeAwayForTwoMinutesOfWritesAndDeletesIsEqualWithoutARead() throws Exception {

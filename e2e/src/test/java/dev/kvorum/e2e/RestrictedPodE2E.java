@@ -19,11 +19,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The node's image in a pod that may do next to nothing, under a user id that it has never heard of. */
+/** Runs the node's image in a pod with minimal privileges, under a user id that the image does not know. */
 @Needs(Ability.CONTAINERS)
 class RestrictedPodE2E {
 
-    /** Two seconds are the promise on a quiet machine. */
+    /** A node should start in two seconds on an idle machine; this limit allows for a busy one. */
     private static final Duration START_LIMIT = Duration.ofSeconds(8);
 
     private static final String NAMESPACE = "restricted-node";
@@ -66,7 +66,7 @@ class RestrictedPodE2E {
         assertThat(flags).contains("-XX:MaxHeapSize=" + quarterOf640Mi);
     }
 
-    /** What the list lacks makes starts slower, and nothing else would say so. */
+    /** Classes missing from the list for the class data archive slow the start down, and no other test would notice. */
     @Test
     void theClassListNamesNearlyAllOfOurClassesThatANodeLoads() throws IOException {
         String node = ground.nodes("demo").getFirst().name();

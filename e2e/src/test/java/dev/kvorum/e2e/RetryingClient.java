@@ -27,7 +27,8 @@ final class RetryingClient implements AutoCloseable {
     private final LongAdder retries = new LongAdder();
 
     /**
-     * @param addresses of the nodes, asked for now and at each {@link #reconnect}: who comes back may have another
+     * @param addresses of the nodes; read now and at each {@link #reconnect}, because a restarted node may have a new
+     *     one
      */
     RetryingClient(Supplier<List<String>> addresses) {
         this.addresses = addresses;
@@ -35,7 +36,7 @@ final class RetryingClient implements AutoCloseable {
     }
 
     /**
-     * What was answered.
+     * A node's reply.
      *
      * @param text null for a null reply
      * @param firstFailed whether an earlier try of the same request may still take effect
@@ -43,9 +44,8 @@ final class RetryingClient implements AutoCloseable {
     record Answer(@Nullable String text, boolean firstFailed) {}
 
     /**
-     * Asks the node at this place, whatever became of earlier requests to it. If that fails, waits as long as nodes ask
-     * for in their refusals, and tries another one: the next that says that the cluster works, or else the one that
-     * answered last.
+     * Sends a command to the node with this index. After a failure it waits briefly and retries once: on the next
+     * healthy node, or else the one that answered last.
      *
      * @throws IOException when both failed; the message has both reasons
      */
@@ -69,7 +69,7 @@ final class RetryingClient implements AutoCloseable {
 
     private String another(List<String> known, int node) {
         if (known.size() == 1) {
-            // A Service: a new connection leads to any node that is ready.
+            // The one address is a Service, so a new connection reaches any ready node.
             return known.getFirst();
         }
         List<String> others = new ArrayList<>();
@@ -110,14 +110,14 @@ final class RetryingClient implements AutoCloseable {
         }
     }
 
-    /** The other connections to a node end with the process that one of them ended with. */
+    /** Closes a node's idle connections. If one broke because the process ended, the others are dead too. */
     private static void forget(ConcurrentLinkedDeque<RespClient> pool) throws IOException {
         for (RespClient old = pool.poll(); old != null; old = pool.poll()) {
             old.close();
         }
     }
 
-    /** Asks where the nodes are now, over new connections: whoever listened at the end of the idle ones may be gone. */
+    /** Looks up the nodes' addresses again and closes idle connections, because their nodes may be gone. */
     void reconnect() throws IOException {
         hosts = List.copyOf(addresses.get());
         forgetAll();

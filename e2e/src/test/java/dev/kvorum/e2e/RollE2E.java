@@ -27,7 +27,7 @@ class RollE2E {
     private final Ground ground = Grounds.shared();
     private final String resources = read("{.spec.resources}");
 
-    /** Each test begins with nodes that run from the spec as it was. */
+    /** Restores the original spec and waits for the restarts, so that each test begins alike. */
     @AfterEach
     void takeBack() {
         patch("{\"config\":null,\"image\":null,\"resources\":" + resources + "}");
@@ -46,8 +46,8 @@ class RollE2E {
     }
 
     /**
-     * To the operator that is another image. Kubernetes says in the status the long form of the name in the spec; the
-     * stand-in runs the same program under any name.
+     * Another name for the node's image, which the operator takes for a new image. Kubernetes shows the fully qualified
+     * name in the status; our local replacement for it accepts any name.
      */
     private String anotherNameOfItsImage(Node node) {
         String[] names = ground.kubectl(
@@ -152,7 +152,10 @@ class RollE2E {
         assertThat(met.missing()).isEmpty();
     }
 
-    /** Ready for the spec as it is now, seen in one look: right after a change the cluster still reports what was. */
+    /**
+     * Waits until the cluster is Ready for the current generation of its spec. Right after a change, the status still
+     * describes the former one.
+     */
     private void awaitRolled() {
         Awaitility.await()
                 .atMost(ROLL_LIMIT)

@@ -16,7 +16,7 @@ class SameImagesE2E {
 
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(5);
 
-    /** What is committed, and what is not but could be. */
+    /** A script that copies all files of the checkout that Git does not ignore. */
     private static final String COPY_SOURCES = """
             set -e
             mkdir -p "$2"
@@ -29,7 +29,7 @@ class SameImagesE2E {
     private final Path home =
             Path.of(System.getProperty("kvorum.home")).toAbsolutePath().normalize();
 
-    /** Another directory, other processes of all builders, every class compiled anew. */
+    /** The second build runs from scratch, in another directory and in new processes. */
     @Test
     void theSameSourcesInAnotherPlaceGiveTheSameNodeImage(@TempDir Path elsewhere) {
         assumeThat(Shell.has("apt-get") && Shell.has("dpkg-deb") && Shell.has("git"))

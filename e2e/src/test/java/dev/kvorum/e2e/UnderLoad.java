@@ -23,7 +23,7 @@ final class UnderLoad {
     }
 
     /**
-     * What clients met that try once more.
+     * The errors seen by clients that retry once.
      *
      * @param failures the requests that failed all the same
      * @param missing the acknowledged writes that are not there at the end

@@ -14,7 +14,7 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** From a checkout to a running cluster. */
+/** Tests {@code ./kvorum up} and the commands for the local cluster that it starts. */
 @Needs(Ability.LAUNCHER)
 class UpE2E {
 

@@ -102,7 +102,7 @@ class VolumesE2E {
         ground.kubectl("delete", "pvc", "data-" + node.name(), "--wait=false").mustSucceed();
         ground.kubectl("delete", "pod", node.name(), "--wait=false").mustSucceed();
         Node successor = awaitNewVolume(admin, node.name(), former);
-        // Only the node is asked from here on: asking the ground starts a process, which would slow the clients.
+        // Poll only the node: asking Kubernetes starts a process, which would slow the clients.
         Awaitility.await()
                 .atMost(REBUILD_LIMIT)
                 .pollInterval(Duration.ofMillis(250))
@@ -131,7 +131,7 @@ class VolumesE2E {
         System.out.println(String.format(Locale.ROOT, format, values));
     }
 
-    /** Whether the node is ready, and every replica of every shard complete. */
+    /** Whether the node is ready, and every replica of every shard holds all its data. */
     private static boolean isWhole(AdminClient admin, Node node) {
         if (!look(admin, node, "/admin/v1/node").path("state").asText().equals("ready")) {
             return false;

@@ -1,7 +1,7 @@
 /**
- * Behaviour of the whole through public doors: the launcher, kubectl, HTTP, RESP, and the signals that a process gets.
+ * Tests the whole product through its public interfaces: {@code ./kvorum}, kubectl, HTTP, RESP and signals.
  *
- * <p>The same tests run on three grounds; {@code ground} has them, and takes its own down when the last test has ended.
+ * <p>The package {@code ground} provides the Kubernetes cluster, and cleans up after the last test.
  */
 @NullMarked
 package dev.kvorum.e2e;

@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What we say about the lambdas of a class, beside what the JVM says. */
+/** Compares the lambdas that we list for a class with those that the JVM itself lists. */
 class LambdasIT {
 
-    /** A program with a lambda for every kind of method that one can stand for. */
+    /** A program with every kind of lambda and method reference. */
     static final class Speaker {
 
         private final String word = "word";

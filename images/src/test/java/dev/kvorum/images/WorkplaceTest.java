@@ -35,7 +35,7 @@ class WorkplaceTest {
         Workplace.enter(place).close();
     }
 
-    /** Another process waits; this one, which would wait for itself, is told. */
+    /** Another process would wait for the lock. A second entry by the same process fails, because it would deadlock. */
     @Test
     void oneBuildAtATimeIsInIt() throws Exception {
         try (Workplace here = Workplace.enter(place)) {

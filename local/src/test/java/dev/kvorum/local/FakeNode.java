@@ -11,8 +11,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 
 /**
- * Stands for a node in tests: answers health probes on its address, shows its environment, resolves names, counts its
- * starts in its data directory, and ends with the code it is asked for.
+ * Replaces the node program in tests. It answers health probes on its address, shows its environment, resolves names,
+ * counts its starts in its data directory, and ends with the code it is asked for.
  */
 public final class FakeNode {
 

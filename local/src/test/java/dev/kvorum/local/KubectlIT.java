@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The API as real kubectl meets it. */
+/** Tests the local API server with the real kubectl. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class KubectlIT {
 
@@ -36,7 +36,7 @@ final class KubectlIT {
             data: {a: "1", b: "2"}
             """;
 
-    /** Static: one of an instance is given before each test, and the cluster needs it before all. */
+    /** The field is static because JUnit fills an instance field too late for {@code @BeforeAll}. */
     @TempDir
     static Path directory = Path.of("");
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A zone of nodes as processes: started, probed, restarted, moved, ended. */
+/** Tests how the pods of one zone run as processes: start, probes, restart, move and end. */
 final class NodesIT {
 
     private static final String FIRST = "http://127.1.2.1:9600/";

@@ -19,10 +19,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A stand-in in this JVM on a free port, with {@link FakeNode} as the node program, and kubectl to talk to it. */
+/**
+ * A stand-in (our local replacement for Kubernetes) in this JVM on a free port, with {@link FakeNode} as the node
+ * program, and kubectl to talk to it.
+ */
 final class TestCluster implements AutoCloseable {
 
-    /** What a program said and how it ended. */
+    /** The exit code and output of a program. */
     record Said(int code, String out, String err) {}
 
     private final Path state;

@@ -1,4 +1,4 @@
-/** Tests of the local stand-in: through real kubectl where it matters, package by package where that shows more. */
+/** Tests the stand-in, our small replacement for Kubernetes, as a whole with the real kubectl. */
 @NullMarked
 package dev.kvorum.local;
 

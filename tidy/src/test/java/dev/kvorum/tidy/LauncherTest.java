@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The launcher of this checkout, with a Maven and a JDK that only write down what they were asked. */
+/** Tests the script {@code ./kvorum} with a fake Maven and a fake JDK, which only record their arguments. */
 class LauncherTest {
 
     private static final String POM = """
@@ -82,7 +82,7 @@ class LauncherTest {
         assertThat(directory.resolve("maven-calls")).doesNotExist();
     }
 
-    /** The cluster runs from the build that answers; another would only take minutes. */
+    /** The running cluster was started from the old build, so a rebuild would only cost minutes. */
     @Test
     void staleBuildAnswersQuestionsToTheCluster() throws Exception {
         Files.createDirectories(checkout.resolve("local/target"));
@@ -92,7 +92,7 @@ class LauncherTest {
         assertThat(directory.resolve("maven-calls")).doesNotExist();
     }
 
-    /** In the locale C it cannot open a file whose name has an accent, such as that of the checkout. */
+    /** In the locale C, Java cannot open a path with an accent, which the checkout's path may have. */
     @Test
     void javaReadsNamesAsUtf8WhateverTheLocale() throws Exception {
         script(directory.resolve("jdk/bin/java"), "#!/bin/sh\necho \"charmap $(locale charmap)\"\n");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** The layers of this checkout, and for each rule a planted class that breaks it. */
+/** Checks the dependency rules on this checkout, and that each rule catches a class written to break it. */
 class LayersTest {
 
     private static final List<ArchRule> RULES = Layers.ALL;

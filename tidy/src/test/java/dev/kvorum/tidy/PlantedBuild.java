@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * One real Maven build of planted modules, each core's POM under another name with one class in it.
+ * A real Maven build of modules that break a check on purpose. Each has one class and a renamed copy of core's POM.
  *
  * @param output all that Maven said
  */

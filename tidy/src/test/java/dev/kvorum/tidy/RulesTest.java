@@ -6,7 +6,7 @@ import dev.kvorum.tidy.TreeFile.Mode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** For each rule a planted violation that it must find, and beside it what it must let pass. */
+/** Tests that each rule finds a deliberate violation, and accepts a similar valid case. */
 class RulesTest {
 
     private static final String MAIN = "a/src/main/java/dev/kvorum/a/";

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The rules, over this checkout. */
+/** Runs all rules over this checkout. */
 class TidyTest {
 
     private static final Tree TREE = Tree.ofThisCheckout();

@@ -19,7 +19,7 @@ record Block(String cidr) {
         return new BigInteger(1, address).shiftRight(ignoredBits);
     }
 
-    /** Of an address in digits, which asks nobody. */
+    /** The bytes of a numeric IP address; parsing one needs no DNS look-up. */
     private static byte[] bytes(String address) {
         try {
             return InetAddress.getByName(address).getAddress();

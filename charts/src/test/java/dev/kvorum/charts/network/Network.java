@@ -45,7 +45,7 @@ public record Network(Map<String, Map<String, String>> namespaces, List<JsonNode
                 && new Selector(policy.at("/spec/podSelector")).selects(subject.labels());
     }
 
-    /** No peers at all means everybody. */
+    /** Whether a rule's list of peers includes this endpoint. An empty list includes all. */
     private boolean peers(JsonNode peers, JsonNode policy, Endpoint peer) {
         return peers.isEmpty() || peers.valueStream().anyMatch(wanted -> matches(wanted, policy, peer));
     }
@@ -67,7 +67,7 @@ public record Network(Map<String, Map<String, String>> namespaces, List<JsonNode
                 && (!wanted.has("podSelector") || new Selector(wanted.get("podSelector")).selects(peer.labels()));
     }
 
-    /** No ports at all means every port. */
+    /** Whether a rule's list of ports includes this port. An empty list includes all. */
     private static boolean ports(JsonNode ports, Door door) {
         return ports.isEmpty()
                 || ports.valueStream()

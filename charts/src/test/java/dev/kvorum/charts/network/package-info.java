@@ -1,9 +1,8 @@
 /**
- * What network policies let through, as a pure function: no ground that tests run on enforces any.
+ * Computes which connections network policies allow, because none of our test clusters enforces them.
  *
- * <p>After the definition of {@code networking.k8s.io/v1}. A pod that no policy selects for a direction is open in that
- * direction; one that some policies select gets what any of them lets through. A connection needs the leave of both
- * ends.
+ * <p>Follows {@code networking.k8s.io/v1}. A pod that no policy selects for a direction is open in that direction.
+ * Otherwise one of its policies must allow the connection. Both ends must allow it.
  */
 @NullMarked
 package dev.kvorum.charts.network;

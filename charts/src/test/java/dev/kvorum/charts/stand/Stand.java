@@ -50,7 +50,9 @@ public final class Stand implements AutoCloseable {
         return operator(name, RESYNC);
     }
 
-    /** The same, with another pause after which each cluster is looked at again though nothing happened. */
+    /**
+     * Creates an operator, not started yet, that reconciles each cluster after {@code resync} even without an event.
+     */
     public StandOperator operator(String name, Duration resync) {
         return new StandOperator(new StandSettings(name, LEASE, resync), "", server.url(), nodes);
     }
@@ -60,7 +62,7 @@ public final class Stand implements AutoCloseable {
         return new StandOperator(new StandSettings(namespace, namespace, RESYNC), namespace, server.url(), nodes);
     }
 
-    /** What users and controllers see and do, past all guards. */
+    /** Access to the Kubernetes objects as a user, without permission checks. */
     public Agent user() {
         return user;
     }

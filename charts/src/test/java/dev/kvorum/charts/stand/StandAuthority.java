@@ -5,7 +5,7 @@ import dev.kvorum.operator.node.NodeAdminException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the nodes of one cluster have agreed: the last session, and the buckets. Any thread. */
+/** Fakes what the nodes of one cluster agree on by Raft: the latest operator session, and the buckets. Thread-safe. */
 final class StandAuthority {
 
     private final List<Bucket> buckets;

@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** One KVCluster on a stand, with the hands of its user, past all guards. */
+/**
+ * One KVCluster on the test's API server. Tests change it through this class as a user would, without permission
+ * checks.
+ */
 public record StandCluster(Agent user, String namespace, String name) {
 
     private static final String CLUSTERS = "kvclusters.kvorum.dev";
 
-    /** Creates it or changes its spec. */
+    /** Creates the KVCluster, or changes its spec. */
     public void ask(String spec) {
         ObjectNode wanted = Json.parseDocuments(spec).getFirst();
         Optional<ObjectNode> live = live();
@@ -28,7 +31,7 @@ public record StandCluster(Agent user, String namespace, String name) {
         user.create(CLUSTERS, cluster);
     }
 
-    /** A pod of somebody else takes a name that one of the cluster's will want. */
+    /** Creates an unrelated pod under a name that the cluster will need for one of its own. */
     public ObjectNode takePodName(String ending) {
         ObjectNode pod = Json.object();
         pod.putObject("metadata").put("namespace", namespace).put("name", name + ending);
@@ -37,7 +40,7 @@ public record StandCluster(Agent user, String namespace, String name) {
         return user.create("pods", pod);
     }
 
-    /** Deletes it; what it owns goes after it. */
+    /** Deletes the KVCluster; the garbage collector then deletes what it owns. */
     public void delete() {
         live().ifPresent(cluster -> user.delete(CLUSTERS, cluster, DeleteOptions.now(Meta.uid(cluster))));
     }
@@ -54,7 +57,7 @@ public record StandCluster(Agent user, String namespace, String name) {
                         && live.path("status").asText().equals("True"));
     }
 
-    /** What the conditions say. */
+    /** The messages of the KVCluster's conditions. */
     public List<String> messages() {
         return live().stream()
                 .flatMap(cluster -> cluster.at("/status/conditions").valueStream())
@@ -66,7 +69,7 @@ public record StandCluster(Agent user, String namespace, String name) {
         return objects("pods");
     }
 
-    /** What the operator made for it, of one resource. */
+    /** The objects of this resource type that the operator created for the KVCluster. */
     public List<ObjectNode> objects(String resource) {
         return user.list(resource, namespace).stream()
                 .filter(object -> object.at("/metadata/labels/app.kubernetes.io~1managed-by")
@@ -75,7 +78,7 @@ public record StandCluster(Agent user, String namespace, String name) {
                 .toList();
     }
 
-    /** Changes each of them by hand. */
+    /** Edits each of the operator's objects of this resource type, as a user would. */
     public void edit(String resource, Consumer<ObjectNode> change) {
         objects(resource)
                 .forEach(object -> user.edit(resource, object, now -> {

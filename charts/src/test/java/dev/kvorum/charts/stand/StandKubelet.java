@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Every kubelet: runs what the scheduler placed, and cannot pull images whose tag is {@code broken}. */
+/** Fakes all kubelets. It reports scheduled pods as running, unless their image has the tag {@code broken}. */
 final class StandKubelet implements AutoCloseable {
 
     private static final Duration AT_LEAST_EVERY = Duration.ofMillis(200);
@@ -43,7 +43,7 @@ final class StandKubelet implements AutoCloseable {
         }
     }
 
-    /** A pod that changed meanwhile is met again in the next round. */
+    /** Advances one pod. If another writer has changed the pod meanwhile, the next round tries again. */
     private void run(ObjectNode pod) {
         try {
             if (pod.at("/metadata").has("deletionTimestamp")) {

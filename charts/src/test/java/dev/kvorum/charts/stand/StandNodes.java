@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Healthy nodes, one behind each address: empty until founded, then ready. Those of one cluster see each other alive
- * and follow the first of its voters; what they agree on is a {@link StandAuthority}.
+ * Fakes one healthy node per address, which is empty until its cluster is founded and then ready. Nodes of one cluster
+ * see each other alive, and name the first voter as their Raft leader.
  */
 final class StandNodes implements NodeAdmin {
 

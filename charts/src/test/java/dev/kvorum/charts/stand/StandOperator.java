@@ -35,7 +35,7 @@ import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 
-/** One operator: what its pod runs, wired by hand, with a client and metrics of its own. */
+/** One operator inside the test's JVM, wired without Quarkus, with its own client and metrics. */
 public final class StandOperator implements AutoCloseable {
 
     private final MeterRegistry meters = new SimpleMeterRegistry();
@@ -101,7 +101,7 @@ public final class StandOperator implements AutoCloseable {
                 .build();
     }
 
-    /** Blocks until the caches are filled, or a second has passed without. */
+    /** Starts the operator, and waits up to a second for its caches to fill. */
     public void start() {
         operator.start();
         leadership.onStart(new StartupEvent());
@@ -111,19 +111,19 @@ public final class StandOperator implements AutoCloseable {
         return meters.get("kvorum.operator.leading").gauge().value() == 1;
     }
 
-    /** Whether its caches are filled and it knows who leads, as its readiness probe asks. */
+    /** Whether the operator's readiness probe would succeed: its caches are filled, and it knows who leads. */
     public boolean isReady() {
         return operator.getRuntimeInfo().isStarted()
                 && operator.getRuntimeInfo().allEventSourcesAreHealthy()
                 && lease().getStatus() == HealthCheckResponse.Status.UP;
     }
 
-    /** What its readiness probe says of the Lease. */
+    /** The result of the operator's readiness check for the Lease. */
     public HealthCheckResponse lease() {
         return new LeaseHealth(leadership).call();
     }
 
-    /** Passes over clusters so far that ended well. */
+    /** How many reconciliations have succeeded so far. */
     public double passes() {
         return meters.get("kvorum.operator.reconcile.passes")
                 .tag("outcome", "succeeded")
@@ -136,7 +136,7 @@ public final class StandOperator implements AutoCloseable {
         return meters.get("kvorum.operator.writes").counter().count();
     }
 
-    /** How often it wanted to end its process. */
+    /** How often the operator tried to end its process. */
     public int exits() {
         return exits.get();
     }

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Settings as the chart makes them, but for times that tests have no patience for.
+ * The operator's settings as the chart makes them, but with shorter times.
  *
  * @param pod name of the operator
  * @param name of the Lease
- * @param resync how long a cluster may go without a pass
+ * @param resync how long a cluster may go without being reconciled
  */
 record StandSettings(String pod, String name, Duration resync) implements OperatorSettings, OperatorSettings.Lease {
 

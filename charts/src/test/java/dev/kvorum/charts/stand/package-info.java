@@ -1,6 +1,6 @@
 /**
- * The whole operator, with the SDK and a real client, against the stand-in's API server over HTTP; kubelets and nodes
- * are answered for in this JVM, so that a cluster is made in a second.
+ * Runs the whole operator, with the SDK and a real client, against the API server of module {@code local}. Kubelets and
+ * nodes are faked in this JVM, so a cluster is ready in a second.
  */
 @NullMarked
 package dev.kvorum.charts.stand;

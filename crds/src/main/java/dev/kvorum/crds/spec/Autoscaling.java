@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether and how the number of nodes follows the load.
  *
- * @param minReplicas never fewer nodes; rounded up to whole zone rounds
- * @param maxReplicas never more nodes; rounded down to whole zone rounds
+ * @param minReplicas never fewer nodes; rounded up to whole rounds of one node per zone
+ * @param maxReplicas never more nodes; rounded down to such rounds
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
@@ -57,18 +57,18 @@ public record Autoscaling(
 
     /** Who decides the number of nodes. */
     public enum Mode {
-        /** {@code spec.replicas}. */
+        /** {@code spec.replicas} sets the number of nodes. */
         @JsonProperty("Off")
         OFF,
-        /** {@code spec.replicas}; what the autoscaler would do is in the status. */
+        /** {@code spec.replicas} sets the number of nodes; the autoscaler only recommends one in the status. */
         @JsonProperty("Recommend")
         RECOMMEND,
-        /** The autoscaler. */
+        /** The autoscaler sets the number of nodes. */
         @JsonProperty("Auto")
         AUTO
     }
 
-    /** What one node should carry. An absent target is not looked at. */
+    /** The load per node at which the autoscaler aims. Absent targets are ignored. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Targets(
             @JsonPropertyDescription("Client operations per second and node.") @Min(1) @Max(10_000_000) @Nullable

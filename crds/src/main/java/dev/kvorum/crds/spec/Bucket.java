@@ -11,11 +11,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A named key space with its contract.
+ * A named key space with its consistency settings.
  *
- * @param read R of this bucket; absent: that of the cluster
- * @param write W of this bucket; absent: that of the cluster
- * @param sloppy whether a hint counts towards W while a replica is away
+ * @param read how many replicas a read waits for; absent: the cluster's default
+ * @param write how many replicas a write waits for; absent: the cluster's default
+ * @param sloppy whether a copy that another node keeps for an absent replica counts towards {@code write}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
@@ -68,7 +68,7 @@ public record Bucket(
         QUORUM
     }
 
-    /** What concurrent writes leave. */
+    /** Whether concurrent writes are all kept, as siblings, or the last one wins. */
     public enum Conflict {
         @JsonProperty("siblings")
         SIBLINGS,

@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import java.util.Objects;
 
-/** Who may reach the client doors; an empty list is everyone. */
+/** Who may connect to the client ports; an empty list allows everyone. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Clients(
         @JsonPropertyDescription("Peers as in a NetworkPolicy. Empty: everyone.") @Default("[]") @Size(max = 32)

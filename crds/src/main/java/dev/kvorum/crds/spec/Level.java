@@ -1,9 +1,12 @@
 package dev.kvorum.crds.spec;
 
-/** What {@code read} and {@code write} may say, wherever they stand. */
+/**
+ * The validation rule for every field {@code read} and {@code write} of a spec: how many replicas a request waits for.
+ */
 final class Level {
 
-    // A map, because the API server counts a look-up as one step, and a comparison as the longest possible string.
+    // The CEL rule. It uses a map because the API server's cost estimate charges one step for a look-up, but the
+    // longest possible string for a comparison.
     static final String RULE =
             "type(self) == int ? int(self) >= 1 && int(self) <= 7 : self in {'one': 0, 'quorum': 0, 'all': 0}";
     static final String REMEDY =

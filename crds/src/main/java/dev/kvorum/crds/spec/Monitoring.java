@@ -11,7 +11,7 @@ import java.util.Objects;
 /**
  * Who may read metrics.
  *
- * @param from who besides the operator's namespace may reach the admin door
+ * @param from who besides the operator's namespace may reach the admin port
  * @param serviceMonitor refused until the chart brings what it needs
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -15,7 +15,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What else the pods of the nodes carry.
+ * Additional settings for the pods of the nodes.
  *
  * @param affinity as in a pod; added to the operator's own spreading
  */
@@ -69,7 +69,7 @@ public record PodSettings(
         annotations = Objects.requireNonNullElse(annotations, Map.of());
     }
 
-    /** As in a pod. */
+    /** A toleration, with the same fields as in a pod's spec. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @ValidationRule(
             value = "!has(self.operator) || self.operator in ['Equal', 'Exists']",

@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import java.util.Objects;
 
 /**
- * N, R, W and what a write waits for.
+ * How many copies each shard has (N), and how many of them a read (R) and a write (W) wait for.
  *
  * @param factor N, the copies of each shard
  * @param read R: {@code one}, {@code quorum}, {@code all} or a number up to N

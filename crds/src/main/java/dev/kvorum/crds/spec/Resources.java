@@ -37,7 +37,7 @@ public record Resources(
     }
 
     /**
-     * Amounts of one kind.
+     * The CPU and memory of either requests or limits.
      *
      * @param cpu cores, such as {@code 2}, {@code "0.5"} or {@code 500m}
      * @param memory bytes, such as {@code 1Gi}

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The bounds that the definition of this release puts on numbers, texts, lists and maps, looked up in the definition
- * itself, for specs that came in through an older one.
+ * Checks a spec against the bounds on numbers, texts, lists and maps in this release's CRD. The API server may have
+ * accepted the spec under an older CRD.
  */
 final class SchemaLimits {
 

@@ -12,18 +12,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of a spec in Java, for the operator: those of the CEL on creation, and what CEL cannot say.
+ * Validates a spec in the operator: the CRD's CEL rules for new objects, and rules that CEL cannot express.
  *
- * <p>An installed definition may be older than the operator, and then lets through what the operator must not act
- * on. The
- * corpus of refusals holds both to the same verdict.
+ * <p>The installed CRD may be older than the operator, and accept specs on which the operator must not act. Tests check
+ * that both refuse the same examples.
  */
 public final class SpecRules {
 
     private static final String NAME = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
 
     private static final String CPU = "([1-9][0-9]{0,5}m?|[0-9]{1,4}\\.[0-9]{1,3})";
-    /** Every quantity of Kubernetes; those below a byte are sorted out by their value. */
+    /** Matches any Kubernetes quantity. Amounts below one byte are refused later, by their value. */
     private static final String MEMORY =
             "[+]?([0-9]+([.][0-9]*)?|[.][0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]{1,2})?";
 

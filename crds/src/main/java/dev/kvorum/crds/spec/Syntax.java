@@ -3,8 +3,8 @@ package dev.kvorum.crds.spec;
 import java.util.Map;
 
 /**
- * What Kubernetes takes for a name, a label and a block of addresses: what it would refuse in an object that the
- * operator makes is refused where it is asked for. As CEL for the definition, and as Java for the operator.
+ * The syntax of Kubernetes names, labels and CIDR blocks, as CEL for the CRD and as Java for the operator. So a bad
+ * value is refused in the spec, and not later in an object made from it.
  */
 final class Syntax {
 

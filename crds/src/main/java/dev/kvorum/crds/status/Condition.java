@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One statement about the cluster, as all of Kubernetes makes them.
+ * One status condition of the cluster, in the usual form of Kubernetes.
  *
  * @param status {@code True}, {@code False} or {@code Unknown}
  * @param reason one of a closed list of CamelCase words, see the reference page

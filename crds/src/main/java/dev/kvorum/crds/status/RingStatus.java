@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ring as its nodes hold it.
+ * The ring, the table of shards and their replicas, as the nodes report it.
  *
  * @param hash of the table, equal on all nodes at one epoch
  * @param movesRemaining shards that still change nodes

@@ -27,7 +27,7 @@ final class ClientImage {
 
     private ClientImage() {}
 
-    /** Where busybox is, if it is one that needs no libraries. */
+    /** The path of a statically linked busybox, if one is installed. */
     static Optional<Path> busybox() {
         return Stream.of("/bin/busybox", "/usr/bin/busybox")
                 .map(Path::of)

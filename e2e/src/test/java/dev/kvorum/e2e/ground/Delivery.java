@@ -13,10 +13,10 @@ sealed interface Delivery {
 
     void install();
 
-    /** Takes the operator away; clusters and their definition stay where it says so. */
+    /** Uninstalls the operator. Helm leaves the CRD and the clusters in place; kustomize does not. */
     void remove();
 
-    /** As Helm's users do. */
+    /** Installs the operator with Helm. */
     record Chart(Kubectl kubectl, Path home) implements Delivery {
 
         private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -53,7 +53,7 @@ sealed interface Delivery {
         }
     }
 
-    /** As those do who have kubectl only; what it removes includes the definition, and so every cluster. */
+    /** Installs the operator with kubectl alone. Removing it also deletes the CRD, and so every cluster. */
     record Kustomize(Kubectl kubectl, Path home) implements Delivery {
 
         @Override

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 
 /** The manifests under {@code examples}, for clusters under another name and of another size. */
 enum Example {
-    /** A host in each of three zones. */
+    /** The example for a Kubernetes cluster with hosts in three zones. */
     THREE_ZONES("kvcluster.yaml"),
-    /** One host. */
+    /** The example for a Kubernetes cluster with a single host. */
     ONE_HOST("one-node.yaml");
 
     private final String file;

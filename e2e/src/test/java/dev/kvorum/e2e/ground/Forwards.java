@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Doors of pods whose addresses are not reached from here: a port-forward at a loopback address per pod, at the same
- * ports, started again for each new life of a pod.
+ * Makes pods reachable when their own addresses are not. Each pod gets a port-forward on its own loopback address,
+ * which is renewed after a restart.
  */
 final class Forwards implements AutoCloseable {
 
@@ -25,7 +25,7 @@ final class Forwards implements AutoCloseable {
         this.kubectl = kubectl;
     }
 
-    /** The address of the node's doors here; waits until they are open. */
+    /** The local address that forwards to the node; waits until its ports are open. */
     String address(Node node) {
         return byPod.compute(
                         node.name(), (pod, known) -> known != null && known.isStill(node) ? known : next(node, known))

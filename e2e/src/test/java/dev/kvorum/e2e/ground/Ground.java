@@ -14,20 +14,21 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /**
- * A place with the operator and the cluster {@code demo} of three nodes in three zones, in namespace {@code default}.
- * All methods block. What {@link Ability} names may be called only where the ground has it; elsewhere it throws.
+ * A ground is the Kubernetes cluster on which end-to-end tests run. It has the operator, and the three-node KVCluster
+ * {@code demo} in namespace {@code default}. All methods block. Those that need an {@link Ability} throw if the ground
+ * lacks it.
  */
 public interface Ground extends AutoCloseable {
 
     ObjectMapper JSON = new ObjectMapper();
     Duration LOOK_AGAIN = Duration.ofMillis(200);
 
-    /** This checkout. */
+    /** The root directory of this checkout. */
     Path home();
 
     Shell.Result kubectl(String... arguments);
 
-    /** {@link Ability#CHART}: helm against this cluster. */
+    /** Runs helm against this cluster. Needs {@link Ability#CHART}. */
     default Shell.Result helm(String... arguments) {
         throw lacks(Ability.CHART);
     }
@@ -48,12 +49,12 @@ public interface Ground extends AutoCloseable {
         }
     }
 
-    /** {@link Ability#CONTAINERS}: {@code kubectl port-forward} of the client doors. */
+    /** Forwards the client ports with {@code kubectl port-forward}. Needs {@link Ability#CONTAINERS}. */
     default PortForward forward(String namespace, String target) {
         throw lacks(Ability.CONTAINERS);
     }
 
-    /** {@link Ability#CONTAINERS}: what a pod says from now on, and all that it said before. */
+    /** Follows a pod's log from its beginning. Needs {@link Ability#CONTAINERS}. */
     default PodLog follow(String namespace, String pod) {
         throw lacks(Ability.CONTAINERS);
     }
@@ -61,23 +62,23 @@ public interface Ground extends AutoCloseable {
     /** The nodes of a cluster that run now, in order of name. */
     List<Node> nodes(String cluster);
 
-    /** The life that a node leads now, if it is another than this one. */
+    /** The same node in a new process; empty if it has not restarted yet. */
     Optional<Node> successor(Node former);
 
-    /** When this life began, in milliseconds since 1970. */
+    /** When the node's process started, in milliseconds since 1970. */
     long startedMs(Node node);
 
-    /** {@link Ability#KILL_NODE}: all of them in one breath. */
+    /** Kills all these nodes at once. Needs {@link Ability#KILL_NODE}. */
     default void kill(List<Node> nodes) {
         throw lacks(Ability.KILL_NODE);
     }
 
-    /** {@link Ability#KILL_NODE}: as {@code kill -TERM} does. */
+    /** Sends SIGTERM to the node. Needs {@link Ability#KILL_NODE}. */
     default void askToEnd(Node node) {
         throw lacks(Ability.KILL_NODE);
     }
 
-    /** {@link Ability#FREEZE_NODE}: until {@link #thaw}. */
+    /** Suspends the node's process until {@link #thaw}. Needs {@link Ability#FREEZE_NODE}. */
     default void freeze(Node node) {
         throw lacks(Ability.FREEZE_NODE);
     }
@@ -86,7 +87,7 @@ public interface Ground extends AutoCloseable {
         throw lacks(Ability.FREEZE_NODE);
     }
 
-    /** {@link Ability#ZONE_AWAY}: no goodbyes, and nothing comes back before {@link #bringBack}. */
+    /** Kills everything in the zone, and keeps it down until {@link #bringBack}. Needs {@link Ability#ZONE_AWAY}. */
     default void takeAway(String zone) {
         throw lacks(Ability.ZONE_AWAY);
     }
@@ -95,7 +96,9 @@ public interface Ground extends AutoCloseable {
         throw lacks(Ability.ZONE_AWAY);
     }
 
-    /** {@link Ability#PARTITION}: the zone is cut off from the others and from the control plane, not from here. */
+    /**
+     * Cuts the zone off from other zones and the control plane, but not from the test. Needs {@link Ability#PARTITION}.
+     */
     default void cutOff(String zone) {
         throw lacks(Ability.PARTITION);
     }
@@ -105,15 +108,15 @@ public interface Ground extends AutoCloseable {
         throw lacks(Ability.PARTITION);
     }
 
-    /** {@link Ability#RESTART_KUBELET}: of every machine in the zone. */
+    /** Restarts every kubelet in the zone. Needs {@link Ability#RESTART_KUBELET}. */
     default void restartKubelet(String zone) {
         throw lacks(Ability.RESTART_KUBELET);
     }
 
-    /** What runs the operator that leads now; another name after each change. Empty while nobody leads. */
+    /** Identifies the pod or process of the leading operator; empty while none leads. */
     String operator();
 
-    /** {@link Ability#KILL_OPERATOR}: the one that leads, without a goodbye. */
+    /** Kills the leading operator without letting it shut down. Needs {@link Ability#KILL_OPERATOR}. */
     void killOperator();
 
     @Override
@@ -123,7 +126,7 @@ public interface Ground extends AutoCloseable {
         return nodes(cluster).stream().map(Node::address).toList();
     }
 
-    /** Where clients find the cluster also when its nodes have been replaced. */
+    /** Addresses for clients that stay valid when the cluster's pods are replaced. */
     default List<String> doors(String cluster) {
         return addresses(cluster);
     }
@@ -135,8 +138,8 @@ public interface Ground extends AutoCloseable {
     }
 
     /**
-     * Waits until another process runs in the place of this one, its pod is ready, and the cluster is: right after a
-     * node ended, the cluster still reports what was true before.
+     * Waits until the node has restarted, and its pod and the cluster are ready. The cluster's status alone would not
+     * do: it is stale right after a node ends.
      */
     default Node awaitAnother(String cluster, Node former, Duration limit) {
         Node another = awaitSuccessor(former, limit);

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The three grounds, and whether they are here. Looking does not start them. */
+/**
+ * The three grounds, that is, kinds of Kubernetes cluster on which tests can run. Checking whether one is available
+ * does not start it.
+ */
 enum GroundKind {
     STAND_IN("the stand-in") {
         @Override
@@ -87,7 +90,7 @@ enum GroundKind {
         }
     };
 
-    /** What chooses the ground of a run: {@code stand-in}, {@code real} or {@code k3s}. */
+    /** The environment variable that chooses the ground of a run: {@code stand-in}, {@code real} or {@code k3s}. */
     static final String CHOICE = "KVORUM_E2E_GROUND";
 
     private final String label;
@@ -105,17 +108,17 @@ enum GroundKind {
                         () -> new IllegalArgumentException(CHOICE + " is " + name + "; use stand-in, real or k3s"));
     }
 
-    /** Its name in sentences. */
+    /** The ground's name for messages. */
     String label() {
         return label;
     }
 
-    /** Why it cannot be started here; empty where it can. */
+    /** Why this ground cannot be started on this machine; empty if it can. */
     abstract Optional<String> absence();
 
     abstract Set<Ability> abilities();
 
-    /** Starts it, with the operator and the cluster demo. */
+    /** Starts the ground, with the operator and the KVCluster {@code demo}. */
     abstract Ground start(Path home);
 
     private static Set<Ability> whereHelmIs() {

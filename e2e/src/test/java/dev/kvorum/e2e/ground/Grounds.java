@@ -3,7 +3,10 @@ package dev.kvorum.e2e.ground;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The ground of this run: one for all tests, started when it is first asked for, taken down when the JVM ends. */
+/**
+ * Holds the ground, the Kubernetes cluster that all tests of a run share. It starts on first use and stops when the JVM
+ * ends.
+ */
 public final class Grounds {
 
     private static @Nullable Ground shared;
@@ -12,7 +15,7 @@ public final class Grounds {
     private Grounds() {}
 
     /**
-     * Tries to start it once: what it could not do for the first test it will not do for the next.
+     * Returns the ground, and starts it on the first call. A failed start is not repeated.
      *
      * @throws IllegalStateException with the reason if it cannot be started
      */
@@ -31,7 +34,7 @@ public final class Grounds {
         return shared;
     }
 
-    /** The ground of this run, of which a test said that it needs the launcher. */
+    /** The ground as the local cluster of {@code ./kvorum up}, for tests that need {@link Ability#LAUNCHER}. */
     public static StandInGround standIn() {
         return (StandInGround) shared();
     }

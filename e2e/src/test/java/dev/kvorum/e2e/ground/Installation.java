@@ -22,14 +22,14 @@ final class Installation {
     private final Delivery delivery;
     private final Function<Node, String> door;
 
-    /** @param door where the doors of a node are reached from here, given the address that its pod has */
+    /** @param door gives the address at which tests can reach a node */
     Installation(Kubectl kubectl, Delivery delivery, Function<Node, String> door) {
         this.kubectl = kubectl;
         this.delivery = delivery;
         this.door = door;
     }
 
-    /** Archives of all that tests run: what {@code ./kvorum images} makes of this checkout, and a client's image. */
+    /** The image archives that tests need: node, operator and, if busybox is installed, a client. */
     static List<Path> images(Path home) {
         List<Path> images = new ArrayList<>(ownImages(home));
         if (ClientImage.busybox().isPresent()) {
@@ -110,7 +110,7 @@ final class Installation {
         return nodes;
     }
 
-    /** The life that a pod of this name leads now. */
+    /** The node that runs in the pod of this name now, if any. */
     Optional<Node> node(String name) {
         Shell.Result found = kubectl.run("get", "pod", name, "-o", "json");
         return found.code() == 0 ? node(Ground.json(found.out())) : Optional.empty();

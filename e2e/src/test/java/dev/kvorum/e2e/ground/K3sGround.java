@@ -35,7 +35,7 @@ final class K3sGround implements InstalledGround {
         installation.awaitAvailable();
     }
 
-    /** Why there is no Docker daemon to start it with. */
+    /** Why K3s cannot start; empty if a Docker daemon is available. */
     static Optional<String> absence() {
         boolean named = GroundKind.setting("DOCKER_HOST").isPresent() || Files.exists(Path.of("/var/run/docker.sock"));
         return named && DockerClientFactory.instance().isDockerAvailable()

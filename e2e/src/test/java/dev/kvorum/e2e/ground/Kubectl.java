@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** kubectl against one cluster. */
+/** Runs kubectl against one Kubernetes cluster. */
 record Kubectl(Path kubeconfig) {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

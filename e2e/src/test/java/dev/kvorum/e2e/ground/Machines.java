@@ -11,9 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The machines of a real cluster on this host, broken by the command that made them ({@code partition}, {@code heal},
- * {@code kill-node}, {@code start-node}, {@code load}) and by signals to their processes, which are all to be seen
- * from here.
+ * Injects faults into Kubernetes nodes that run on this host. It signals their processes, or calls the user's script
+ * with {@code partition}, {@code heal}, {@code kill-node}, {@code start-node} or {@code load}.
  */
 record Machines(String command, Kubectl kubectl) {
 
@@ -57,7 +56,7 @@ record Machines(String command, Kubectl kubectl) {
         Shell.signal(signal, pids);
     }
 
-    /** A container that has not started has no id, and every process would seem to run in it. */
+    /** Extracts a container's id, and fails if it has none yet. An empty id would match every process. */
     private static String idOf(String container) {
         String id = container.substring(container.lastIndexOf('/') + 1);
         if (!CONTAINER_ID.matcher(id).matches()) {
@@ -88,7 +87,7 @@ record Machines(String command, Kubectl kubectl) {
         return ProcessHandle.allProcesses().map(ProcessHandle::pid).filter(choice::takes);
     }
 
-    /** Empty for a process that is gone. */
+    /** Reads a process's file under {@code /proc}; empty if the process is gone. */
     private static String file(long pid, String name) {
         try {
             return new String(

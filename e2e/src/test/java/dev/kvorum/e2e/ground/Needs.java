@@ -6,7 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * What a test, or each test of a class, does to its ground. Where that cannot be done it is skipped, with the reason.
+ * Declares what a test needs from the Kubernetes cluster on which it runs. If something is missing, the test is skipped
+ * with the reason.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

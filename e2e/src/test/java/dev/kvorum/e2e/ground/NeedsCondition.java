@@ -8,8 +8,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * Skips what the ground of this run cannot carry. Registered for every test of this module, and asked before it is
- * made.
+ * Skips tests whose {@link Needs} this run's Kubernetes cluster cannot meet. JUnit asks it for every test of this
+ * module, before creating the test.
  */
 public final class NeedsCondition implements ExecutionCondition {
 

@@ -1,11 +1,11 @@
 package dev.kvorum.e2e.ground;
 
 /**
- * A node of a cluster, in one of its lives.
+ * A node of a cluster, from one start of its process to its end.
  *
  * @param name of its pod, {@code <cluster>-<zone>-<ordinal>}
  * @param process what runs it now; another one after each restart
- * @param address where its doors are, reachable from here
+ * @param address at which tests can reach the node
  */
 public record Node(String name, String process, String address) {
 

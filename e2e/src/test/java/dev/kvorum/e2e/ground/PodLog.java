@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
-/** A {@code kubectl logs --follow} that runs: with the pod, Kubernetes forgets its log. */
+/** A running {@code kubectl logs --follow}. It keeps the log, which Kubernetes deletes together with the pod. */
 public final class PodLog {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -38,7 +38,7 @@ public final class PodLog {
         }
     }
 
-    /** All of it, once the pod has ended. */
+    /** Waits for the pod to end, and returns its whole log. */
     public String toItsEnd() throws IOException, InterruptedException {
         if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
             process.destroy();

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.Awaitility;
 
-/** A {@code kubectl port-forward} that runs: doors of a pod or a Service at a loopback address. */
+/** A running {@code kubectl port-forward}, which offers the ports of a pod or Service at a loopback address. */
 public final class PortForward implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -24,7 +24,7 @@ public final class PortForward implements AutoCloseable {
     }
 
     /**
-     * Waits until the doors are open.
+     * Starts forwarding, and waits until the ports are open.
      *
      * @param words the target, its namespace if need be, and the ports, that of RESP among them
      */

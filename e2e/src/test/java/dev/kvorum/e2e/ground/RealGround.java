@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The cluster that {@code KVORUM_E2E_KUBECONFIG} names, whose pods are reached from here. {@code KVORUM_E2E_MACHINES}
- * may name the command that made its machines on this host; then images are loaded by it, and it can be broken.
+ * The Kubernetes cluster that {@code KVORUM_E2E_KUBECONFIG} names; its pods must be reachable.
+ * {@code KVORUM_E2E_MACHINES} may name a script that loads images and injects faults into its hosts.
  */
 final class RealGround implements InstalledGround {
 
@@ -52,7 +52,7 @@ final class RealGround implements InstalledGround {
         return Example.THREE_ZONES.manifest(home, cluster, replicas);
     }
 
-    /** Pods come back at other addresses. */
+    /** The address of the client Service, because replaced pods get new addresses. */
     @Override
     public List<String> doors(String cluster) {
         return List.of(kubectl("get", "service", cluster + "-kv", "-o", "jsonpath={.spec.clusterIP}")

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Runs commands as a person would, with a limit in time. */
+/** Runs external commands with a timeout. */
 public final class Shell {
 
-    /** What a command left behind. */
+    /** The exit code and output of a command. */
     public record Result(int code, String out, String err) {
 
         public String both() {
@@ -75,7 +75,7 @@ public final class Shell {
         signal(name, List.of(pid));
     }
 
-    /** Signals all of them in one breath: whoever ends with another ends at the same time. */
+    /** Signals all these processes with one {@code kill}, so that they get the signal at the same time. */
     static void signal(String name, List<Long> pids) {
         List<String> command = new ArrayList<>(List.of("kill", "-" + name));
         pids.forEach(pid -> command.add(Long.toString(pid)));

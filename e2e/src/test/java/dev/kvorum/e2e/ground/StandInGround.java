@@ -13,12 +13,12 @@ import java.util.Optional;
 import org.awaitility.Awaitility;
 
 /**
- * The stand-in for a cluster on this machine, driven by the launcher alone: pods are processes, each zone is one
- * host.
+ * Runs tests on the stand-in, the small replacement for Kubernetes that {@code ./kvorum up} starts. Pods are processes,
+ * and each zone is one host.
  */
 public final class StandInGround implements Ground {
 
-    /** What the demo cluster's first address is, on every machine. */
+    /** The address of the demo cluster's first node, which is the same on every machine. */
     public static final String FIRST_NODE = "127.1.1.1";
 
     private static final Duration UP_LIMIT = Duration.ofMinutes(3);
@@ -99,8 +99,8 @@ public final class StandInGround implements Ground {
     }
 
     /**
-     * Looked up among the processes of this machine: a launcher asked again and again would take from a starting node
-     * the processor that it needs.
+     * Finds the restarted node in this machine's process list. Polling {@code ./kvorum status} would take CPU from the
+     * starting node.
      */
     @Override
     public Optional<Node> successor(Node former) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A known bug to plant into a run, and the scenarios in which to look for it. The simulator plants such bugs one at a
  * time to prove that its checkers find them (mutation testing). A bug in the core is a {@link Patch}; a bug in the
- * simulator's own shell is a switch.
+ * simulator's own code around the core is a switch.
  *
  * @param scenarios the scenarios that take turns, seed by seed
  */

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Stores the notes of the replication machines (hints and horizons) in the column family {@code hints}, keyed by their
- * names.
+ * Stores the notes of the replication machines (writes kept for absent replicas, and cut-off times of tombstone
+ * removal) in the column family {@code hints}, keyed by their names.
  */
 public final class StoreNotes {
     private final NodeStorage storage;

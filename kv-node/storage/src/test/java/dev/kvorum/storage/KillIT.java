@@ -42,7 +42,7 @@ class KillIT {
         try (BufferedReader acks = writer.inputReader()) {
             long last = from - 1;
             for (String line = acks.readLine(); line != null; line = acks.readLine()) {
-                // A line cut off by the kill has no dot.
+                // A line cut off by the kill has no final period.
                 last = line.endsWith(".") ? Long.parseLong(line.substring(0, line.length() - 1)) : last;
                 if (last >= from + acknowledgements) {
                     // Killing through the handle leaves the pipe open, so the remaining output can be read.

@@ -12,8 +12,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * The API server of the local stand-in, on a loopback port. The constructor opens the port, so clients may already
- * connect; their requests wait until {@link #start}. Each request runs on a virtual thread.
+ * The API server of the stand-in (our local replacement for Kubernetes), on a loopback port. The constructor opens the
+ * port, so clients may already connect; their requests wait until {@link #start}. Each request runs on a virtual
+ * thread.
  */
 public final class ApiServer implements AutoCloseable {
 

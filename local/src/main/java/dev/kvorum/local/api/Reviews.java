@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Answers access reviews, such as those of {@code kubectl auth can-i}. The stand-in has only one user. A review of that
- * user's rules shows what the guard allows. All other reviews answer that the request is allowed.
+ * Answers access reviews, such as those of {@code kubectl auth can-i}. The stand-in (our local replacement for
+ * Kubernetes) has only one user. A review of that user's rules shows what the guard allows. All other reviews answer
+ * that the request is allowed.
  */
 final class Reviews {
 

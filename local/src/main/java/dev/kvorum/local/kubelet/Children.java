@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds all processes of a local cluster. Each has the home directory of the cluster on its command line. So all are
- * found even if the stand-in was killed and could store nothing about them.
+ * found even if the stand-in (our local replacement for Kubernetes) was killed and could store nothing about them.
  */
 public final class Children {
 

@@ -48,7 +48,10 @@ public final class Kubelet implements ContainerLogs, AutoCloseable {
         this.thread = Thread.ofPlatform().name("kubelet").unstarted(this::run);
     }
 
-    /** Starts the kubelet. Pods that a previous stand-in left behind are marked as not ready before this returns. */
+    /**
+     * Starts the kubelet. Pods that a previous stand-in (our local replacement for Kubernetes) left behind are marked
+     * as not ready before this returns.
+     */
     public static Kubelet start(Objects objects, Programs programs, Layout layout) {
         Kubelet kubelet = new Kubelet(objects, programs, layout);
         kubelet.hosts.update();

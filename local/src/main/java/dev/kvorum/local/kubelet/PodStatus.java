@@ -104,7 +104,10 @@ final class PodStatus {
         }
     }
 
-    /** The status of the pod's first container. The stand-in runs no pods with more than one. */
+    /**
+     * The status of the pod's first container. The stand-in (our local replacement for Kubernetes) runs no pods with
+     * more than one.
+     */
     private static ObjectNode container(ObjectNode pod) {
         ObjectNode status = Json.child(pod, "status");
         if (status.path("containerStatuses").path(0) instanceof ObjectNode present) {

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The programs that the stand-in runs instead of container images.
+ * The programs that the stand-in (our local replacement for Kubernetes) runs instead of container images.
  *
  * @param byRepository the arguments of {@code java}, by image repository without tag
  */

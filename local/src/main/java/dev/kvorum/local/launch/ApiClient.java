@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sends requests to the API server of the running stand-in. Used by commands of {@code ./kvorum}, which run in
- * processes of their own.
+ * Sends requests to the API server of the running stand-in (our local replacement for Kubernetes). Used by commands of
+ * {@code ./kvorum}, which run in processes of their own.
  */
 final class ApiClient {
 

@@ -47,7 +47,10 @@ record Builds(Program node, Program operator) {
         throw new FailedException("the node is not built (no kvorum-server jar in " + target + "): mvn package");
     }
 
-    /** The programs that the stand-in runs instead of the container images that our manifests name. */
+    /**
+     * The programs that the stand-in (our local replacement for Kubernetes) runs instead of the container images that
+     * our manifests name.
+     */
     Programs programs() {
         return new Programs(Map.of("kvorum/kv-node", node.arguments()));
     }

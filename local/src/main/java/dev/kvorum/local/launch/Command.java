@@ -12,7 +12,9 @@ sealed interface Command {
     /** Show the processes of the local cluster, with their addresses. */
     record Status(Output output) implements Command {}
 
-    /** Show the ring: how many shards each node holds, and which node leads the authority. */
+    /**
+     * Show the ring: how many shards each node holds, and which node leads the authority (the cluster's Raft group).
+     */
     record Ring(Output output) implements Command {}
 
     /** Show the members of the cluster as the first node that answers sees them. */
@@ -34,7 +36,10 @@ sealed interface Command {
 
     record Delete(String key) implements Command {}
 
-    /** Run the stand-in in this process. {@code up} starts a process with this command in the background. */
+    /**
+     * Run the stand-in (our local replacement for Kubernetes) in this process. {@code up} starts a process with this
+     * command in the background.
+     */
     record Serve() implements Command {}
 
     /**

@@ -14,7 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/** Stops all processes of a local cluster, even if its stand-in was killed and cannot stop them. */
+/**
+ * Stops all processes of a local cluster, even if its stand-in (our local replacement for Kubernetes) was killed and
+ * cannot stop them.
+ */
 final class Down {
 
     private static final Duration GRACE = Duration.ofSeconds(40);

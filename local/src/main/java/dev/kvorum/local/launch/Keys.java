@@ -69,8 +69,8 @@ final class Keys {
     }
 
     /**
-     * The nodes that run, sorted by name. These are all processes of the local cluster except the stand-in and the
-     * operator.
+     * The nodes that run, sorted by name. These are all processes of the local cluster except the stand-in (our local
+     * replacement for Kubernetes) and the operator.
      */
     private List<Child> nodes() {
         return home.children().running().stream()

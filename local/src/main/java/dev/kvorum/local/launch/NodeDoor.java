@@ -45,7 +45,10 @@ final class NodeDoor {
         return 0;
     }
 
-    /** Shows what a recovery of the authority would do, and starts the recovery if the user has agreed. */
+    /**
+     * Shows what a recovery of the authority (the cluster's Raft group) would do, and starts the recovery if the user
+     * has agreed.
+     */
     int recover(Command.Consent consent) throws FailedException, IOException, InterruptedException {
         requireUp();
         TreeMap<String, JsonNode> rings = new TreeMap<>();

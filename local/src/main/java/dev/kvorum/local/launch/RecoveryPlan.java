@@ -12,6 +12,7 @@ import java.util.TreeMap;
 /**
  * A plan to replace an authority that has lost most of its voters: on which node a new authority group is founded, and
  * what may be lost. Of the nodes that answer, the one that has applied most entries of the authority's log is chosen.
+ * The authority is the Raft group that decides nodes, shards and buckets.
  *
  * @param pod on which to start the recovery
  * @param generation number of the new group

@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The process that {@code up} starts in the background: the stand-in, with the operator and the nodes as child
- * processes. Runs until SIGTERM.
+ * The process that {@code up} starts in the background: the stand-in (our local replacement for Kubernetes), with the
+ * operator and the nodes as child processes. Runs until SIGTERM.
  */
 final class Serve {
 

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Shows for the stand-in, the operator and each pod whether it runs. */
+/** Shows for the stand-in (our local replacement for Kubernetes), the operator and each pod whether it runs. */
 final class Status {
 
     static final String STAND_IN = "stand-in";

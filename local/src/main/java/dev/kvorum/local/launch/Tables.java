@@ -16,8 +16,8 @@ final class Tables {
     private Tables() {}
 
     /**
-     * A table from the answer to {@code GET /admin/v1/ring}: who leads the authority, how many shards each node holds,
-     * and which shards lack complete replicas.
+     * A table from the answer to {@code GET /admin/v1/ring}: who leads the authority (the cluster's Raft group), how
+     * many shards each node holds, and which shards lack complete replicas.
      */
     static String ring(JsonNode ring) {
         Map<String, String> names = new TreeMap<>();

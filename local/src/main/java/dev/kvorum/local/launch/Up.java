@@ -64,8 +64,8 @@ final class Up {
     }
 
     /**
-     * Starts the process of the stand-in. If {@code setsid} is installed, the process gets a session of its own, so
-     * that Ctrl-C or closing the terminal does not end it.
+     * Starts the process of the stand-in (our local replacement for Kubernetes). If {@code setsid} is installed, the
+     * process gets a session of its own, so that Ctrl-C or closing the terminal does not end it.
      */
     private Process spawn() throws IOException {
         Files.createDirectories(home.standInLog().getParent());

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Access to the Kubernetes objects for one component of the stand-in, such as the scheduler. Resource types are named
- * by their qualified plural. If a resource type is not defined, the component sees no objects of it.
+ * Access to the Kubernetes objects for one component of the stand-in (our local replacement for Kubernetes), such as
+ * the scheduler. Resource types are named by their qualified plural. If a resource type is not defined, the component
+ * sees no objects of it.
  *
  * @param objects all objects of the local cluster
  * @param name the component, as field manager and as source of events

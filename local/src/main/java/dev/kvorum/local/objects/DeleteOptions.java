@@ -27,7 +27,10 @@ public record DeleteOptions(
         ORPHAN
     }
 
-    /** Options for a deletion by a component of the stand-in, with the grace period of the pod. */
+    /**
+     * Options for a deletion by a component of the stand-in (our local replacement for Kubernetes), with the grace
+     * period of the pod.
+     */
     public static DeleteOptions plain() {
         return new DeleteOptions(null, Propagation.BACKGROUND, null, null, WriteOptions.Effect.STORED);
     }

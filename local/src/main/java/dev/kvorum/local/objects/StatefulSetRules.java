@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Checks which fields of a StatefulSet may change, and refuses settings that this stand-in does not support. */
+/**
+ * Checks which fields of a StatefulSet may change, and refuses settings that the stand-in (our local replacement for
+ * Kubernetes) does not support.
+ */
 final class StatefulSetRules implements KindRules {
 
     private static final Set<String> CHANGEABLE = Set.of(

@@ -30,8 +30,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The built-in kinds that the stand-in serves. Deployments, Jobs and other kinds for which the stand-in has no
- * controller are left out. So creating one fails with an error, and does not silently do nothing.
+ * The built-in kinds that the stand-in (our local replacement for Kubernetes) serves. Deployments, Jobs and other kinds
+ * for which the stand-in has no controller are left out. So creating one fails with an error, and does not silently do
+ * nothing.
  */
 final class BuiltinTypes {
 

@@ -43,7 +43,10 @@ public record ResourceType(GroupVersion groupVersion, Names names, Scope scope, 
         return features.status() == Features.Status.SUBRESOURCE;
     }
 
-    /** The name as in {@code statefulsets.apps}. Error messages use it, and so does the code of the stand-in. */
+    /**
+     * The name as in {@code statefulsets.apps}. Error messages use it, and so does the code of the stand-in (our local
+     * replacement for Kubernetes).
+     */
     public String qualifiedName() {
         return group().isEmpty() ? plural() : plural() + "." + group();
     }

@@ -11,7 +11,8 @@ import java.util.Map;
 
 /**
  * Facts about built-in kinds that the Fabric8 model classes do not contain: how lists merge, defaults, required fields.
- * Source: the OpenAPI document and the defaults of Kubernetes 1.34, for the kinds that the stand-in serves.
+ * Source: the OpenAPI document and the defaults of Kubernetes 1.34, for the kinds that the stand-in (our local
+ * replacement for Kubernetes) serves.
  */
 final class BuiltinFacts {
 

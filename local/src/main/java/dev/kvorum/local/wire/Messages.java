@@ -8,7 +8,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of the protobuf messages that the stand-in can read. They are listed in {@code messages.txt}. */
+/**
+ * The fields of the protobuf messages that the stand-in (our local replacement for Kubernetes) can read. They are
+ * listed in {@code messages.txt}.
+ */
 final class Messages {
 
     /**

@@ -1,6 +1,9 @@
 package dev.kvorum.local.wire;
 
-/** A protobuf body has a kind or a field that the stand-in cannot read. The message names it. */
+/**
+ * A protobuf body has a kind or a field that the stand-in (our local replacement for Kubernetes) cannot read. The
+ * message names it.
+ */
 public final class UnreadableException extends Exception {
 
     private static final long serialVersionUID = 1;

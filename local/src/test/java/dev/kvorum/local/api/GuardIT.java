@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Requests pass the guard in the words of access rules, and what it stops is refused in those of Kubernetes. */
+/** Tests that the permission check sees each request in RBAC terms, and that refusals are worded as in Kubernetes. */
 final class GuardIT {
 
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";

@@ -11,10 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * {@code spec.zones[0].name = a}: a value put at a path, objects and list items on the way made where they are
- * missing.
- */
+/** An assignment such as {@code spec.zones[0].name = a}. It creates missing objects and list items along the path. */
 record Assignment(List<String> path, String value) {
 
     private static final Pattern STEP = Pattern.compile("[^.\\[\\]]+");

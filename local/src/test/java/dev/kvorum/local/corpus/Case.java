@@ -5,16 +5,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One row of the corpus.
+ * One validation case: a KVCluster that is created or changed, with the recorded answer of a real API server.
  *
  * @param row as it stands in the file
  * @param before the object that is created, with the status it is to have
- * @param after the object that it is to become; null: its creation is judged
+ * @param after the object that it is to become; null if the case tests the creation
  * @param answers what the API server complains of, sorted; empty: it accepts
  */
 record Case(String row, ObjectNode before, @Nullable ObjectNode after, List<String> answers) {
 
-    /** Without what the API server says a second time of a value that is of a wrong type. */
+    /**
+     * The recorded errors without the redundant ones. A real API server reports a value of the wrong type several
+     * times, in different words.
+     */
     List<String> answersSaidOnce() {
         return answers.stream()
                 .filter(answer -> !answer.startsWith(".spec.replicas: "))

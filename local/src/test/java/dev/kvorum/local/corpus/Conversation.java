@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
 
 /**
- * Asks an API server at a plain HTTP address about cases. Creations and changes are dry runs; only what is to be
- * changed is made, in a namespace of its own, and removed again. Blocks.
+ * Sends validation cases to an API server over plain HTTP, as dry runs, and blocks for the answers. To test a change,
+ * it first creates the object in a namespace of its own, and deletes it afterwards.
  */
 final class Conversation {
 
@@ -33,7 +33,7 @@ final class Conversation {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final String url;
 
-    /** What was answered. */
+    /** The HTTP status and body of the API server's answer. */
     private record Answer(int code, JsonNode body) {
 
         List<String> complaints() {
@@ -87,7 +87,7 @@ final class Conversation {
                 .body();
     }
 
-    /** Asks the cluster demo for another size, through the door that is for that, as a trial. */
+    /** Scales the KVCluster {@code demo} through its subresource {@code scale}, as a dry run. */
     JsonNode scale(int replicas) {
         ObjectNode scale = Json.object().put("apiVersion", "autoscaling/v1").put("kind", "Scale");
         Json.child(scale, "metadata").put("name", "demo").put("namespace", NAMESPACE);
@@ -95,7 +95,7 @@ final class Conversation {
         return ask("PUT", ALL + "/demo/scale?dryRun=All", scale).body();
     }
 
-    /** Makes the object of a case for as long as something else is asked. */
+    /** Creates the case's object, runs {@code questions}, and deletes the object again. */
     void whileThere(Case asked, Consumer<Conversation> questions) {
         String one = ALL + "/" + Json.text(asked.before(), "metadata", "name");
         try {
@@ -106,7 +106,7 @@ final class Conversation {
         }
     }
 
-    /** Makes an object with its status; answers its resource version. */
+    /** Creates an object with its status, and returns its resource version. */
     private String made(ObjectNode before, String one) {
         Answer made = ask("POST", ALL, before);
         if (made.code() < 300 && before.has("status")) {

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Reads a file of cases. A line at the margin is a case: assignments separated by {@code "; "}, for a change those of
- * the object before, {@code "->"}, and those of the change. Indented lines below it are the answers. {@code #} at the
- * margin is a comment.
+ * Reads a file of validation cases for KVClusters. An unindented line is a case: assignments separated by {@code "; "}.
+ * For a change, {@code "->"} separates the original object from the edit. The indented lines below are the API server's
+ * errors. {@code #} begins a comment line.
  */
 final class Corpus {
 
@@ -31,7 +31,7 @@ final class Corpus {
 
     private Corpus() {}
 
-    /** The files, by name. */
+    /** All files of cases, sorted by name. */
     static List<Path> files() {
         try (Stream<Path> files = Files.list(FOLDER)) {
             return files.sorted().toList();

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The API server that {@code KVORUM_E2E_KUBECONFIG} names answers as it did when the corpus was recorded. */
+/**
+ * Tests that the API server named by {@code KVORUM_E2E_KUBECONFIG} still gives the recorded answer to each example
+ * spec.
+ */
 @EnabledIfEnvironmentVariable(
         named = RealServer.KUBECONFIG,
         matches = ".+",

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The stand-in answers every case as the real API server does, word for word, but says nothing twice. */
+/** Tests that our local API server answers each example spec exactly as a real one did, apart from redundant errors. */
 @TestInstance(Lifecycle.PER_CLASS)
 class CorpusOnStandInIT {
 

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is in the corpus, and what the operator's own rules say of it. */
+/**
+ * Checks the recorded example specs, and that the operator's validation agrees with the API server's answers to them.
+ */
 class CorpusTest {
 
     private static final Pattern OF_ANOTHER_SHAPE =
@@ -34,7 +36,9 @@ class CorpusTest {
         assertThat(Corpus.all()).extracting(Case::row).doesNotHaveDuplicates();
     }
 
-    /** What is of a wrong shape cannot be read as a KVCluster, and names are those of objects that exist. */
+    /**
+     * Leaves out cases that the operator never sees: specs that do not parse as a KVCluster, and invalid object names.
+     */
     @ParameterizedTest
     @MethodSource("creationsThatCanBeRead")
     void theOperatorRefusesWhatTheApiServerRefuses(Case judged) {

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What servers make of the definition beside its rules: the stand-in always, a real API server where {@code
- * KVORUM_E2E_KUBECONFIG} names one.
+ * Tests the CRD apart from its validation rules. It uses our local API server, and a real one if
+ * {@code KVORUM_E2E_KUBECONFIG} names it.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 class DefinitionIT {
@@ -77,7 +77,10 @@ class DefinitionIT {
         assertThat(asRead(filledIn)).isEqualTo(asRead(given));
     }
 
-    /** A three-way merge, as of {@code kubectl apply}, replaces whole lists: it would find a difference for ever. */
+    /**
+     * If the server added defaults to list items, the three-way merge of {@code kubectl apply} would find a difference
+     * every time.
+     */
     @ParameterizedTest
     @MethodSource("servers")
     void itemsOfListsStayAsTheyWereWritten(Server server) {

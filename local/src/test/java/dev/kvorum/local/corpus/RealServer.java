@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The API server that {@code KVORUM_E2E_KUBECONFIG} names, with this checkout's definition, made reachable without
- * keys by {@code kubectl proxy}.
+ * The API server that {@code KVORUM_E2E_KUBECONFIG} names, with this checkout's CRD, made reachable without credentials
+ * by {@code kubectl proxy}.
  */
 final class RealServer implements AutoCloseable {
 

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes into the corpus what the API server that {@code KVORUM_E2E_KUBECONFIG} names answers now. Run in {@code
- * local}.
+ * Records in the files of example specs what the API server named by {@code KVORUM_E2E_KUBECONFIG} answers now. Run it
+ * in the directory {@code local}.
  */
 final class Recording {
 

@@ -36,7 +36,7 @@ import org.jboss.logging.Logger;
 
 /**
  * Carries out the actions of a plan, in order, while this operator is the leader. It stops at the first action that
- * fails; the next pass plans again. Only a refused setting or bucket stops nothing else.
+ * fails; the next pass (reconciliation) plans again. Only a refused setting or bucket stops nothing else.
  */
 @Singleton
 public class Actor {
@@ -96,7 +96,10 @@ public class Actor {
         return new Outcome(deeds(done), failure);
     }
 
-    /** Nodes of an older version refuse a sloppy bucket. That must not hold up the restarts that update them. */
+    /**
+     * Nodes of an older version refuse a bucket with {@code sloppy: true}. That must not hold up the restarts that
+     * update them.
+     */
     private static boolean stopsNothingElse(Action action, NodeAdminException e) {
         return action instanceof Action.ChangeSettings
                 || (action instanceof Action.DeclareBucket

@@ -32,7 +32,7 @@ public class KubernetesApi implements Api {
 
     /**
      * A client without retries, used for evictions. The normal client would repeat an eviction that a disruption budget
-     * refuses for minutes, and the pass would wait for it.
+     * refuses for minutes, and the pass (reconciliation) would wait for it.
      */
     private final KubernetesClient impatient;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What came of the actions of one pass.
+ * What came of the actions of one pass (reconciliation).
  *
  * @param deeds the actions that succeeded, for the journal and the events
  * @param failure the action that failed, if any; the actions after it were not tried

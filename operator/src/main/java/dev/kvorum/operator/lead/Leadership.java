@@ -29,8 +29,8 @@ import org.jboss.logging.Logger;
  * take over at once.
  *
  * <p>An operator that loses the Lease writes nothing more and ends its process at once, because another may act from
- * then on. An operator that is asked to stop first ends its passes and then releases the Lease. If its service account
- * may not use the Lease, an operator keeps trying and reports which permission it lacks.
+ * then on. An operator that is asked to stop first ends its passes (reconciliations) and then releases the Lease. If
+ * its service account may not use the Lease, an operator keeps trying and reports which permission it lacks.
  */
 @Singleton
 public final class Leadership implements Fence {

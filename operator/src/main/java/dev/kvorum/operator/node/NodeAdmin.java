@@ -19,8 +19,8 @@ public interface NodeAdmin {
     CopyReport copying(Door door);
 
     /**
-     * Opens a session with the authority of the node's cluster. From then on the authority refuses changes that are
-     * sent under an earlier session, even if another operator opened it.
+     * Opens a session with the authority, the Raft group of the node's cluster. From then on the authority refuses
+     * changes that are sent under an earlier session, even if another operator opened it.
      *
      * @param operator name of this operator
      * @return the number of the session, to be sent with each change

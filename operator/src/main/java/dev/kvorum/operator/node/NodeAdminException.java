@@ -23,7 +23,10 @@ public final class NodeAdminException extends RuntimeException {
         this.code = code;
     }
 
-    /** Whether the authority refused the request because another operator has opened a later session. */
+    /**
+     * Whether the authority (the cluster's Raft group) refused the request because another operator has opened a later
+     * session.
+     */
     public boolean isSuperseded() {
         return code.equals(SUPERSEDED);
     }

@@ -1,8 +1,9 @@
 package dev.kvorum.operator.node;
 
 /**
- * This operator's session with the authority of one cluster. The authority accepts changes only from the operator that
- * opened the latest session. So two installations of the operator cannot keep undoing each other's changes.
+ * This operator's session with the authority, the Raft group of one cluster. The authority accepts changes only from
+ * the operator that opened the latest session. So two installations of the operator cannot keep undoing each other's
+ * changes.
  */
 public sealed interface Session {
 

@@ -26,7 +26,10 @@ public class Sessions {
         byCluster.putIfAbsent(clusterId, new Session.Open(number));
     }
 
-    /** Forgets a session that the authority no longer knows, so that the next pass opens a new one. */
+    /**
+     * Forgets a session that the authority (the cluster's Raft group) no longer knows, so that the next pass
+     * (reconciliation) opens a new one.
+     */
     public void forgotten(String clusterId) {
         byCluster.remove(clusterId);
     }

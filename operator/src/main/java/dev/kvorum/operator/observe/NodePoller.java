@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Polls the admin API of each node on a virtual thread of its own and keeps the last answer. When an answer differs
- * from the previous one, a pass over the KVCluster is started.
+ * from the previous one, a pass (reconciliation) over the KVCluster is started.
  *
  * <p>Each pass over a KVCluster names the pods to poll ({@link #watch}). Polling of a pod ends when a pass no longer
  * names it. If the KVCluster was deleted, there are no more passes, and polling ends ten minutes after the last one.

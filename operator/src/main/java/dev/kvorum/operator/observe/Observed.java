@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param pods sorted by name
  * @param claims sorted by name
  * @param ring as some node of the cluster holds it
- * @param session of this operator with the cluster's authority
+ * @param session of this operator with the cluster's Raft group
  * @param refusals why a StatefulSet cannot create its missing pods, by the name of the StatefulSet
  */
 public record Observed(
@@ -233,7 +233,7 @@ public record Observed(
             read.forEach((name, value) -> settings.put(String.valueOf(name), value == null ? null : value.toString()));
             return settings;
         } catch (RuntimeException e) {
-            // Edited by hand. The nodes say again what they took.
+            // An edit by hand broke the text. The nodes report their settings again.
             return Map.of();
         }
     }

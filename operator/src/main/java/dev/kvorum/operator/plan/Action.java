@@ -55,7 +55,7 @@ public sealed interface Action {
      */
     record ChangeSettings(String pod, String address, Map<String, @Nullable String> settings) implements Action {}
 
-    /** Opens a session with the authority of this cluster, through one of its nodes. */
+    /** Opens a session with the Raft group of this cluster, through one of its nodes. */
     record OpenSession(String pod, String address, String clusterId) implements Action {}
 
     /**

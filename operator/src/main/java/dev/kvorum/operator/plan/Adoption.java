@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 
 /**
  * Continues with data that is older than this KVCluster, for example after the KVCluster was deleted and applied again.
- * Finds out which ring the nodes hold, and whether enough voters of the authority run for a quorum.
+ * Finds out which ring the nodes hold, and whether enough voters of the authority (the cluster's Raft group) run for a
+ * quorum.
  */
 final class Adoption {
 

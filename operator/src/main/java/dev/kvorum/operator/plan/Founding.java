@@ -66,8 +66,8 @@ final class Founding {
     }
 
     /**
-     * Ids of the nodes that vote in the authority: the largest odd number of nodes up to five, taken in turn from each
-     * zone.
+     * Ids of the nodes that vote in the authority (the cluster's Raft group): the largest odd number of nodes up to
+     * five, taken in turn from each zone.
      */
     static List<String> voters(List<Node> nodes) {
         int count = Math.min(MAX_VOTERS, nodes.size() - (nodes.size() + 1) % 2);

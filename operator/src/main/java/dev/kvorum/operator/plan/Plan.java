@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The decisions of one pass.
+ * The decisions of one pass (reconciliation).
  *
  * @param steps in order, up to and including the first that waits or is blocked
  * @param remarks findings beside those of the steps

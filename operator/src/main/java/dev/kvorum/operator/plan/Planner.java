@@ -22,7 +22,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Plans one pass: the steps from the observed state to the desired one. */
+/** Plans one pass (reconciliation): the steps from the observed state to the desired one. */
 public final class Planner {
 
     /** The steps of a plan, in order. If a step waits or is blocked, the later ones do not run. */
@@ -246,8 +246,8 @@ public final class Planner {
 
     /**
      * Sends the bootstrap document to empty nodes. In a running cluster, an empty node has lost its volume and has a
-     * new id. It gets the document if the document names its pod. The authority then decides whether the node may take
-     * its former place.
+     * new id. It gets the document if the document names its pod. The authority (the cluster's Raft group) then decides
+     * whether the node may take its former place.
      */
     private static List<Action> sendTo(Observed seen, BootstrapDocument document) {
         boolean lives = seen.reports().anyMatch(report -> report.clusterId() != null);

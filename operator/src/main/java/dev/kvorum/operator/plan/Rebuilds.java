@@ -27,7 +27,7 @@ record Rebuilds(Observed seen, Design design) {
                                 who + "; no node that answers has data; bring the others back with their volumes"));
     }
 
-    /** Whether every node that does not serve is one of these. */
+    /** Whether every node that does not serve is copying its data. */
     boolean explainAllMissing() {
         return design.running().pods(seen.cluster()).stream()
                 .allMatch(name -> seen.pod(name)

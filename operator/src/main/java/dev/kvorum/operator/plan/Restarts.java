@@ -111,8 +111,8 @@ final class Restarts {
     }
 
     /**
-     * Whether this pass changes the template of a zone. Until the StatefulSet controller has seen the change, no pod
-     * counts as outdated, although there is work to do.
+     * Whether this pass (reconciliation) changes the template of a zone. Until the StatefulSet controller has seen the
+     * change, no pod counts as outdated, although there is work to do.
      */
     private static boolean isBeingChanged(Observed seen, Design design) {
         return design.blueprint().settled().entrySet().stream()

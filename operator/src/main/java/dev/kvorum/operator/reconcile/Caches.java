@@ -7,8 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The caches from which passes read Kubernetes objects. A cache that was never filled looks as if there were no
- * objects. If a pass acted on it, it could, for example, found a new cluster although there are volumes with data.
+ * The caches from which passes (reconciliations) read Kubernetes objects. A cache that was never filled looks as if
+ * there were no objects. If a pass acted on it, it could, for example, found a new cluster although there are volumes
+ * with data.
  */
 final class Caches {
 

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the status of a KVCluster after one pass. */
+/** Builds the status of a KVCluster after one pass (reconciliation). */
 public final class StatusReport {
 
     private final Observed seen;
@@ -227,7 +227,7 @@ public final class StatusReport {
 
     /**
      * The part of the status about the ring, as the nodes hold it. What no node reports now, such as the leader of the
-     * authority, stays as in the last status.
+     * authority (the cluster's Raft group), stays as in the last status.
      */
     private @Nullable RingStatus ringStatus() {
         return seen.ring()

@@ -18,12 +18,12 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** What goes over the wire. */
+/** Tests the HTTP requests that the operator sends to the Kubernetes API. */
 class KubernetesApiIT {
 
     private static final String LIVE = "uid-of-the-successor";
 
-    /** As a real server: without a precondition it deletes whatever has the name. */
+    /** Answers a deletion like a real server: without a uid precondition, it deletes whichever object has the name. */
     private static Reply delete(Request request) {
         JsonNode options = Serialization.unmarshal(request.body(), JsonNode.class);
         String meant = options.at("/preconditions/uid").asText(LIVE);

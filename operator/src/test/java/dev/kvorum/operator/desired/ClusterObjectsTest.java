@@ -53,7 +53,7 @@ class ClusterObjectsTest {
                 .isNotEqualTo(stamp(objects(THREE + "service: {type: NodePort}"), "demo-kv"));
     }
 
-    /** It guesses otherwise, and holds a connection back until the client has spoken. */
+    /** Otherwise a service mesh guesses the protocol, and delays a connection until the client has sent something. */
     @Test
     void meshIsToldWhatEachPortSpeaks() {
         Service doors = (Service) find(objects(THREE), "Service", "demo-kv");
@@ -76,7 +76,7 @@ class ClusterObjectsTest {
         assertThat(pod.getAutomountServiceAccountToken()).isFalse();
     }
 
-    /** OpenShift gives both from a range of the namespace, and refuses a pod that names others. */
+    /** OpenShift assigns user and group ids from a range of the namespace, and refuses a pod that names others. */
     @Test
     void podNamesNoUserWhereThePlatformAssignsOne() {
         var pod = ((StatefulSet) find(objects(THREE, Users.ASSIGNED), "StatefulSet", "demo-zone-a"))

@@ -1,4 +1,4 @@
-/** Tests of what should be there. */
+/** Tests the Kubernetes objects that the operator builds for a KVCluster. */
 @NullMarked
 package dev.kvorum.operator.desired;
 

@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Server-side apply in small: maps merge, lists merge by the keys of their items, selectors are replaced, and what is
- * no longer applied goes.
+ * A simplified server-side apply: maps merge, lists merge by the keys of their items, selectors are replaced, and what
+ * is no longer applied goes.
  */
 final class ApplyMerge {
 
@@ -52,7 +52,7 @@ final class ApplyMerge {
         return result;
     }
 
-    /** A name that two ports of a Service have, which no server lets through. */
+    /** Finds a name that two ports of a Service share, which an API server would refuse. */
     static Optional<String> nameTwice(JsonNode object) {
         Set<String> names = new TreeSet<>();
         return object.at("/spec/ports")
@@ -86,7 +86,7 @@ final class ApplyMerge {
         list.add(item.deepCopy());
     }
 
-    /** Ports of a Service by port and protocol, everything else by name. */
+    /** The merge key of a list item: port and protocol for a Service's ports, otherwise the name. */
     private static String key(JsonNode item) {
         return item.has("port")
                 ? item.get("port").asText() + item.path("protocol").asText()

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Counts every call that changes something, and lets one of them go wrong. */
+/** Counts the operator's writes to Kubernetes and to nodes, and makes a chosen one fail. */
 public final class Calls implements Api, NodeAdmin {
 
     private final Api api;
@@ -41,7 +41,7 @@ public final class Calls implements Api, NodeAdmin {
         this.trouble = Optional.of(planned);
     }
 
-    /** Which calls, in order, were of this kind. */
+    /** The indexes of the calls of this kind, in order. */
     public List<Integer> of(Kind kind) {
         return IntStream.range(0, kinds.size())
                 .filter(call -> kinds.get(call) == kind)
@@ -148,7 +148,7 @@ public final class Calls implements Api, NodeAdmin {
         return nodes.ring(door);
     }
 
-    /** Who is called. */
+    /** Whether a call goes to the Kubernetes API or to a node. */
     public enum Kind {
         API,
         NODE
@@ -156,16 +156,16 @@ public final class Calls implements Api, NodeAdmin {
 
     /** When something goes wrong. */
     public enum Moment {
-        /** Before the server has seen the call. */
+        /** The call fails before the server has seen it. */
         BEFORE,
-        /** After it has carried the call out. */
+        /** The call fails after the server has carried it out. */
         AFTER
     }
 
     /** What goes wrong, at which call, counted from 0. */
     public record Trouble(int call, Moment moment, Supplier<? extends RuntimeException> what) {}
 
-    /** The operator dies. */
+    /** Simulates a crash of the operator. */
     public static final class Crash extends RuntimeException {
         private static final long serialVersionUID = 1;
     }

@@ -45,7 +45,7 @@ final class CommittedRole {
         }
     }
 
-    /** Refuses as an API server does. */
+    /** Throws an API server's refusal unless the role grants this verb on this resource. */
     void check(String verb, Class<? extends HasMetadata> type, String door) {
         String resource = HasMetadata.getPlural(type) + door;
         if (!grants.contains(grant(verb, HasMetadata.getGroup(type), resource))) {

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The StatefulSet controller, the scheduler and the kubelets, as far as a cluster of nodes meets them. */
+/** Fakes the StatefulSet controller, the scheduler and the kubelets, as far as a KVCluster needs them. */
 final class Controllers {
 
     private static final ContainerState RUNNING =
@@ -70,7 +70,7 @@ final class Controllers {
         refusal = Optional.empty();
     }
 
-    /** Each pod has another container from now on, as a mesh would put it in. */
+    /** Adds a sidecar container to each pod from now on, as a service mesh would. */
     void putBeside(String container, Beside state) {
         beside.put(
                 container,
@@ -142,7 +142,7 @@ final class Controllers {
         }
     }
 
-    /** The same event again only counts up. */
+    /** Records an Event about the StatefulSet. A repeated event only raises its count. */
     private void report(StatefulSet set, String reason, String message) {
         String name = set.getMetadata().getName() + "." + reason;
         if (!api.has(Event.class, name)) {
@@ -204,7 +204,7 @@ final class Controllers {
         api.edit(Pod.class, name, live -> live.setStatus(status(told, runs ? address : null, ready)));
     }
 
-    /** As the kubelet tells it, containers sorted by name; a pod without an address is one that never ran. */
+    /** Builds a pod's status as a kubelet would, with containers sorted by name. A pod without an address never ran. */
     private PodStatus status(ContainerStatus node, @Nullable String address, boolean ready) {
         var containers = new TreeMap<String, ContainerStatus>();
         containers.put("kv-node", node);

@@ -5,7 +5,7 @@ import dev.kvorum.operator.node.NodeAdminException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the nodes of a cluster have agreed: sessions and buckets, by the rules of their authority. */
+/** Fakes the authority, the nodes' Raft group, with its rules for operator sessions and buckets. */
 public final class FakeAuthority {
 
     private final List<Bucket> buckets;
@@ -18,7 +18,7 @@ public final class FakeAuthority {
         this.buckets = new ArrayList<>(founding);
     }
 
-    /** Another operator may do the same. */
+    /** Opens a session, which ends all earlier ones. Tests call this to play a second operator. */
     public long openSession(String operator) {
         answer();
         operators.add(operator);
@@ -70,12 +70,12 @@ public final class FakeAuthority {
         }
     }
 
-    /** Without the sessions, as after a recovery from a state that had not seen them. */
+    /** Forgets all sessions, as after a recovery from an older state. */
     public void forgetSessions() {
         operators.clear();
     }
 
-    /** As in a cluster that an older version founded. */
+    /** Refuses buckets with {@code sloppy} from now on, like a cluster that an older version founded. */
     public void lowerFeatureLevel() {
         knowsSloppy = false;
     }
@@ -84,13 +84,13 @@ public final class FakeAuthority {
         knowsSloppy = true;
     }
 
-    /** As when a person asks. */
+    /** Sets a bucket directly, as an administrator would without the operator. */
     public void put(Bucket bucket) {
         buckets.removeIf(known -> known.name().equals(bucket.name()));
         buckets.add(bucket);
     }
 
-    /** As when the majority of the voters is away. */
+    /** Stops answering, as if most voters were down. */
     public void fallSilent() {
         isSilent = true;
     }
@@ -99,7 +99,7 @@ public final class FakeAuthority {
         isSilent = false;
     }
 
-    /** As between two leaders, or before the first. */
+    /** Reports no leader from now on, as during an election. */
     public void loseLeader() {
         isLed = false;
     }

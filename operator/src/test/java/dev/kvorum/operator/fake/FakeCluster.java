@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An API server: objects by kind and name, uids, generations, and apply. One namespace. The operator may do what its
- * committed role grants, so no test passes with an operator that needs more.
+ * Fakes an API server with one namespace, including uids, generations and server-side apply. The operator may do what
+ * its committed role grants, so no test passes with an operator that needs more.
  */
 public final class FakeCluster implements Api, ClusterView {
 
@@ -89,7 +89,7 @@ public final class FakeCluster implements Api, ClusterView {
         drop(key(object));
     }
 
-    /** As the API server: a pod that serves stays while its budget needs it. */
+    /** Evicts a pod. Like a real API server, it refuses while the disruption budget needs the pod. */
     @Override
     public void evict(Pod pod) {
         ROLE.check("create", Pod.class, "/eviction");
@@ -187,7 +187,7 @@ public final class FakeCluster implements Api, ClusterView {
         return all(type, objects);
     }
 
-    /** The operator's caches hear of nothing any more. */
+    /** Freezes the operator's caches, so that they miss all further changes. */
     public void stopWatches() {
         cached = Optional.of(new TreeMap<>(objects));
     }
@@ -209,7 +209,7 @@ public final class FakeCluster implements Api, ClusterView {
         return objects.containsKey(HasMetadata.getKind(type) + "/" + name);
     }
 
-    /** Puts an object there as a person or a controller would. */
+    /** Stores an object as a person or a controller would. */
     public void put(HasMetadata object) {
         ObjectNode json = json(object);
         ObjectNode metadata = json.withObject("/metadata");
@@ -220,7 +220,7 @@ public final class FakeCluster implements Api, ClusterView {
         objects.put(key(object), json);
     }
 
-    /** Puts an object there as an earlier operator left it. */
+    /** Stores an object as if an earlier operator had applied it. */
     public void inherit(HasMetadata object) {
         put(object);
         ObjectNode json = json(object);

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes: a volume each, found by address; what a volume accepted stays when its pod goes. */
+/** Fakes the nodes, found by address. Each keeps its state on a volume, which outlives its pod. */
 public final class FakeNodes implements NodeAdmin, NodeWatch {
 
     private final Map<String, Volume> volumes = new TreeMap<>();
@@ -57,12 +57,12 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
         Objects.requireNonNull(volumes.get(claimUid)).fenced = reason;
     }
 
-    /** The node is so far with copying its shards; null when it is done. */
+    /** Sets the progress that the node reports for copying its shards; null means done. */
     public void copy(String address, @Nullable CopyReport progress) {
         volume(address).copying = progress;
     }
 
-    /** No cluster's authority ever finds one. */
+    /** Makes the nodes of every cluster report that their Raft group has no leader. */
     public void loseLeaders() {
         isLed = false;
     }
@@ -81,7 +81,7 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
                 && volume(address).state() == State.READY;
     }
 
-    /** Documents that nodes accepted, by claim. */
+    /** The bootstrap documents that nodes accepted, by volume claim. */
     public Map<String, BootstrapDocument> accepted() {
         var documents = new TreeMap<String, BootstrapDocument>();
         volumes.forEach((claim, volume) -> {
@@ -92,7 +92,7 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
         return documents;
     }
 
-    /** How often the last pass wanted the nodes to be polled. */
+    /** How often the last pass (reconciliation) wanted the nodes to be polled. */
     public Pace pace() {
         return pace;
     }
@@ -185,7 +185,7 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
         volume(door.host()).settings.putAll(settings);
     }
 
-    /** Makes all nodes such that they take these settings without a restart; they have the defaults now. */
+    /** Lets all nodes accept these settings without a restart, beginning with the default values. */
     public void takeLive(String... names) {
         volumes.values().forEach(volume -> List.of(names).forEach(name -> volume.settings.put(name, null)));
     }
@@ -210,7 +210,7 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
         authority(door).declare(session, bucket);
     }
 
-    /** What the nodes of the one cluster there is have agreed. */
+    /** The fake Raft group of the only cluster, with its sessions and buckets. */
     public FakeAuthority authority() {
         return authorities.values().stream().findFirst().orElseThrow();
     }

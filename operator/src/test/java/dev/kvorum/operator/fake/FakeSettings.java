@@ -4,7 +4,7 @@ import dev.kvorum.operator.config.OperatorSettings;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Settings as they are by default, but for the pause between two questions to a node. */
+/** The operator's default settings, except for the polling interval, the Lease's renew deadline and the node image. */
 public record FakeSettings(Duration pause, Duration renewDeadline, String nodeImage)
         implements OperatorSettings, OperatorSettings.Lease {
 

@@ -39,8 +39,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * KVCluster {@code demo}, and others if asked for, on a fake Kubernetes, and an operator that can be stepped, crashed
- * and started again.
+ * A test fixture: a fake Kubernetes with the KVCluster {@code demo}, and an operator. Tests run the operator one pass
+ * (reconciliation) at a time, and can crash and restart it.
  */
 public final class Ground {
 
@@ -55,14 +55,17 @@ public final class Ground {
     private String standardImage = "kvorum/kv-node:0.1.0";
     private ClusterLoop loop = operator();
 
-    /** A ground with three nodes in three zones asked for. */
+    /** A fixture whose KVCluster {@code demo} has this spec. */
     public static Ground of(String spec) {
         var ground = new Ground();
         ground.ask("uid-first", spec);
         return ground;
     }
 
-    /** The objects of the resource, left by an earlier operator, and nodes on its volumes that hold its ring. */
+    /**
+     * A fixture with the objects that an earlier operator left, read from a class path resource. Its nodes already form
+     * a cluster.
+     */
     public static Ground inherited(String resource) {
         var ground = new Ground();
         for (String document : text(resource).split("\n---\n", -1)) {
@@ -159,7 +162,7 @@ public final class Ground {
         controllers.putBeside(container, state);
     }
 
-    /** How a container beside the node does. */
+    /** The state of a sidecar container. */
     public enum Beside {
         RUNS,
         FAILS
@@ -174,7 +177,7 @@ public final class Ground {
         Stream.of(pods).forEach(controllers::start);
     }
 
-    /** Lets the pods of deleted StatefulSets go. */
+    /** Runs the controllers once, which removes the pods of deleted StatefulSets. */
     public void stopPods() {
         controllers.step();
     }
@@ -227,7 +230,7 @@ public final class Ground {
         }
     }
 
-    /** Another holds the Lease from now on; only the writes to nodes know it. */
+    /** Simulates the loss of the Lease. In this fixture that blocks only the writes to nodes. */
     public void loseLease() {
         leads = false;
     }
@@ -243,7 +246,7 @@ public final class Ground {
         loop = operator();
     }
 
-    /** Another version of the operator, which makes nodes from another image where the spec names none. */
+    /** Replaces the operator by a version with another default image for nodes. */
     public void updateOperator(String image) {
         standardImage = image;
         loop = operator();

@@ -15,7 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 
-/** A server on the loopback interface that hears what the real client sends, and answers what a test wants. */
+/** An HTTP server on the loopback interface that records requests, and answers as the test specifies. */
 public final class SmallServer implements AutoCloseable {
 
     private final HttpServer server;
@@ -69,6 +69,6 @@ public final class SmallServer implements AutoCloseable {
     /** What the client sent. */
     public record Request(String method, String path, String body) {}
 
-    /** What it is told. */
+    /** The answer that the client gets. */
     public record Reply(int code, String json) {}
 }

@@ -1,4 +1,7 @@
-/** A Kubernetes and nodes in memory, one thread, no clock: enough to run whole passes and to crash in between. */
+/**
+ * Fakes Kubernetes and the nodes in memory, on one thread and without a real clock. Tests run whole reconciliations on
+ * it, and crash the operator in between.
+ */
 @NullMarked
 package dev.kvorum.operator.fake;
 

@@ -34,7 +34,7 @@ class ElectionTest {
         assertThat(election.leads(2000)).isTrue();
     }
 
-    /** Whatever the clock of its holder says: the times written in it are not looked at. */
+    /** The times written in the Lease are ignored, because its holder's clock may differ. */
     @Test
     void leaseOfAnotherIsTakenWhenItDidNotChangeHereForAsLongAsItLasts() {
         assertThat(election.onRead(5000, lease("them", 1))).isEqualTo(Move.WAIT);

@@ -48,7 +48,7 @@ class LeaseDoorIT {
         }
     }
 
-    /** The pauses of the client's own repetitions double, and outlast a server that is back. */
+    /** The client's own retries back off exponentially, and would still be waiting when the server is back. */
     @Test
     @Timeout(20)
     void refusalIsToldAtOnceAndNotRepeatedByTheClient() throws IOException {

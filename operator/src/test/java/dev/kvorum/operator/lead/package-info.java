@@ -1,4 +1,4 @@
-/** Elections on a clock that the test turns. */
+/** Tests leader election with a clock that the test controls. */
 @NullMarked
 package dev.kvorum.operator.lead;
 

@@ -126,7 +126,7 @@ class NodePollerTest {
                 poller.watch(DEMO, Map.of("demo-zone-a-0", door), Pace.SETTLING).get("demo-zone-a-0"));
     }
 
-    /** One node behind every door; it holds no ring. */
+    /** Fakes a node at every address, which belongs to no cluster yet. */
     private static final class Node implements NodeAdmin {
         private final AtomicInteger asked = new AtomicInteger();
         private final Map<Door, CountDownLatch> heldBack = new ConcurrentHashMap<>();
@@ -135,7 +135,7 @@ class NodePollerTest {
         private volatile boolean isOld;
         private final AtomicInteger askedForProgress = new AtomicInteger();
 
-        /** Behind this door no answer comes before the latch is open. */
+        /** Delays the answers from this address until the returned latch is opened. */
         CountDownLatch holdBack(Door door) {
             CountDownLatch mayAnswer = new CountDownLatch(1);
             heldBack.put(door, mayAnswer);

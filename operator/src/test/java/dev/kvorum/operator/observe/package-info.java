@@ -1,4 +1,4 @@
-/** Tests of asking nodes. */
+/** Tests how the operator polls nodes. */
 @NullMarked
 package dev.kvorum.operator.observe;
 

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Volumes that outlive their KVCluster, its status, or their content. */
+/** Tests what the operator does with existing volumes after the KVCluster, its status or a volume's content is lost. */
 class AdoptionTest {
 
     private static final String THREE = """
@@ -163,7 +163,7 @@ class AdoptionTest {
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
 
-    /** Everything that a KVCluster owns goes with it; claims stay. */
+    /** Deletes the KVCluster and all objects that it owns. The volume claims stay. */
     private static void deleteCluster(Ground ground) {
         List<? extends HasMetadata> owned =
                 Observer.OWNED.stream().flatMap(type -> ground.api.all(type)).toList();

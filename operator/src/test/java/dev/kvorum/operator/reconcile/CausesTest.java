@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What stands in the way is said in the conditions of the KVCluster, in the words of whoever knows it. */
+/** Tests that the KVCluster's conditions say what blocks it, and quote the component that reported the problem. */
 class CausesTest {
 
     private static final String QUOTA =
@@ -104,7 +104,7 @@ class CausesTest {
                 .contains("replication.durability fsync → os");
     }
 
-    /** After {@code kubectl delete --cascade=orphan}. */
+    /** Such objects remain after {@code kubectl delete --cascade=orphan}. */
     @Test
     void objectsLeftByAnEarlierKVClusterOfThisNameAreTakenOver() {
         Ground ground = Ground.ofThree().settle();

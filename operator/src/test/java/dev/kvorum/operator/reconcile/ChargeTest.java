@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What the operator asks of the nodes' authority, and what becomes of it when another takes over. */
+/**
+ * Tests the operator's requests to the authority (the nodes' Raft group), and how it stops when another operator takes
+ * over.
+ */
 class ChargeTest {
 
     private static final List<String> PODS = List.of("demo-zone-a-0", "demo-zone-b-0", "demo-zone-c-0");
@@ -111,11 +114,11 @@ class ChargeTest {
                 .containsExactly("quorum");
     }
 
-    /** As when an administrator declared it, and the node that was asked has not learned of it yet. */
+    /** This happens if an administrator has declared the bucket, and the polled node does not know yet. */
     @Test
     void aBucketThatTheAuthorityRefusesIsTold() {
         Ground ground = Ground.ofThree().settle();
-        // The first call writes the new spec down.
+        // Skip the first call, which only stores the new spec.
         ground.plan(new Trouble(
                 ground.calls().count() + 1,
                 Moment.BEFORE,
@@ -129,7 +132,7 @@ class ChargeTest {
                 .contains("orders: bucket orders is conflict lww");
     }
 
-    /** Nodes say levels in digits. */
+    /** Nodes report read and write levels as strings of digits, while the spec has numbers. */
     @Test
     void aLevelThatIsANumberIsNoDifference() {
         Ground ground = Ground.ofThree().settle();

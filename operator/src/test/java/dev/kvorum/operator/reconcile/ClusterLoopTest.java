@@ -18,7 +18,7 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Whole passes: making a cluster, and what is said of it. */
+/** Tests whole reconciliations: how a cluster is created, and what its status and events say. */
 class ClusterLoopTest {
 
     @Test
@@ -103,7 +103,7 @@ class ClusterLoopTest {
                         .containsEntry(ClusterRef.CLUSTER_ID, "uid-first"));
     }
 
-    /** Kubernetes then refuses a second eviction by itself, whoever is there to write: operator, pause or neither. */
+    /** With this budget Kubernetes refuses a second eviction by itself, even while the operator is paused or down. */
     @Test
     void budgetKeepsAllNodesButOneAndNeedsNoWritingWhenOneIsDown() {
         Ground ground = Ground.ofThree().settle();

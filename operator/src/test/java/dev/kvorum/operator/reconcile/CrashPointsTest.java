@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Making and repairing a cluster, with something going wrong at each of its calls in turn: the end is always the same.
+ * Fails each of the operator's calls in turn while it creates or repairs a cluster. The result must always be the same.
  *
  * <p>The operator keeps nothing in memory that it needs, so a crash after an answer is a crash before the next call:
  * {@link Moment} needs no third moment for it.
@@ -81,7 +81,7 @@ class CrashPointsTest {
         callsEndTheSame(MADE.of(Kind.NODE), moment, () -> new NodeAdminException("timeout", 0));
     }
 
-    /** A StatefulSet and a Service removed, another StatefulSet changed, and trouble at each call of the repair. */
+    /** The operator has to restore a deleted StatefulSet, a deleted Service and an edited StatefulSet. */
     @ParameterizedTest
     @EnumSource(Moment.class)
     void crashAtAnyCallOfARepairLeadsToTheSameEnd(Moment moment) {
@@ -97,7 +97,7 @@ class CrashPointsTest {
         });
     }
 
-    /** Another image comes to all nodes, and trouble at each call on the way. */
+    /** The operator rolls out a new image, and crashes at each of its calls in turn. */
     @ParameterizedTest
     @EnumSource(Moment.class)
     void crashAtAnyCallOfARollLeadsToTheSameEnd(Moment moment) {
@@ -149,7 +149,7 @@ class CrashPointsTest {
                 .allMatch(document -> document.write().equals("quorum"));
     }
 
-    /** The document is no secret of the nodes: the operator wrote it down before it sent it. */
+    /** The operator stores the bootstrap document first, so that it sends the same one after a crash. */
     @Test
     void documentIsWrittenDownBeforeTheFirstNodeGetsIt() {
         Ground ground = Ground.ofThree();
@@ -185,7 +185,7 @@ class CrashPointsTest {
         });
     }
 
-    /** What a cluster has come to; without what differs from run to run. */
+    /** The final state of a cluster, without the values that differ from run to run. */
     private record Ending(
             List<String> objects,
             List<String> claims,

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The objects of a cluster that serves, as the operator of the first release (commit d0d75e2) wrote them. */
+/** Tests the operator on a running cluster whose objects the first release (commit d0d75e2) wrote. */
 class InheritedObjectsTest {
 
     private static final String[] ALL = {"demo-zone-a-0", "demo-zone-b-0", "demo-zone-c-0"};
@@ -39,7 +39,9 @@ class InheritedObjectsTest {
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
 
-    /** The new operator never saw a node run: all were down when it came, and a change may mend them. */
+    /**
+     * All nodes were down when the new operator started. The changed spec may be what fixes them, so it must be tried.
+     */
     @Test
     void clusterWhoseNodesAreAllDownTriesAChangeInOneZone() {
         ground.change("image: kvorum/kv-node:0.2.0");
@@ -62,7 +64,10 @@ class InheritedObjectsTest {
         assertThat(budget().getMaxUnavailable()).isNull();
     }
 
-    /** Another writer owns the field then, and an apply alone would leave it beside ours, which no server takes. */
+    /**
+     * Somebody replaced {@code minAvailable} by {@code maxUnavailable}. An apply alone would leave both, which the API
+     * server refuses.
+     */
     @Test
     void limitThatSomebodySetInPlaceOfOursGoes() {
         ground.settle();

@@ -48,13 +48,13 @@ class LiveSettingsTest {
         assertThat(files(ground)).doesNotContain("requestTimeoutMs");
     }
 
-    /** A node that starts anew would end at once with such a file. */
+    /** If the refused value reached the settings file, a restarted node would exit at once. */
     @Test
     void aValueThatNodesRefuseIsNamedAndKeptFromThoseThatStart() {
         Ground ground = ready();
 
         ground.change("config: {requestTimeoutMs: 0}");
-        // The operator asks again and again, so this cluster does not come to rest.
+        // The operator keeps retrying, so settle() would never succeed.
         ground.passOnce();
         ground.passOnce();
 

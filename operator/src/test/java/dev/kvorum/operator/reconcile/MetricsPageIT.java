@@ -59,7 +59,7 @@ class MetricsPageIT {
                 .containsPattern("kvorum_cluster_condition\\{cluster=\"measured\",condition=\"Degraded\".*} 1.0");
     }
 
-    /** The longest pass of late is a figure beside the histogram's own. */
+    /** The metric names in the text. A timer's recent maximum does not count as a metric of its own. */
     private static SortedSet<String> names(Pattern pattern, String text) {
         var names = new TreeSet<String>();
         pattern.matcher(text).results().map(match -> match.group(1)).forEach(names::add);

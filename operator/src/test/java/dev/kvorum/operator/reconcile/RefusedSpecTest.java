@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Specs that break a rule: the change is refused, and what runs is cared for all the same. */
+/** Tests that the operator refuses an invalid spec, and still maintains the running cluster. */
 class RefusedSpecTest {
 
     private static final String BAD_AFFINITY =
@@ -77,7 +77,7 @@ class RefusedSpecTest {
         assertThat(ground.condition(ConditionType.DEGRADED).status()).isEqualTo("False");
     }
 
-    /** As after an update of the operator, whose former release wrote no accepted spec down. */
+    /** This happens after an update from an operator release that did not store the last valid spec. */
     @ParameterizedTest
     @ValueSource(
             strings = {

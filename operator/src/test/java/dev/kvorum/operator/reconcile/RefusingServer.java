@@ -23,7 +23,10 @@ public final class RefusingServer implements QuarkusTestResourceLifecycleManager
                     List.of(CustomResourceDefinitionContext.fromCustomResourceType(KVCluster.class))),
             false);
 
-    /** The client's address is no setting of the operator's: it is found the way every Kubernetes client finds it. */
+    /**
+     * Starts the server, and names its address in the system property that Fabric8 clients read. The operator has no
+     * setting for it.
+     */
     @Override
     public Map<String, String> start() {
         server.init();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Objects that hands change or remove. */
+/** Tests that the operator restores objects that somebody has edited or deleted. */
 class RepairTest {
 
     @ParameterizedTest

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** At rest the operator writes nothing, however often it looks and however often it starts anew. */
+/** Tests that the operator writes nothing to a healthy cluster, however often it reconciles or restarts. */
 class RestTest {
 
     private static final int MANY = 25;
@@ -85,7 +85,10 @@ class RestTest {
         assertThat(ground.nodes.authority().operators()).hasSize(2);
     }
 
-    /** However far the making of a cluster got: what runs by then still runs when it is made. */
+    /**
+     * The operator restarts partway through creating a cluster. Pods and StatefulSets that exist by then must stay
+     * unchanged.
+     */
     @ParameterizedTest
     @MethodSource("passes")
     void restartOfTheOperatorAfterAnyPassChangesNothingThatRuns(int passes) {

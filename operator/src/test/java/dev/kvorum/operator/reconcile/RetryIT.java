@@ -14,7 +14,10 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** The real wiring, Prometheus included, against a server that refuses every pass: passes are repeated for ever. */
+/**
+ * Tests that a failed pass (reconciliation) is retried for ever. The operator is wired as in production, Prometheus
+ * included, and the API server refuses its writes.
+ */
 @QuarkusTest
 @QuarkusTestResource(RefusingServer.class)
 class RetryIT {
@@ -42,7 +45,7 @@ class RetryIT {
                           replication: {factor: 1}
                         """, KVCluster.class)).create();
 
-        // The SDK's own metrics would kill the timer of repetitions after the first.
+        // With the SDK's own metrics, the retry timer would die after the first retry.
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(failedPasses()).isGreaterThan(GIVEN_UP));
         assertThat(meters.get("kvorum.operator.writes").counter().count()).isPositive();
         assertThat(client.resources(Service.class).inNamespace("default").list().getItems())

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How a changed template comes to the nodes: zone by zone, one node at a time, and no further than it works. */
+/** Tests that a changed pod template is rolled out zone by zone, one node at a time, and stops if nodes fail. */
 class RollingTest {
 
     private static final String PRESENT = "kvorum/kv-node:0.1.0";
@@ -88,7 +88,9 @@ class RollingTest {
         assertThat(ground.cluster().getStatus().phase()).isEqualTo("Updating");
     }
 
-    /** Also in the pass that changes the template of the last zone, before any StatefulSet says so. */
+    /**
+     * This includes the moment when the last zone's template has changed, but its StatefulSet does not report that yet.
+     */
     @Test
     void readyIsNotTrueBeforeTheLastNodeServesFromTheChangedTemplate() {
         Ground ground = Ground.ofThree().settle();
@@ -186,7 +188,7 @@ class RollingTest {
         assertThat(images(ground).values()).containsOnly(NEXT);
     }
 
-    /** As {@code kubectl rollout restart} does it. */
+    /** The test edits the StatefulSet as {@code kubectl rollout restart} does. */
     @Test
     void restartThatAPersonAsksOfAStatefulSetIsDone() {
         Ground ground = Ground.of(OF_SIX).settle();

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Which template a pod comes from, and when one goes for a new template: never while there is something to lose. */
+/** Tests from which template a pod is made, and that a pod is replaced only when that is safe. */
 class TemplatesTest {
 
     private static final String[] ALL = {"demo-zone-a-0", "demo-zone-b-0", "demo-zone-c-0"};
@@ -71,7 +71,7 @@ class TemplatesTest {
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
 
-    /** As after {@code kubectl delete pods --all}, or where every host was lost. */
+    /** This happens after {@code kubectl delete pods --all}, or when every host was lost. */
     @Test
     void podsThatAreAllMadeAnewAreMadeAsTheyRanThoughAChangeWaits() {
         Ground ground = Ground.ofThree().settle();
@@ -108,7 +108,7 @@ class TemplatesTest {
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
 
-    /** A setting that no node knows ends each of them at its start; those of other zones keep the file they had. */
+    /** An unknown setting makes a node exit at its start, so the other zones must keep their former settings file. */
     @Test
     void settingsThatOneZoneTriesAreNotThoseOfTheOthers() {
         Ground ground = Ground.ofThree().settle();
@@ -125,7 +125,9 @@ class TemplatesTest {
         assertThat(settingsKeys(ground).subList(1, 3)).isEqualTo(before.subList(1, 3));
     }
 
-    /** The operator heard of nothing since it saw a pod that never ran; another of that name serves by now. */
+    /**
+     * The stale cache shows a pod that never ran. A new pod of the same name serves by now, and must not be deleted.
+     */
     @Test
     void passOnAnOldCacheLeavesThePodAloneThatHasTheNameByNow() {
         Ground ground = Ground.of(spec(TYPO));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Wishes of a spec that this release keeps waiting: nothing that runs changes, and a condition says so. */
+/** Tests spec changes that this release cannot carry out: the cluster stays as it is, and a condition says so. */
 class WaitingChangesTest {
 
     @Test

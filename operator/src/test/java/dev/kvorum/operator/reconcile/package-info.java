@@ -1,4 +1,4 @@
-/** Whole passes on a fake ground, and the wiring of the Operator SDK. */
+/** Tests whole reconciliations on a fake Kubernetes, and the wiring of the Operator SDK. */
 @NullMarked
 package dev.kvorum.operator.reconcile;
 

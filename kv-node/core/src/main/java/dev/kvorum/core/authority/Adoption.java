@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Knows which ring and authority state the data path of this node uses, and so which barriers this node has passed and
- * which shards it has rebuilt.
+ * which shards it has rebuilt. A node passes the barrier of a changed shard when it has finished all work under the
+ * former epoch. The authority is the Raft group that decides nodes, shards and buckets.
  */
 final class Adoption {
 

@@ -6,7 +6,10 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.List;
 
-/** The authority's answer to a command. If the command is remembered, each retry gets the same answer. */
+/**
+ * The authority's answer to a command. If the command is remembered, each retry gets the same answer. The authority is
+ * the Raft group that decides nodes, shards and buckets.
+ */
 public sealed interface Answer {
 
     /** The command was carried out, or there was nothing to do. The ring has this epoch now. */

@@ -43,14 +43,15 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's part of the authority. Brings commands to the leader, applies the committed ones, makes the state durable
- * and passes it to the data path. The leader also founds the cluster, chooses voters and checks new volumes.
+ * One node's part of the authority (the cluster's Raft group). Brings commands to the leader, applies the committed
+ * ones, makes the state durable and passes it to the data path. The leader also founds the cluster, chooses voters and
+ * checks new volumes.
  *
  * <p>Only the control thread calls this class. Data requests never wait for it: they need only the ring.
  */
 public final class Authority implements Machine<AuthorityInput, AuthorityEffect> {
 
-    /** How often the shell sends a {@link Tick}, in milliseconds. */
+    /** How often the shell (the server or the simulator) sends a {@link Tick}, in milliseconds. */
     public static final int TICK_MS = 100;
 
     private static final int DUTY_MS = 1_000;
@@ -366,7 +367,10 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         report();
     }
 
-    /** Reports the barriers that this node has passed, and the shards that it has rebuilt. */
+    /**
+     * Reports the changed shards for which this node has finished all older work (passed the barrier), and the shards
+     * that it has rebuilt.
+     */
     private void report() {
         AuthorityState known = keeper.durable().state();
         VolumeId volume = registration.start().volume().volume();

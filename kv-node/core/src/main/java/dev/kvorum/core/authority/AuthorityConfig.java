@@ -1,7 +1,7 @@
 package dev.kvorum.core.authority;
 
 /**
- * The timings and bounds of the authority on one node.
+ * The timings and bounds of the authority (the cluster's Raft group) on one node.
  *
  * @param answerWithinMs how long a client's command is tried before the client is told that no answer came
  * @param retryMs the time between two attempts to bring a command to the leader

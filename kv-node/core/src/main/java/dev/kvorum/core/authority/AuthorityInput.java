@@ -8,7 +8,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the shell passes to {@link Authority}: time, commands, messages, committed log entries, and news of this node.
+ * What the shell (the server or the simulator) passes to {@link Authority}: time, commands, messages, committed log
+ * entries, and news of this node.
  */
 public sealed interface AuthorityInput {
 

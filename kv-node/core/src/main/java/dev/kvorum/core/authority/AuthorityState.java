@@ -18,7 +18,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that the authority has decided; immutable. Equal logs give equal states in every process.
+ * Everything that the authority (the cluster's Raft group) has decided; immutable. Equal logs give equal states in
+ * every process.
  *
  * @param nodes every node there ever was, including retired ones
  * @param shards in order of their numbers; empty before the cluster is founded
@@ -106,7 +107,7 @@ public record AuthorityState(
         return settings.getOrDefault(setting, setting.standard());
     }
 
-    /** The row of each shard, in order of their numbers. */
+    /** The replicas of each shard and their state, in order of their numbers. */
     public List<Row> rows() {
         return shards.stream().map(ShardState::row).toList();
     }

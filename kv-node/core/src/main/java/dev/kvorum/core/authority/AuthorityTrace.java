@@ -2,7 +2,9 @@ package dev.kvorum.core.authority;
 
 import dev.kvorum.core.ring.NodeId;
 
-/** Events in a node's authority, for logs, counters and the simulator's checks. */
+/**
+ * Events in a node's part of the authority (the cluster's Raft group), for logs, counters and the simulator's checks.
+ */
 public sealed interface AuthorityTrace {
 
     /** A log entry was applied; {@code state} is the state after it. */

@@ -9,7 +9,8 @@ import dev.kvorum.core.wire.WireWriter;
 /**
  * What the bootstrap document fixes for the life of the cluster. Only the generation changes later.
  *
- * @param generation grows by one when the authority has lost most of its voters and is recovered by force
+ * @param generation grows by one when the authority (the cluster's Raft group) has lost most of its voters and is
+ *     recovered by force
  * @param documentHash of the bootstrap document, to recognise the same document when it is sent again
  */
 public record Charter(

@@ -3,8 +3,8 @@ package dev.kvorum.core.authority;
 import java.util.Arrays;
 
 /**
- * A number that applies to the whole cluster. The authority keeps the values, but no node acts on them yet. Stored by
- * ordinal, so constants may only be appended.
+ * A number that applies to the whole cluster. The authority (the cluster's Raft group) keeps the values, but no node
+ * acts on them yet. Stored by ordinal, so constants may only be appended.
  */
 public enum ClusterSetting {
     /** How many replicas may be moved to or from a node at the same time. */

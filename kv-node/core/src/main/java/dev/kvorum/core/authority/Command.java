@@ -6,7 +6,7 @@ import dev.kvorum.core.ring.NodeId;
 import java.util.List;
 
 /**
- * A command to the authority. {@link Rules} says what each one does.
+ * A command to the authority (the cluster's Raft group). {@link Rules} says what each one does.
  *
  * <p>A sender that gets no answer tries again, so a command can be in the log twice. If it would do harm to carry it
  * out twice, the answer to the first copy is remembered by the command's id ({@link #isRemembered()}). The other

@@ -10,7 +10,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A mutable copy of the authority's state, to which one command is applied. */
+/**
+ * A mutable copy of the authority's state, to which one command is applied. The authority is the Raft group that
+ * decides nodes, shards and buckets.
+ */
 final class Draft {
 
     final TreeMap<NodeId, NodeEntry> nodes;

@@ -61,7 +61,8 @@ public record Greeting(
 
     /**
      * Judges a process again that was accepted before, this time without comparing commits. The process has synced more
-     * since its greeting, and this node has seen that; compared with the old greeting it would look like lost data.
+     * since its greeting, and this node has seen that; compared with the old greeting it would look like lost data. The
+     * authority is the Raft group that decides nodes, shards and buckets.
      *
      * @param known the authority's state that this node uses
      */

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the authority's newest applied state, and the newest one that is durable on this node. Only one write to the
- * store is under way at a time; the next one includes all that was applied meanwhile.
+ * store is under way at a time; the next one includes all that was applied meanwhile. The authority is the Raft group
+ * that decides nodes, shards and buckets.
  */
 final class Keeper {
 

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the leader of the authority does without being asked: found the cluster, choose voters, make the chosen nodes
- * the voters of the log, raise the feature level.
+ * the voters of the log, raise the feature level. The authority is the Raft group that decides nodes, shards and
+ * buckets.
  */
 final class LeaderDuties {
 

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node as the authority knows it.
+ * A node as the authority (the cluster's Raft group) knows it.
  *
  * @param registered the latest start that registered; null while the node is {@link NodeState#EXPECTED}
  * @param featureLevel the highest level that the node's build knew at its latest start; 0 before it registers

@@ -2,7 +2,10 @@ package dev.kvorum.core.authority;
 
 import java.util.Locale;
 
-/** What the authority knows about a node. Stored by ordinal, so constants may only be appended. */
+/**
+ * What the authority (the cluster's Raft group) knows about a node. Stored by ordinal, so constants may only be
+ * appended.
+ */
 public enum NodeState {
     /** The bootstrap document names the node, but it has not registered yet. */
     EXPECTED,

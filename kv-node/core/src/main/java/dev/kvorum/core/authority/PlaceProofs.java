@@ -89,8 +89,8 @@ final class PlaceProofs {
     }
 
     /**
-     * The commands whose question was not answered in time. They are proposed without proof, so the authority refuses
-     * them.
+     * The commands whose question was not answered in time. They are proposed without proof, so the authority (the
+     * cluster's Raft group) refuses them.
      */
     List<Submission> expired(long nowMs) {
         List<Submission> late = new ArrayList<>();

@@ -3,8 +3,8 @@ package dev.kvorum.core.authority;
 import java.util.Locale;
 
 /**
- * Why the authority refused a command. Clients may rely on the words, so they never change. Stored by ordinal, so
- * constants may only be appended.
+ * Why the authority (the cluster's Raft group) refused a command. Clients may rely on the words, so they never change.
+ * Stored by ordinal, so constants may only be appended.
  */
 public enum RefusalCode {
     /** A field of the command is out of range or does not fit the others. */

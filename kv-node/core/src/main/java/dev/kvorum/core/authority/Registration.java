@@ -8,7 +8,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers a process that has just started: asks the authority until it accepts the process, or refuses it for good.
+ * Registers a process that has just started: asks the authority (the cluster's Raft group) until it accepts the
+ * process, or refuses it for good.
  */
 final class Registration {
 

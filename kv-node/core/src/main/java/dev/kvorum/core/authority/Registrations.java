@@ -262,8 +262,8 @@ final class Registrations {
     }
 
     /**
-     * The start {@code asked}, but under the id that the authority has for the node. A node that lost even its id has
-     * made up a new one, and is recognised by its name.
+     * The start {@code asked}, but under the id that the authority (the cluster's Raft group) has for the node. A node
+     * that lost even its id has made up a new one, and is recognised by its name.
      */
     private static Start as(NodeEntry node, Start asked) {
         RingNode place = asked.node();

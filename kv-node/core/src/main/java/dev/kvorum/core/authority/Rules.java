@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Applies the commands in the authority's log. This is a pure function of the state and the log entry, with the same
  * result in every process and on every replay. A refused command leaves the state as it was, except that the refusal of
- * a remembered command is remembered.
+ * a remembered command is remembered. The authority is the Raft group that decides nodes, shards and buckets.
  */
 public final class Rules {
 

@@ -13,9 +13,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A shard as the authority knows it: its replicas, and which of them are complete.
+ * A shard as the authority (the cluster's Raft group) knows it: its replicas, and which of them are complete.
  *
- * @param awaited replicas that have not reported yet that they use the row's epoch and have finished what they had
+ * @param awaited replicas that have not reported yet that they use the shard's epoch and have finished what they had
  *     begun before; the barrier has passed when there are none
  */
 public record ShardState(Row row, SortedSet<NodeId> awaited) {

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Updates the shards of a node whose volume was lost, replaced or rebuilt.
  *
  * <p>The node is then incomplete in its shards: it lacks data that it should have. Each of these shards gets a new
- * epoch and a barrier. The barrier has passed when every replica that may still answer has reported that it uses the
- * new epoch and has finished what it had begun before. A silent node holds up the barriers of its own shards only,
- * until it answers or is declared lost.
+ * epoch and a barrier: a wait until its replicas have finished their work under the old epoch. The barrier has passed
+ * when every replica that may still answer has reported that it uses the new epoch and has finished what it had begun
+ * before. A silent node holds up the barriers of its own shards only, until it answers or is declared lost.
  */
 final class Shards {
 

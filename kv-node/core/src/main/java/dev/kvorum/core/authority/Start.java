@@ -9,7 +9,7 @@ import dev.kvorum.core.wire.WireWriter;
  *
  * @param clusterId of the cluster that it belongs to, according to its volume or its configuration
  * @param generation of that cluster, as far as the node knows; {@link #NO_GENERATION} while it has no state of the
- *     authority
+ *     authority (the cluster's Raft group)
  * @param node who it is and where it is reached
  * @param volume which start of which volume this is
  * @param featureLevel the highest level that its build knows

@@ -15,7 +15,8 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
- * The binary form of the authority's state. It is divided into sections by key, so that a change rewrites only the
+ * The binary form of the state of the authority (the cluster's Raft group).
+ * It is divided into sections by key, so that a change rewrites only the
  * sections that it touched.
  *
  * <pre>

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /**
  * What must become durable in one atomic write: the index of the last applied entry, and the sections of the
- * authority's state that have changed.
+ * authority's state that have changed. The authority is the Raft group that decides nodes, shards and buckets.
  *
  * @param sections the whole new content of each, by key; a section is never removed
  */

@@ -6,7 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The authority's state as it is in a node's store: the latest version of each section.
+ * The authority's state as it is in a node's store: the latest version of each section. The authority is the Raft group
+ * that decides nodes, shards and buckets.
  *
  * @param index of the last log entry applied
  */

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /**
  * Chooses the nodes that vote in the authority's log: an odd number of at most five, spread over the zones, with as few
- * changes as possible.
+ * changes as possible. The authority is the Raft group that decides nodes, shards and buckets.
  *
  * <p>A voter is replaced when its volume is lost, when it owns no shards while other nodes do, when fewer voters are
  * needed, or when its zone has at least two voters more than another zone that could provide one. Silence is no reason:

@@ -1,6 +1,9 @@
 package dev.kvorum.core.consensus;
 
-/** What the shell passes to a {@link Consensus} machine: packets, time, answers from the disk, and requests. */
+/**
+ * What the shell (the server or the simulator) passes to a {@link Consensus} machine: packets, time, answers from the
+ * disk, and requests.
+ */
 public sealed interface ConsensusInput {
 
     /** What the process found on the disk when it started. This is the first input, and comes only once. */

@@ -54,7 +54,7 @@ final class Election {
                         && nowMs - leaderHeardMs < own.config.timing().electionMs());
     }
 
-    // ---- standing
+    // ---- standing for election
 
     /**
      * Asks the other voters whether they would vote for this replica (dissertation 9.6). The term stays as it is, so a

@@ -10,7 +10,7 @@ import java.util.zip.CRC32C;
  *
  * @param index from 1 on, without gaps
  * @param term of the leader that made the entry; never changes
- * @param payload a command of the shell's state machine, or a {@link Configuration}; empty for a no-op; not copied
+ * @param payload a command of the replicated state machine, or a {@link Configuration}; empty for a no-op; not copied
  * @param checksum CRC-32C over everything else
  */
 @SuppressWarnings("ArrayRecordComponent") // equals() below compares the content
@@ -18,7 +18,7 @@ public record Entry(long index, long term, Kind kind, byte[] payload, int checks
 
     /** What an entry is for. The ordinal is the code on the wire and on disk, so constants may only be appended. */
     public enum Kind {
-        /** A command for the shell's state machine. */
+        /** A command for the replicated state machine. */
         COMMAND,
         /**
          * An empty entry, the first one of each term. A leader may commit entries of earlier terms only together with

@@ -2,8 +2,9 @@ package dev.kvorum.core.consensus;
 
 /**
  * Says which part of the log an applied state contains: the position of the last applied entry, and the group
- * configuration in force there. The shell stores the mark in the same atomic batch as the state, and every snapshot
- * carries one. A replica that has the state at a mark no longer needs the log up to it (dissertation, chapter 5).
+ * configuration in force there. The shell (the server or the simulator) stores the mark in the same atomic batch as the
+ * state, and every snapshot carries one. A replica that has the state at a mark no longer needs the log up to it
+ * (dissertation, chapter 5).
  */
 public record Mark(Position position, Configuration configuration) {
 

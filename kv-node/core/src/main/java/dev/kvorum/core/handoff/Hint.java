@@ -10,8 +10,8 @@ import dev.kvorum.core.wire.WireWriter;
 
 /**
  * A write that this node keeps on its disk for a replica that has missed it. It is stored as a {@link Note} whose name
- * consists of kind, lane, replica, time, session and a serial number. So the hints for one replica are adjacent, the
- * oldest first.
+ * consists of kind, lane (group of shards), replica, time, session and a serial number. So the hints for one replica
+ * are adjacent, the oldest first.
  *
  * @param session identifies the process that wrote the hint
  * @param object absent if this node is a replica of the key too; it then delivers its own current object

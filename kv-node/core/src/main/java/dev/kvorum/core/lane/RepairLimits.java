@@ -1,7 +1,7 @@
 package dev.kvorum.core.lane;
 
 /**
- * The limits of what a node does in the background, for all its lanes together.
+ * The limits of what a node does in the background, for all its lanes (groups of shards) together.
  *
  * @param bytesPerSecond the highest rate of all repair work: copies, anti-entropy, checks and hints
  * @param hintBytes the most disk space for hints, the writes that it keeps for replicas that are away

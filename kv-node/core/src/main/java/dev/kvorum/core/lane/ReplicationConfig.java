@@ -5,8 +5,9 @@ package dev.kvorum.core.lane;
  *
  * @param hedgeAfterMs how long a read waits for a replica before it asks another one too; a lower value shortens the
  *     slowest reads and costs more messages
- * @param holdMs how long the answer "unknown" to a forwarded write is held back after the home disappeared. The other
- *     nodes notice that within about 100 ms, so a client that then retries on another node finds a new home
+ * @param holdMs how long the answer "unknown" to a forwarded write is held back after the home (write coordinator)
+ *     disappeared. The other nodes notice that within about 100 ms, so a client that then retries on another node finds
+ *     a new home
  * @param settledKeys how many keys a home remembers as read since it took over, a power of two; a forgotten key is read
  *     again
  * @param maxOperations requests in progress per machine before further ones are refused as overloaded

@@ -62,7 +62,8 @@ public sealed interface ReplicationEffect {
 
     /**
      * Another node has a newer entry of this shard, so this node's ring is outdated. The shell may fetch the newer ring
-     * at once; sooner or later the authority's log brings it anyway.
+     * at once; sooner or later the authority's log brings it anyway. The authority is the Raft group that decides
+     * nodes, shards and buckets.
      */
     record RingBehind(NodeId ahead, int shard, long epoch) implements ReplicationEffect {}
 
@@ -75,7 +76,7 @@ public sealed interface ReplicationEffect {
 
     /**
      * All shards of this machine were merged from enough other replicas. The node may vote in reads again once the
-     * machines of all lanes have reported this.
+     * machines of all lanes (groups of shards) have reported this.
      */
     record Merged() implements ReplicationEffect {}
 
@@ -109,7 +110,10 @@ public sealed interface ReplicationEffect {
         EXPIRED,
         REFUSED_OVERLOAD,
         ACTOR_RENEWED,
-        /** This machine was paused for so long that another node may have acted as the home in its place. */
+        /**
+         * This machine was paused for so long that another node may have acted as the home (write coordinator) in its
+         * place.
+         */
         STOOD_STILL,
         PAGE_MERGED,
         /** A replica was sent the present object of a key because it had not acknowledged the last write. */

@@ -15,7 +15,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What the shell passes to a replication machine: time, requests, messages, and answers from the store. */
+/**
+ * What the shell (the server or the simulator) passes to a replication machine: time, requests, messages, and answers
+ * from the store.
+ */
 public sealed interface ReplicationInput {
 
     /**
@@ -28,7 +31,7 @@ public sealed interface ReplicationInput {
     /** A client request. Answered by exactly one {@link ReplicationEffect.Reply} with the same id. */
     record Submit(long requestId, ClientRequest request) implements ReplicationInput {}
 
-    /** A message from the machine of the same lane on another node. */
+    /** A message from the machine of the same lane (group of shards) on another node. */
     record Received(NodeId from, ReplicationMessage message) implements ReplicationInput {}
 
     /** The object that {@link ReplicationEffect.Store} wrote under this id is as durable as asked. */
@@ -89,9 +92,9 @@ public sealed interface ReplicationInput {
     record CheckAsked() implements ReplicationInput {}
 
     /**
-     * The node uses a new ring: the first one, one with a higher epoch, or the present one with other buckets or rows.
-     * A ring with an older epoch is ignored. {@link ReplicationEffect.Settled} follows once all work begun under the
-     * previous ring has ended.
+     * The node uses a new ring: the first one, one with a higher epoch, or the present one with other buckets or states
+     * of replicas. A ring with an older epoch is ignored. {@link ReplicationEffect.Settled} follows once all work begun
+     * under the previous ring has ended.
      *
      * @param buckets the settings of all buckets, at the index that {@link dev.kvorum.core.ring.Key#bucket()} refers
      *     to; the list never shrinks
@@ -126,7 +129,7 @@ public sealed interface ReplicationInput {
     /** The other nodes that membership considers alive; replaces the previous set. */
     record MembersChanged(SortedSet<NodeId> alive) implements ReplicationInput {}
 
-    /** The link to this node is open: messages pass in both directions from now on. */
+    /** The link (connection) to this node is open: messages pass in both directions from now on. */
     record LinkOpened(NodeId node) implements ReplicationInput {}
 
     /** The link to this node is closed. Messages are lost from now on, and some sent before may be lost too. */
@@ -137,7 +140,7 @@ public sealed interface ReplicationInput {
 
     /**
      * Other nodes may have considered this one dead: it had to refute a suspicion, or its loop paused for longer than a
-     * probe interval. Another replica may have acted as the home meanwhile.
+     * probe interval. Another replica may have acted as the home (write coordinator) meanwhile.
      */
     record WasAway() implements ReplicationInput {}
 

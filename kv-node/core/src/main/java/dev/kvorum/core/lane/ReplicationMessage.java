@@ -58,8 +58,8 @@ public sealed interface ReplicationMessage {
      *
      * @param session a random number of the sending process, which tells its requests from those of an earlier process
      * @param number counts the requests that this session has forwarded to the receiver, which recognises copies by it
-     * @param detour whether the receiver may pass a write on to the home, because the sender cannot reach the home
-     *     itself
+     * @param detour whether the receiver may pass a write on to the home (write coordinator), because the sender cannot
+     *     reach the home itself
      */
     record Forward(long id, long session, long number, Detour detour, ClientRequest request)
             implements ReplicationMessage {}

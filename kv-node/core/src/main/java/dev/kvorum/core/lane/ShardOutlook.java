@@ -4,14 +4,14 @@ import dev.kvorum.core.ring.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The homes and live replicas of the shards of one {@link Lane} at present. Other threads may see slightly outdated
- * values.
+ * The homes (write coordinators) and live replicas of the shards of one {@link Lane} at present. Other threads may see
+ * slightly outdated values.
  */
 public interface ShardOutlook {
 
     /**
      * The node that coordinates writes of this shard. Null if no complete replica is live, if there is no ring yet, or
-     * if the shard belongs to another lane.
+     * if the shard belongs to another lane (group of shards).
      */
     @Nullable
     NodeId home(int shard);

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The binary form of membership packets. Datagrams and frames on a stream have the same one; the shell adds a length
+ * The binary form of membership packets. Datagrams and frames on a stream have the same one; the server adds a length
  * before each frame. A number after a name is its size in bytes; {@code var} is a number of variable length:
  *
  * <pre>

@@ -49,7 +49,8 @@ import java.util.function.Consumer;
 /**
  * One node's part of the authority: its copy of the Raft log ({@link Consensus}) and the state machine that applies the
  * log's commands ({@link Authority}), wired together. Requests between the two stay inside this class, and the writes
- * of both go to the disk in one order. The shell calls {@link #begin} before anything else.
+ * of both go to the disk in one order. The shell (the server or the simulator) calls {@link #begin} before anything
+ * else.
  */
 public final class AuthorityGroup implements Machine<AuthorityGroupInput, AuthorityGroupEffect> {
 

@@ -5,7 +5,7 @@ import dev.kvorum.core.authority.AuthorityMessage;
 import dev.kvorum.core.consensus.ConsensusPacket;
 import dev.kvorum.core.ring.NodeId;
 
-/** What the shell passes to a node's part of the authority. */
+/** What the shell (the server or the simulator) passes to a node's part of the authority. */
 public sealed interface AuthorityGroupInput {
 
     /** Time has passed; the shell sends this input about every {@link AuthorityGroup#TICK_MS} ms. */

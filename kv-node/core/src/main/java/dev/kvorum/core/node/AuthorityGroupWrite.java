@@ -7,8 +7,8 @@ import dev.kvorum.core.consensus.Mark;
 import java.util.List;
 
 /**
- * What the authority writes to a node's disk in one atomic write. Writes reach the disk in the order in which they were
- * asked for.
+ * What the authority (the cluster's Raft group) writes to a node's disk in one atomic write. Writes reach the disk in
+ * the order in which they were asked for.
  */
 public sealed interface AuthorityGroupWrite {
 

@@ -10,8 +10,8 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 
 /**
- * A message between the control threads of two nodes, which run membership and authority. Each message is sent in a
- * frame of its own ({@link Frames}).
+ * A message between the control threads of two nodes, which run membership and authority (the cluster's Raft group).
+ * Each message is sent in a frame of its own ({@link Frames}).
  */
 public sealed interface ControlMessage {
 

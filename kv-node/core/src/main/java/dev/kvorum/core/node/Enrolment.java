@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 
 /**
  * Decides whether this process may act as a member of its cluster, and which ring it uses. It goes by what the
- * authority and other nodes say about this process.
+ * authority (the cluster's Raft group) and other nodes say about this process.
  *
  * <p>If the volume has kept its data, the process serves at once with the ring that it last adopted. If the data were
  * lost, it waits until the authority has registered the new volume. An older ring still lists this node as a complete

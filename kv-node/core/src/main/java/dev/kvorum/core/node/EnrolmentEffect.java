@@ -17,9 +17,9 @@ public sealed interface EnrolmentEffect {
     record ToNode(NodeInput input) implements EnrolmentEffect {}
 
     /**
-     * The authority has registered the volume, and this node's disk has a state that says so. Later starts need not
-     * announce it as a new one. Without that state, the next process would begin with an older one, in which the
-     * replicas of a new volume count as complete.
+     * The authority (the cluster's Raft group) has registered the volume, and this node's disk has a state that says
+     * so. Later starts need not announce it as a new one. Without that state, the next process would begin with an
+     * older one, in which the replicas of a new volume count as complete.
      */
     record Known() implements EnrolmentEffect {}
 

@@ -9,7 +9,7 @@ import dev.kvorum.core.ring.Ring;
 /** What a node learns about its place in the cluster. */
 public sealed interface EnrolmentInput {
 
-    /** The authority decided this ring and state, and they are durable on this node. */
+    /** The authority (the cluster's Raft group) decided this ring and state, and they are durable on this node. */
     record Decided(Ring ring, AuthorityState state) implements EnrolmentInput {}
 
     /**

@@ -8,7 +8,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what the node at the other end of a data link sends: a handshake, then frames of messages. Not thread-safe.
+ * Reads what the node at the other end of a data link (connection between nodes) sends: a handshake, then frames of
+ * messages. Not thread-safe.
  *
  * <p>Throws {@link MalformedException} if the bytes are not valid frames; the link cannot be used after that.
  */

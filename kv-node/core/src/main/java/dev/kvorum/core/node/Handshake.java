@@ -7,12 +7,12 @@ import dev.kvorum.core.wire.WireWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first message that each side of a data link sends. It begins with the newest and the oldest protocol version that
- * its sender speaks; both sides then use the newest version that they have in common. A later version may append
- * fields, so bytes after the known ones are ignored.
+ * The first message that each side of a data link (connection between nodes) sends. It begins with the newest and the
+ * oldest protocol version that its sender speaks; both sides then use the newest version that they have in common. A
+ * later version may append fields, so bytes after the known ones are ignored.
  *
  * @param greeting identifies the sender, its volume and its ring
- * @param lanes into how many lanes the sender divides the shards
+ * @param lanes into how many groups (lanes) the sender divides the shards
  */
 public record Handshake(Greeting greeting, int lanes) {
 

@@ -73,7 +73,7 @@ public final class LaneLoop {
 
     /**
      * @param number the number of this event loop
-     * @param machines creates the machine of a lane; called for the lanes of this loop
+     * @param machines creates the machine of a lane (group of shards); called for the lanes of this loop
      */
     public LaneLoop(int number, Lanes lanes, IntFunction<Replication> machines, Shell shell) {
         this.number = number;
@@ -94,7 +94,10 @@ public final class LaneLoop {
         return own;
     }
 
-    /** Homes and live replicas of the shards of a lane that this loop drives. Can be called from any thread. */
+    /**
+     * For each shard of one of this loop's lanes: which replica coordinates its writes, and which replicas are live.
+     * Can be called from any thread.
+     */
     public ShardOutlook outlook(int lane) {
         return Objects.requireNonNull(byLane[lane]).outlook();
     }

@@ -1,8 +1,9 @@
 package dev.kvorum.core.node;
 
 /**
- * How the shards of a cluster are distributed over the event loops of one node. Each shard belongs to a lane, which is
- * the same on all nodes. Each lane belongs to an event loop, and nodes can have different numbers of loops.
+ * How the shards of a cluster are distributed over the event loops of one node. Each shard belongs to a group, its
+ * lane, which is the same on all nodes. Each lane belongs to an event loop, and nodes can have different numbers of
+ * loops.
  *
  * @param count how many lanes the cluster has
  * @param loops how many event loops this node has; loops beyond the number of lanes only serve connections

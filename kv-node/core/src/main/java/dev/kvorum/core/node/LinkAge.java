@@ -1,10 +1,10 @@
 package dev.kvorum.core.node;
 
 /**
- * Estimates how long the frames of one link were in transit, although the clocks of the two nodes do not agree. The
- * smallest recent difference between receiving and sending time counts as no delay; what a frame took beyond that is
- * its age. The clocks only have to run at about the same speed. The smallest difference is forgotten after one to two
- * minutes, so that drift does not add up.
+ * Estimates how long the frames of one link (connection between nodes) were in transit, although the clocks of the two
+ * nodes do not agree. The smallest recent difference between receiving and sending time counts as no delay; what a
+ * frame took beyond that is its age. The clocks only have to run at about the same speed. The smallest difference is
+ * forgotten after one to two minutes, so that drift does not add up.
  */
 final class LinkAge {
 

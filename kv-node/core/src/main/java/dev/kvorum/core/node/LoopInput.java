@@ -9,7 +9,7 @@ import dev.kvorum.core.request.ClientRequest;
 /** What one event loop of a node hands over to another one. */
 public sealed interface LoopInput {
 
-    /** Input for the machine of a lane that the other loop drives. */
+    /** Input for the machine of a lane (group of shards) that the other loop drives. */
     record ForLane(ReplicationInput input, long handedMs) implements LoopInput {
 
         /** The input, with the time that it has waited for the other loop taken off its timeout. */

@@ -15,7 +15,7 @@ public sealed interface NodeInput {
      */
     record Opened(Standing found) implements NodeInput {}
 
-    /** The node belongs to a cluster, and the replication machines of all lanes take requests. */
+    /** The node belongs to a cluster, and the replication machines of all lanes (groups of shards) take requests. */
     record Joined() implements NodeInput {}
 
     /** All shards of one lane were merged from enough other replicas. Sent once for each lane. */

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides what this process may do with its data, and which state the node reports. Several conditions can hold at
  * once, such as a failed disk on a node that is about to stop; the most severe one counts, in whatever order they
- * arose. Also combines the reports of the lanes: the node has merged its data, or ended earlier work, once every lane
- * has.
+ * arose. Also combines the reports of the lanes (groups of shards): the node has merged its data, or ended earlier
+ * work, once every lane has.
  */
 public final class NodeMachine implements Machine<NodeInput, NodeEffect> {
 

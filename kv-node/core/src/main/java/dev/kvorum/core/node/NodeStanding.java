@@ -13,7 +13,7 @@ public record NodeStanding(State state, @Nullable String reason) {
 
     /** The states of a node. */
     public enum State {
-        /** The store is not open yet, or the authority does not know the volume yet. */
+        /** The store is not open yet, or the authority (the cluster's Raft group) does not know the volume yet. */
         STARTING,
         /** The store is open. The node belongs to no cluster yet and waits for the bootstrap document. */
         EMPTY,

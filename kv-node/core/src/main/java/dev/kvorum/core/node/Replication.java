@@ -55,7 +55,8 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * The replication state machine of one {@link Lane}: coordinator and replica of the lane's shards.
+ * The replication state machine of one {@link Lane}: coordinator and replica of the lane's shards. A lane is a group of
+ * shards that one thread serves.
  *
  * <p>A write is coordinated by its shard's home, a read by any complete replica; any other node forwards it there.
  * {@code docs/internals/replication.md} explains what R, W and N guarantee and what each failure means.
@@ -76,7 +77,10 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     final Removal removal;
     private final MessageRouting messages;
 
-    /** @param random generates actor ids, which must be unique, so two processes must never share a seed */
+    /**
+     * @param random generates the ids under which this node numbers its writes (actors), which must be unique, so two
+     *     processes must never share a seed
+     */
     public Replication(NodeId self, ReplicationConfig config, Lane lane, RandomGenerator random) {
         here = new Surroundings(self, config, lane, random);
         objects = new LocalObjects(here, new ObjectRouting(this));
@@ -197,7 +201,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         removal.onNotes(answer);
     }
 
-    // ---- changes of time, ring, view and standing
+    // ---- changes of time, ring, live nodes, and what this node may do with its data
 
     private void onTick(long wallMs) {
         here.clocks.own(here.nowMs(), wallMs);

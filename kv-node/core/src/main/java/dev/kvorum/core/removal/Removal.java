@@ -25,8 +25,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Schedules the sweeps that remove deleted and expired keys from the shards of one lane, one shard at a time. A shard
- * is scanned only if it may have a tombstone that is old enough. This node knows that from its last sweep and the
+ * Schedules the sweeps that remove deleted and expired keys from one lane (group of shards), one shard at a time. A
+ * shard is scanned only if it may have a tombstone that is old enough. This node knows that from its last sweep and the
  * writes since; after a start it scans each shard once.
  */
 public final class Removal {

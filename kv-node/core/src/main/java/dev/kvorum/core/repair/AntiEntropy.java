@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps comparing the shards of one lane with their other replicas, and fetches what this node lacks. A round takes one
- * other node after the other: a {@link Descent} finds the slots that differ, and a {@link Fetch} gets their objects.
- * Nothing is sent unasked, so a node that is far behind catches up at its own pace.
+ * Keeps comparing one lane (group of shards) with its other replicas, and fetches what this node lacks. A round takes
+ * one other node after the other: a {@link Descent} finds the slots that differ, and a {@link Fetch} gets their
+ * objects. Nothing is sent unasked, so a node that is far behind catches up at its own pace.
  *
  * <p>After a failure the round goes on with the next node. The next round finds what is left.
  */

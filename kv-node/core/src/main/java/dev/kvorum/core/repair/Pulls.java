@@ -12,15 +12,16 @@ import dev.kvorum.core.shard.Surroundings;
 import java.util.TreeMap;
 
 /**
- * Decides which shards of this lane must be copied from other replicas, and reports those that have been:
+ * Decides which shards of this lane (group of shards) must be copied from other replicas, and reports those that have
+ * been:
  *
  * <ul>
  *   <li><b>Merge.</b> After the kernel restarted, writes that were not synced may be missing. The node copies all
  *       shards of which it is a complete replica, and votes in reads only after that.
  *   <li><b>Rebuild.</b> On a new volume everything is missing. The node copies the shards of which it is an incomplete
- *       replica. When it has one, it reports that, and the authority makes its replica complete. It begins a shard only
- *       when no replica works under an earlier epoch any more. Otherwise a write that was still being acknowledged by
- *       the lost volume could be missing in the copy.
+ *       replica. When it has one, it reports that, and the authority (the cluster's Raft group) makes its replica
+ *       complete. It begins a shard only when no replica works under an earlier epoch any more. Otherwise a write that
+ *       was still being acknowledged by the lost volume could be missing in the copy.
  * </ul>
  */
 public final class Pulls {
@@ -46,7 +47,10 @@ public final class Pulls {
         this.copies = new Copies(here, objects, this::onCopied);
     }
 
-    /** Starts, continues or stops copying. Called when the node's standing, the ring or the reachable nodes changed. */
+    /**
+     * Starts, continues or stops copying. Called when the node's standing (what it may do with its data), the ring or
+     * the reachable nodes changed.
+     */
     public void reconsider() {
         boolean mustMerge = here.standing() == Standing.MERGING && here.hasRing();
         merged &= mustMerge;

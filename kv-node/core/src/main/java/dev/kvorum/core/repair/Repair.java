@@ -18,7 +18,7 @@ import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.Replica;
 import dev.kvorum.core.shard.Surroundings;
 
-/** All repair work of one lane, under one throttle: copying whole shards, anti-entropy and checks. */
+/** All repair work of one lane (group of shards), under one throttle: copying whole shards, anti-entropy and checks. */
 public final class Repair implements Fetching {
 
     private static final int PROGRESS_EVERY_MS = 250;

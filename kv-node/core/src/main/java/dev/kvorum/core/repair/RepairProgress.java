@@ -2,7 +2,7 @@ package dev.kvorum.core.repair;
 
 import java.util.OptionalLong;
 
-/** How far the repair work of a lane has got, or that of several lanes together. */
+/** How far the repair work of a lane (group of shards) has got, or that of several lanes together. */
 public record RepairProgress(Copying copying, Comparing comparing) {
 
     public static final RepairProgress NONE = new RepairProgress(new Copying(0, 0, 0, 0, 0), new Comparing(0, 0, 0, 0));

@@ -62,7 +62,10 @@ final class Admission {
         return true;
     }
 
-    /** Lets a request wait while the home of its shard is changing. Nothing was done for the request yet. */
+    /**
+     * Lets a request wait while the home (write coordinator) of its shard is changing. Nothing was done for the request
+     * yet.
+     */
     void hold(Origin origin, ClientRequest request, long deadlineMs) {
         early.add(new Early(origin, request, deadlineMs));
     }

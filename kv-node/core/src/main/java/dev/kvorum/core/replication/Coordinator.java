@@ -25,8 +25,8 @@ import dev.kvorum.core.version.KvObject;
 import java.util.List;
 
 /**
- * Carries out the client requests of one lane. Passes each answer of a replica or the store, each timer and each change
- * of the ring to the read, write or forwarded request that it concerns.
+ * Carries out the client requests of one lane (group of shards). Passes each answer of a replica or the store, each
+ * timer and each change of the ring to the read, write or forwarded request that it concerns.
  */
 public final class Coordinator implements Settling.Requests {
 
@@ -69,7 +69,7 @@ public final class Coordinator implements Settling.Requests {
         requests.take(new Origin.Door(requestId), request);
     }
 
-    /** Tries again the requests that wait for a home or for more live replicas. */
+    /** Tries again the requests that wait for a home (write coordinator) or for more live replicas. */
     public void retryWaiting() {
         requests.retryWaiting();
     }

@@ -29,7 +29,9 @@ final class ForwardOperation extends ClientOperation {
      */
     final List<NodeId> refusers = new ArrayList<>(0);
 
-    /** When to tell the client that the outcome of its write is unknown, because the link to the target closed. */
+    /**
+     * When to tell the client that the outcome of its write is unknown, because the connection to the target closed.
+     */
     long givenUpAtMs = NEVER;
 
     final int redirections;

@@ -128,8 +128,9 @@ final class Forwards {
     }
 
     /**
-     * A write is given up early only if the link has closed. A home that is merely silent may still apply it until its
-     * deadline. If the client were told sooner, that could happen after the client's next write, and replace it.
+     * A write is given up early only if the link (connection between nodes) has closed. A home that is merely silent
+     * may still apply it until its deadline. If the client were told sooner, that could happen after the client's next
+     * write, and replace it.
      */
     void onViewChanged(ForwardOperation forward) {
         if (forward.isRead() && !here.view().isLive(forward.target)) {

@@ -180,8 +180,8 @@ final class Gathers {
     }
 
     /**
-     * Whether some replica cannot be read yet only because it has not accepted this node as the home. The hedge timer
-     * checks again.
+     * Whether some replica cannot be read yet only because it has not accepted this node as the home (write
+     * coordinator). The hedge timer checks again.
      */
     private boolean awaitsBackers(Gather gather) {
         return voters(gather.shard).stream().anyMatch(replica -> mayAsk(gather, replica));

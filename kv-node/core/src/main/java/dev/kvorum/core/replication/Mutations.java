@@ -136,8 +136,8 @@ final class Mutations {
     }
 
     /**
-     * A new dot for this write. A forged context may claim dots that this actor has not issued yet; the write then uses
-     * a new actor.
+     * A new dot (write id) for this write. A forged context may claim dots that this actor (writer id) has not issued
+     * yet; the write then uses a new actor.
      */
     private Dot nextDot(WriteOperation write) {
         Version context = write.request.context() == null ? Version.EMPTY : write.request.context();
@@ -172,7 +172,10 @@ final class Mutations {
         };
     }
 
-    /** @param context the version whose values are replaced; null to replace everything that this home has seen */
+    /**
+     * @param context the version whose values are replaced; null to replace everything that this home (write
+     *     coordinator) has seen
+     */
     private Result written(WriteOperation write, Sibling fresh, @Nullable Version context) {
         Version replaced = context != null && here.table().keepsLastWrite(write.key())
                 ? context.merge(write.base.version())

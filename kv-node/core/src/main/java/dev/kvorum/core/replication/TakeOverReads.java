@@ -3,7 +3,7 @@ package dev.kvorum.core.replication;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.shard.Surroundings;
 
-/** Decides how many other replicas a home must read before it overwrites a key. */
+/** Decides how many other replicas a home (write coordinator) must read before it overwrites a key. */
 final class TakeOverReads {
 
     private final Surroundings here;

@@ -50,7 +50,10 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     ClientReply.@Nullable Written reply;
     long takeOver;
 
-    /** A timestamp from before the home asked other replicas for the key; 0 if it knows the key without asking. */
+    /**
+     * A timestamp from before the home (write coordinator) asked other replicas for the key; 0 if it knows the key
+     * without asking.
+     */
     long askedHlc;
 
     /** The claim under which this node accepted the write as the home. */

@@ -24,13 +24,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coordinates client writes. Waits for the key's turn, reads other replicas first if another home may have written,
- * applies the write, sends the result to all replicas, and answers once W of them hold it. Writes that wait for the
- * same key are applied as a group, but each gets its own answer.
+ * Coordinates client writes. Waits for the key's turn, reads other replicas first if another home (write coordinator)
+ * may have written, and applies the write. Then it sends the result to all replicas, and answers once W of them hold
+ * it. Writes that wait for the same key are applied as a group, but each gets its own answer.
  */
 final class Writes {
 
-    /** The most writes of one key that are applied in one step. The lane does nothing else meanwhile. */
+    /**
+     * The most writes of one key that are applied in one step. The lane (group of shards) does nothing else meanwhile.
+     */
     private static final int GROUP_MOST = 256;
 
     private final Surroundings here;

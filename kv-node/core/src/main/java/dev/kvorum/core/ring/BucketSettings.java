@@ -33,8 +33,8 @@ public record BucketSettings(String name, Mode mode, Conflict conflict, Level re
         /** All concurrent values are kept and returned until a write replaces them. */
         SIBLINGS,
         /**
-         * Clients see only the value with the highest (timestamp, dot), and the next write replaces all. Needs 2W &gt;
-         * N, so that each write gets a later timestamp than the acknowledged ones before it.
+         * Clients see only the value with the highest (timestamp, write id), and the next write replaces all. Needs 2W
+         * &gt; N, so that each write gets a later timestamp than the acknowledged ones before it.
          */
         LWW;
 

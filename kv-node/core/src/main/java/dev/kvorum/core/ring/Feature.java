@@ -3,8 +3,8 @@ package dev.kvorum.core.ring;
 import java.util.EnumSet;
 
 /**
- * Data protocols that older builds do not know. Such a build would close its link at the first message of one, so each
- * begins with a feature level of the cluster.
+ * Data protocols that older builds do not know. Such a build would close its connection at the first message of one, so
+ * each begins with a feature level of the cluster.
  */
 public enum Feature {
     /** Replicas compare hash trees, and send only objects that differ. */

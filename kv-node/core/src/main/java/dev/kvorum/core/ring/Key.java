@@ -27,7 +27,7 @@ public final class Key {
     private final int hash;
 
     /**
-     * @param bucket the bucket's number, which is its place in the authority's list of buckets
+     * @param bucket the bucket's number, which is its place in the cluster's list of buckets
      * @param bytes 1..{@link #MAX_BYTES} bytes; requests with another length are refused earlier, with an error for the
      *     client
      */

@@ -14,9 +14,9 @@ import java.util.Map;
  *
  * <p>Every shard gets N distinct nodes, in distinct zones where there are at least N. Every node gets its share by
  * weight, rounded down or up ({@link Apportionment}). No other table with these properties moves fewer replicas
- * ({@link PlacementFlow}). Then each replica set is ordered so that every node is the home of its share of shards,
- * again rounded down or up, with as few changes of homes as possible. The same input gives the same plan in every
- * process, in whatever order the nodes are named.
+ * ({@link PlacementFlow}). Then each replica set is ordered so that every node is the home (write coordinator) of its
+ * share of shards, again rounded down or up. As few homes as possible change. The same input gives the same plan in
+ * every process, in whatever order the nodes are named.
  */
 public final class Placement {
 

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The table of replicas that {@link Placement} decided on, with proof that no other table needs fewer moves.
  *
- * @param table for each shard its replicas, the preferred home first
+ * @param table for each shard its replicas, the preferred home (write coordinator) first
  * @param moves how many (shard, node) pairs of the table were not there before
  * @param lowerBound no table that keeps the same rules has fewer moves. Computed from the dual of the flow problem, not
  *     from the table

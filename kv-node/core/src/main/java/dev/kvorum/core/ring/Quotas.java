@@ -3,9 +3,10 @@ package dev.kvorum.core.ring;
 import java.util.Arrays;
 
 /**
- * How many replicas (or homes) each node must hold. Each node has a floor, its exact share rounded down. Some nodes
- * must hold one more, so that all replicas are given out. Nodes with an equal claim to one more form a pool, which says
- * how many of them get it; the flow then picks those for which this causes the least movement.
+ * How many replicas (or homes, the replicas that coordinate writes) each node must hold. Each node has a floor, its
+ * exact share rounded down. Some nodes must hold one more, so that all replicas are given out. Nodes with an equal
+ * claim to one more form a pool, which says how many of them get it. The flow then picks those for which this causes
+ * the least movement.
  */
 final class Quotas {
 

@@ -6,8 +6,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * A shard's entry in the ring, with what the authority knows about its replicas. Answers the question which replicas
- * are enough: to read, to write, or to take over as the home.
+ * A shard's entry in the ring, with what the authority (the cluster's Raft group) knows about its replicas. Answers the
+ * question which replicas are enough: to read, to write, or to take over as the home (write coordinator).
  *
  * <p>N is the number of replicas. W is the write level of the bucket in question, as a number of replicas.
  *

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's promise to accept only one node at a time as the home of a shard, which is called backing it. The replica
- * backs the node that it considers the home itself.
+ * A replica's promise to accept only one node at a time as the home (write coordinator) of a shard, which is called
+ * backing it. The replica backs the node that it considers the home itself.
  *
  * <p>While a home that this node backs can be reached, no other one is backed, until the first says that it has
  * stopped. If it has been silent, or another node has been the home in this node's view for
@@ -68,8 +68,8 @@ final class Backing {
     }
 
     /**
-     * Called when the link to a node was closed or is a new one. Acknowledgements that this node sent before do not
-     * reach it any more, and the node does not count later ones until it is backed anew.
+     * Called when the link (connection) to a node was closed or is a new one. Acknowledgements that this node sent
+     * before do not reach it any more, and the node does not count later ones until it is backed anew.
      */
     void onLinkChanged(NodeId node) {
         backed.entrySet().removeIf(entry -> {

@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt of this node to be the home of a shard. It begins when the node asks the replicas to back it, and ends
- * when another node is the home, or when this one has to ask anew.
+ * One attempt of this node to be the home (write coordinator) of a shard. It begins when the node asks the replicas to
+ * back it, and ends when another node is the home, or when this one has to ask anew.
  */
 public final class Claim {
 
@@ -81,7 +81,10 @@ public final class Claim {
         }
     }
 
-    /** Called when the link to this node is a new one. It may be a new process, which does not know whom it backed. */
+    /**
+     * Called when the connection to this node is a new one. It may be a new process, which does not know whom it
+     * backed.
+     */
     void forget(NodeId node) {
         lose(node);
         askedMs.remove(node);

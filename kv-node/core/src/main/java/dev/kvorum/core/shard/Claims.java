@@ -11,12 +11,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sure that a shard has one home at a time. Otherwise two nodes could give the same number to two {@code INCR}.
+ * Makes sure that a shard has one home (write coordinator) at a time. Otherwise two nodes could give the same number to
+ * two {@code INCR}.
  *
- * <p>Each node works out the home from its own view, and views differ for a moment, or for as long as a link is broken.
- * So a node that finds itself the home first asks the other replicas to back it, and begins when it and its backers are
- * a majority of the replica set. A replica backs one home at a time ({@link Backing}). Until then client writes wait in
- * {@code Admission}, or go to the home of which another replica tells.
+ * <p>Each node works out the home from its own view, and views differ for a moment, or for as long as a link
+ * (connection between nodes) is broken. So a node that finds itself the home first asks the other replicas to back it,
+ * and begins when it and its backers are a majority of the replica set. A replica backs one home at a time
+ * ({@link Backing}). Until then client writes wait in {@code Admission}, or go to the home of which another replica
+ * tells.
  *
  * <p>A home that loses its majority stops, and asks again. If the result of a write depends on the value that it
  * replaces, the home counts only acknowledgements of its backers. Any other replica may already back the next home.

@@ -7,11 +7,11 @@ import java.util.TreeMap;
  * The cluster's clock as this node sees it. The node compares its own wall clock with those that other nodes report,
  * and follows the one that is furthest ahead.
  *
- * <p>Clients that use no contexts are shown the write with the latest timestamp. Suppose each home used only its own
- * clock. One home dies and leaves a write on its disk. The next home, whose clock is behind, acknowledges a newer
- * write. When the first node returns, clients would be shown its older write. A value could also expire at once on a
- * node whose clock is ahead. So all nodes follow the same clock, and keep following the last report of a node that is
- * gone.
+ * <p>Clients that use no contexts are shown the write with the latest timestamp. Suppose each home (write coordinator)
+ * used only its own clock. One home dies and leaves a write on its disk. The next home, whose clock is behind,
+ * acknowledges a newer write. When the first node returns, clients would be shown its older write. A value could also
+ * expire at once on a node whose clock is ahead. So all nodes follow the same clock, and keep following the last report
+ * of a node that is gone.
  */
 public final class Clocks {
 

@@ -6,8 +6,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The home of each shard of one lane, as this node sees it: the replica that coordinates the shard's writes. Also keeps
- * track of the periods in which this node itself acts as a home.
+ * The home of each shard of one lane (group of shards), as this node sees it: the replica that coordinates the shard's
+ * writes. Also keeps track of the periods in which this node itself acts as a home.
  */
 public final class Homes {
 

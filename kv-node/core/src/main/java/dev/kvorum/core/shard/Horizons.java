@@ -9,10 +9,10 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.Arrays;
 
 /**
- * For each shard, the time before which deleted and expired keys may have been removed. Without its tombstone, a
- * replica cannot tell a deleted value from one that it has missed. So it refuses an unknown value from before the
- * horizon, unless it has just asked another replica for it. A horizon only rises, and is on the disk before anything is
- * removed.
+ * Keeps each shard's horizon: the time before which deleted and expired keys may have been removed. Without its
+ * tombstone, a replica cannot tell a deleted value from one that it has missed. So it refuses an unknown value from
+ * before the horizon, unless it has just asked another replica for it. A horizon only rises, and is on the disk before
+ * anything is removed.
  */
 public final class Horizons {
     private long[] horizonsMs = new long[0];

@@ -8,10 +8,10 @@ import java.util.TreeSet;
 /**
  * The other nodes that this node currently considers reachable. A node is not live if membership suspects it, if its
  * link is closed, if it has been silent for 500 ms, or if it says that it cannot serve. Used to choose coordinators,
- * never to decide which nodes own a shard.
+ * never to decide which nodes own a shard. A link is the connection between two nodes.
  *
  * @param live nodes that can take writes and coordinate
- * @param steady live nodes that have warmed up; they are preferred as homes
+ * @param steady live nodes that have warmed up; they are preferred as homes (write coordinators)
  * @param voting live nodes whose answers count as read votes
  * @param open nodes behind an open link, including silent ones. They are asked when the live ones do not suffice,
  *     because a node that is merely slow usually still answers before the deadline

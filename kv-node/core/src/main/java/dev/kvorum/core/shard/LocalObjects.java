@@ -18,12 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The current objects of this lane's shards on this node. Looks first at objects that are still on their way to the
- * disk (the pending map), then at the store, which is the database on the disk.
+ * disk (the pending map), then at the store, which is the database on the disk. A lane is a group of shards that one
+ * thread serves.
  *
  * <p>Modifications of a key run one at a time, in the order in which they arrive. While two objects of a key are on
- * their way to the disk, the next client write also waits until one of them has arrived or is
- * {@linkplain #release released}. Writes that come meanwhile can then be applied together and stored once. A read that
- * finds a pending object waits until it is durable; otherwise a client could see a value that a crash then takes back.
+ * their way to the disk, the next client write also waits until one of them has arrived or is {@linkplain #release
+ * released}. Writes that come meanwhile can then be applied together and stored once. A read that finds a pending
+ * object waits until it is durable; otherwise a client could see a value that a crash then takes back.
  */
 public final class LocalObjects {
 

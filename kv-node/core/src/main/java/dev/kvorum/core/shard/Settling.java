@@ -10,7 +10,8 @@ import java.util.List;
  * Finds out when all work that began before a ring change has ended, so that this node can report it to the authority
  * ({@link ReplicationEffect.Settled}). Each piece of work gets a higher id than the one before, so what began before
  * the change has a smaller id. A merge that is queued for a key has no id yet: a {@link Milestone} goes to the end of
- * that queue, and the merge is done when the milestone is reached.
+ * that queue, and the merge is done when the milestone is reached. The authority is the Raft group that decides nodes,
+ * shards and buckets.
  *
  * <p>First waits for all requests, look-ups and scans that could still submit a store, then for the stores submitted by
  * then. Changes are reported in order, even when several overlap.

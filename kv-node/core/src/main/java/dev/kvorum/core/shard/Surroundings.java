@@ -26,8 +26,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all parts of one replication machine share: the step in progress, the ring, the live view, the node's standing,
- * and the sources of dots, timestamps and ids.
+ * What all parts of one replication machine share: the step in progress, the ring, the live view, and what the node may
+ * do with its data. It also issues timestamps, request ids and dots (the ids of writes).
  */
 public final class Surroundings implements ShardOutlook {
 
@@ -81,8 +81,9 @@ public final class Surroundings implements ShardOutlook {
     }
 
     /**
-     * Called when this node paused or was suspected, so that another node may have acted as the home. This node takes
-     * over again wherever it is the home, and has to warm up first, because whatever caused the pause may happen again.
+     * Called when this node paused or was suspected, so that another node may have acted as the home (write
+     * coordinator). This node takes over again wherever it is the home, and has to warm up first, because whatever
+     * caused the pause may happen again.
      */
     public void fall() {
         homes.takeOverAllAgain();
@@ -155,8 +156,9 @@ public final class Surroundings implements ShardOutlook {
     }
 
     /**
-     * Switches to a new actor id. After a failed write to the disk, later dots of the old actor would claim that this
-     * node holds the lost write. After a forged context, they may already be claimed although they were never issued.
+     * Switches to a new actor id, under which this node numbers its writes. After a failed write to the disk, later
+     * dots of the old actor would claim that this node holds the lost write. After a forged context, they may already
+     * be claimed although they were never issued.
      */
     public void renewActor() {
         actor = random.nextLong();
@@ -176,7 +178,7 @@ public final class Surroundings implements ShardOutlook {
     /**
      * Ids start at a random number, so that an answer to an earlier process of this node is not mistaken for one to
      * this process. Each id encodes its lane ({@link Lane#of}), so that answers from the store and from other nodes
-     * reach the right machine.
+     * reach the right machine. A lane is a group of shards that one thread serves.
      */
     public long nextId() {
         lastId = lane.next(lastId);

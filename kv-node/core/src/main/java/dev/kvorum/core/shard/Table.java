@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.SortedSet;
 
 /**
- * The ring, its rows and the buckets, prepared for look-ups by shard and key: whether this node may coordinate, and how
- * many replicas must be read. Built anew whenever one of them changes.
+ * Prepares the ring, the state of each shard's replicas (its row) and the buckets for look-ups by shard and key. They
+ * tell whether this node may coordinate, and how many replicas must be read. Built anew whenever one of them changes.
  */
 public final class Table {
 
@@ -110,7 +110,10 @@ public final class Table {
         return knowsBucket(key) && buckets.get(key.bucket()).conflict() == BucketSettings.Conflict.LWW;
     }
 
-    /** How many complete replicas a new home must read, itself included, to see all acknowledged writes of the key. */
+    /**
+     * How many complete replicas a new home (write coordinator) must read, itself included, to see all acknowledged
+     * writes of the key.
+     */
     public int takeOverReads(Key key, int shard) {
         return row(shard)
                 .toSeeAll(knowsBucket(key) ? buckets.get(key.bucket()).write().of(ring.factor()) : 1);

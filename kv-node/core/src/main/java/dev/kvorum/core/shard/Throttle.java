@@ -1,9 +1,9 @@
 package dev.kvorum.core.shard;
 
 /**
- * Paces the repair work of one lane. The lane keeps to its share of the node's limit in bytes per second. While it
- * serves clients, it also rests after each page for longer than the page took. A page takes longer when a disk, a
- * processor or the network is busy, so repair slows down whichever of them is the bottleneck.
+ * Paces the repair work of one lane (group of shards). The lane keeps to its share of the node's limit in bytes per
+ * second. While it serves clients, it also rests after each page for longer than the page took. A page takes longer
+ * when a disk, a processor or the network is busy, so repair slows down whichever of them is the bottleneck.
  */
 public final class Throttle {
 

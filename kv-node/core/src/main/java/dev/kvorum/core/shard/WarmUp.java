@@ -1,8 +1,8 @@
 package dev.kvorum.core.shard;
 
 /**
- * Decides whether this node runs steadily enough to be a home, by the time between the steps of its machine. The shell
- * sends at least a tick every 10 ms.
+ * Decides whether this node runs steadily enough to be a home (write coordinator), by the time between the steps of its
+ * machine. The shell (the server or the simulator) sends at least a tick every 10 ms.
  *
  * <p>A process that has just started still compiles its code and fills its caches, and on a busy computer it can pause
  * for longer than other nodes wait. As a home it would let one write after the other end as {@code unknown}, and a

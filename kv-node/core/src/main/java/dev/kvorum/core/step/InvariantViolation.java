@@ -1,8 +1,8 @@
 package dev.kvorum.core.step;
 
 /**
- * Thrown when a protocol machine finds a state that its protocol rules out, which means a bug. The shell stops the
- * machine and keeps the evidence.
+ * Thrown when a protocol machine finds a state that its protocol rules out, which means a bug. The shell (the server or
+ * the simulator) stops the machine and keeps the evidence.
  */
 public final class InvariantViolation extends RuntimeException {
 

@@ -12,8 +12,9 @@ import java.util.function.Consumer;
 public interface Machine<I, E> {
 
     /**
-     * Handles one input, and emits what the shell must do, in order. Never blocks, and never throws for anything that
-     * input from outside can cause; an {@link InvariantViolation} is a bug in the machine.
+     * Handles one input, and emits what the shell (the server or the simulator) must do, in order. Never blocks, and
+     * never throws for anything that input from outside can cause; an {@link InvariantViolation} is a bug in the
+     * machine.
      *
      * @param nowMs the shell's monotonic clock, in milliseconds; never smaller than in the step before
      * @param input what happened

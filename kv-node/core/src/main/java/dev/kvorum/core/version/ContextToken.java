@@ -14,7 +14,7 @@ import java.util.zip.CRC32C;
  * CRC32C of all before (4 bytes). A token is valid for one key only, because actors number their writes to all keys in
  * one sequence. Used with another key it would cover, and so delete, values that its client has never seen.
  *
- * @param version the dots that the client has seen
+ * @param version the dots (write ids) that the client has seen
  * @param hlc the highest timestamp that the client has seen, see {@link Hlc}; 0 for none
  */
 public record ContextToken(Version version, long hlc) {

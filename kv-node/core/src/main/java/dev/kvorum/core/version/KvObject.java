@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * All that a replica stores for one key: its siblings, sorted by dot, and a version that covers every write that they
  * take into account, including writes that were replaced. Replicas exchange whole objects. {@link #merge} combines two
- * of them, with the same result in any order and however often.
+ * of them, with the same result in any order and however often. A dot is the id of one write.
  *
  * <p>Immutable and safe to share between threads. Operations return {@code this} when nothing changes.
  */
@@ -102,9 +102,10 @@ public final class KvObject {
     }
 
     /**
-     * Whether the actor can use this dot for its next write to the key. It cannot if the object or the context covers
-     * the same or a higher dot of the actor: then some client has sent a forged context that covers writes not made
-     * yet. Replicas would take the new write for one that was replaced long ago, so another actor must make it.
+     * Whether the actor (writer id) can use this dot for its next write to the key. It cannot if the object or the
+     * context covers the same or a higher dot of the actor. Then some client has sent a forged context that covers
+     * writes not made yet. Replicas would take the new write for one that was replaced long ago, so another actor must
+     * make it.
      */
     public boolean canIssue(Dot dot, Version context) {
         return version.highest(dot.actor()) < dot.sequence() && context.highest(dot.actor()) < dot.sequence();

@@ -8,7 +8,7 @@ import java.util.zip.CRC32C;
 
 /**
  * The binary form of an object: form (1 byte), version, number of siblings, each sibling, CRC32C of all before (4
- * bytes).
+ * bytes). An actor is the id under which a process numbers its writes.
  *
  * <p>A sibling: actor (8 bytes), sequence, kind (1 byte), content type, expiry, timestamp (8 bytes), request id, value.
  * A common content type is written as its index in {@link #USUAL_TYPES}, any other as 0 and its text. Numbers for which

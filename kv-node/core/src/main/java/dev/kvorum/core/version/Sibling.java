@@ -42,7 +42,9 @@ public record Sibling(
         return kind != Kind.TOMBSTONE && (expiresAtMs == 0 || nowHlcMs < expiresAtMs);
     }
 
-    /** Whether this value is later than the other one by (timestamp, dot), which is how last-write-wins decides. */
+    /**
+     * Whether this value is later than the other one by (timestamp, write id), which is how last-write-wins decides.
+     */
     public boolean isNewerThan(Sibling other) {
         return hlc != other.hlc ? hlc > other.hlc : dot.compareTo(other.dot) > 0;
     }

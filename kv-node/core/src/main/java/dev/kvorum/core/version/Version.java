@@ -10,11 +10,11 @@ import java.util.Arrays;
  * takes into account, also those replaced since. The context of a client covers the writes that the client has seen.
  *
  * <p>The set is kept as a version vector and single dots beyond it. A vector entry {@code actor → n} covers all writes
- * of that actor to this key up to n. A single dot that the vector covers, or that follows it without a gap, always
- * becomes part of the vector. So two versions are equal exactly if they cover the same dots, and {@link #merge} is set
- * union.
+ * of that actor (writer id) to this key up to n. A single dot that the vector covers, or that follows it without a gap,
+ * always becomes part of the vector. So two versions are equal exactly if they cover the same dots, and {@link #merge}
+ * is set union.
  *
- * <p>A single dot must never be widened to the dots before it. Sequences are counted per actor, not per key, so an
+ * <p>A single dot must never be widened to the dots before it. Sequences are counted per actor, not per key. So an
  * earlier dot may name another value of this key, which the client never saw and its next write would then delete. Only
  * {@link #advance} covers earlier dots.
  *

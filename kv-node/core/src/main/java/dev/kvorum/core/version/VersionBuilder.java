@@ -3,8 +3,8 @@ package dev.kvorum.core.version;
 import java.util.Arrays;
 
 /**
- * Builds a {@link Version} in its only valid form. Actors are added in unsigned order, the sequences of each actor in
- * ascending order. Sequences that follow the vector entry without a gap become part of it.
+ * Builds a {@link Version} in its only valid form. Actors (writer ids) are added in unsigned order, the sequences of
+ * each actor in ascending order. Sequences that follow the vector entry without a gap become part of it.
  */
 final class VersionBuilder {
 
@@ -20,7 +20,7 @@ final class VersionBuilder {
         dots = dotsCapacity == 0 ? Version.EMPTY.dots : new long[dotsCapacity];
     }
 
-    /** Starts the next actor. All its dots up to {@code upTo} are covered; 0 for none. */
+    /** Starts the next actor. All its dots (write ids) up to {@code upTo} are covered; 0 for none. */
     void begin(long nextActor, long upTo) {
         actor = nextActor;
         claimed = upTo;

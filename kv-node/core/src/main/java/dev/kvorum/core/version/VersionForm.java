@@ -6,7 +6,8 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.Arrays;
 
 /**
- * How {@link Version}s are kept in arrays of sorted pairs, and how they are written as bytes.
+ * How {@link Version}s are kept in arrays of sorted pairs, and how they are written as bytes. A dot is the id of one
+ * write. An actor is the id under which a process numbers its writes.
  *
  * <p>On the wire: the number of actors, then for each actor, in unsigned order, its 8 bytes, its vector entry (0 when
  * it has none), the number of its single dots, and each of these as the difference to the sequence before it. All

@@ -6,8 +6,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Shortens a context that has grown too long, by leaving out dots. That never loses a value: at worst the next write
- * keeps a sibling that it could have replaced.
+ * Shortens a context that has grown too long, by leaving out dots (write ids). That never loses a value: at worst the
+ * next write keeps a sibling that it could have replaced.
  */
 final class VersionTrim {
 
@@ -15,8 +15,8 @@ final class VersionTrim {
 
     /**
      * The version without {@code count} of its entries. Single dots go first, beginning with those that are followed by
-     * the most newer dots of the same actor; so the newest dot of each actor, such as the client's last write, stays
-     * longest. Vector entries go next, those with the lowest sequences first.
+     * the most newer dots of the same actor (writer id). So the newest dot of each actor, such as the client's last
+     * write, stays longest. Vector entries go next, those with the lowest sequences first.
      */
     static Version withoutOldest(Version version, int count) {
         int droppedDots = Math.min(count, version.dotCount());

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Simulates the authority on several nodes, one run per seed; {@code -Dauthority.seed=S} replays one. */
+/**
+ * Simulates the authority (the cluster's Raft group) on several nodes, one run per seed; {@code -Dauthority.seed=S}
+ * replays one.
+ */
 class AuthoritySimTest {
 
     private static final long FIRST = Long.getLong("authority.seed", 0);

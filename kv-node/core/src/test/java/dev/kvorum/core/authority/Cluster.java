@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Applies a test's commands to the authority's state, without Raft. Nodes are named by small numbers. */
+/**
+ * Applies a test's commands to the authority's state, without Raft. Nodes are named by small numbers. The authority is
+ * the Raft group that decides nodes, shards and buckets.
+ */
 final class Cluster {
 
     static final String ID = "c-1";

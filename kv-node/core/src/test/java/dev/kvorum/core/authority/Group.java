@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the authority's state machines on a fault-free log, under crashes, wiped and old volumes, lost messages and
- * changing leaders. This tests the machines apart from Raft.
+ * changing leaders. This tests the machines apart from Raft. The authority is the Raft group that decides nodes, shards
+ * and buckets.
  */
 final class Group {
 

@@ -23,7 +23,8 @@ import java.util.TreeSet;
 
 /**
  * Checks the authority's invariants. It sees every log entry with the state before and after, and throws at the first
- * violation. It keeps its own records, so that a wrong state cannot hide a bug.
+ * violation. It keeps its own records, so that a wrong state cannot hide a bug. The authority is the Raft group that
+ * decides nodes, shards and buckets.
  */
 final class LawBook {
 
@@ -194,7 +195,7 @@ final class LawBook {
         }
     }
 
-    // ---- barriers
+    // ---- barriers: a changed shard waits until its replicas have finished their work under the old epoch
 
     private static void checkBarriers(AuthorityState before, Submission entry, AuthorityState after) {
         for (ShardState was : before.shards()) {

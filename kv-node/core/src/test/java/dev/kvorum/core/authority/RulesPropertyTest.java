@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Checks the authority's invariants on random logs; {@code -Dauthority.seed=S} replays one. */
+/**
+ * Checks the authority's invariants on random logs; {@code -Dauthority.seed=S} replays one. The authority is the Raft
+ * group that decides nodes, shards and buckets.
+ */
 class RulesPropertyTest {
 
     private static final long FIRST = Long.getLong("authority.seed", 0);

@@ -135,7 +135,7 @@ class RulesTest {
         assertThat(cluster.refusal(new Register(start(9, 107, 3)))).isEqualTo(RefusalCode.VOLUME_TAKEN);
     }
 
-    // ---- new volumes and barriers
+    // ---- new volumes, and the wait for all replicas to confirm a change (barrier)
 
     @Test
     void aDamagedVolumeIsReplacedByTheProofOfItsOwnCounter() {

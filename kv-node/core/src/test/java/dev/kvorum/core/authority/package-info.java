@@ -1,4 +1,7 @@
-/** Tests of the authority: single rules, laws over random logs, and whole groups on a log that cannot fail. */
+/**
+ * Tests of the authority (the cluster's Raft group): single rules, laws over random logs, and whole groups on a log
+ * that cannot fail.
+ */
 @NullMarked
 package dev.kvorum.core.authority;
 

@@ -10,7 +10,10 @@ import dev.kvorum.core.ring.BucketSettings;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Tests Raft and the authority together on several nodes, on virtual time and a reliable network. */
+/**
+ * Tests Raft and the authority (the replicated state machine on top of it) together on several nodes, on virtual time
+ * and a reliable network.
+ */
 class AuthorityGroupTest {
 
     @Test

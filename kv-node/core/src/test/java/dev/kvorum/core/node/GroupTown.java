@@ -44,7 +44,10 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Simulated nodes that run the authority. Messages and disk writes complete after one millisecond. */
+/**
+ * Simulated nodes that run the authority (the cluster's Raft group). Messages and disk writes complete after one
+ * millisecond.
+ */
 final class GroupTown {
 
     private static final int MOST_MS = 120_000;
@@ -150,8 +153,8 @@ final class GroupTown {
     }
 
     /**
-     * Whether all nodes are registered and have the leader's state, all barriers have passed, and the chosen nodes
-     * vote.
+     * Whether all nodes are registered and have the leader's state, all replicas have confirmed each change of their
+     * shards, and the chosen nodes vote.
      */
     boolean isAtRest() {
         if (leader() < 0) {

@@ -25,7 +25,7 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Version;
 import org.junit.jupiter.api.Test;
 
-/** Tests how the role of a shard's home passes between nodes; node 0 is the machine under test. */
+/** Tests how the role of a shard's home (write coordinator) passes between nodes; node 0 is the machine under test. */
 class ClaimsTest {
 
     private final OneOfThree node = new OneOfThree();

@@ -85,7 +85,7 @@ class ForwardsTest {
         assertThat(home.replyTo(write)).isInstanceOf(ClientReply.Failed.class);
     }
 
-    /** Node 0 warms up, so node 1 is the home. */
+    /** Node 0 warms up, so node 1 is the home (write coordinator). */
     private long forwardedWrite() {
         home = OneOfThree.justStarted();
         home.peers = Pace.STEADY;

@@ -36,7 +36,10 @@ class GroupsTest {
 
     private final OneOfThree home = new OneOfThree();
 
-    /** The home has read the key from the other replicas, and two stores of it are under way: the next writes wait. */
+    /**
+     * The home (write coordinator) has read the key from the other replicas, and two stores of it are under way: the
+     * next writes wait.
+     */
     @BeforeEach
     void keepStoresWaiting() {
         home.settle();

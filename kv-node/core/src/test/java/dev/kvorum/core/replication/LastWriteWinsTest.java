@@ -34,7 +34,10 @@ class LastWriteWinsTest {
         assertThat(home.stored().siblingCount()).isEqualTo(2);
     }
 
-    /** Without the read, the new home could miss a value with a later timestamp, which would win over its write. */
+    /**
+     * Without the read, the new home (write coordinator) could miss a value with a later timestamp, which would win
+     * over its write.
+     */
     @Test
     void aContextDoesNotSpareANewHomeTheRead() {
         keep(Conflict.LWW);

@@ -58,8 +58,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The machine of node 0, home of the only shard, with its disk. Nodes 1 and 2 hold the other replicas; they answer
- * probes and leave the rest to the test.
+ * The machine of node 0, home (write coordinator) of the only shard, with its disk. Nodes 1 and 2 hold the other
+ * replicas; they answer probes and leave the rest to the test.
  */
 final class OneOfThree {
 
@@ -111,7 +111,7 @@ final class OneOfThree {
         effects.clear();
     }
 
-    /** A node 0 that has just started, and has no links to its peers yet. */
+    /** A node 0 that has just started, and has no connections to its peers yet. */
     static OneOfThree justStarted() {
         OneOfThree fresh = new OneOfThree();
         fresh.machine = new Replication(id(0), ReplicationConfig.standard(), Lane.WHOLE, new SplittableRandom(8));
@@ -145,7 +145,7 @@ final class OneOfThree {
         return new NodeId(number, 0, number);
     }
 
-    // ---- the only row
+    // ---- the replicas of the only shard
 
     /** Gives the shard a new epoch, loss state and incomplete replicas. The peers use that epoch from now on. */
     void become(long at, Loss loss, Integer... incomplete) {

@@ -44,7 +44,7 @@ class ReplicationTest {
         return KvObject.ABSENT.overwriteAll(Sibling.tombstone(new Dot(actor, sequence), 5, new byte[0]));
     }
 
-    // ---- when a home reads before it overwrites
+    // ---- when a home (write coordinator) reads before it overwrites
 
     @Test
     void homeThatTookOverReadsAnotherReplicaBeforeItOverwrites() {
@@ -210,7 +210,7 @@ class ReplicationTest {
         assertThat(stampMs).isGreaterThanOrEqualTo(5_000 + 1_000 + Admission.PATIENCE_MS);
     }
 
-    // ---- before the node has links to its peers
+    // ---- before the node has connections to its peers
 
     @Test
     void requestOfTheFirstMomentsWaitsUntilEnoughReplicasAreMet() {

@@ -192,7 +192,7 @@ class RowsTest {
         assertThat(failure(put).outcome()).isEqualTo(Outcome.UNKNOWN);
     }
 
-    // ---- rows that change meanwhile
+    // ---- replicas that change during a request
 
     @Test
     void acknowledgementOfAFormerRowDoesNotCountUnderTheNextOne() {

@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Which of two homes' increments count as the newest when the homes meet again. */
+/**
+ * Tests whose increments count as the newest after two nodes have both acted as a shard's home, its write coordinator.
+ */
 class StampsTest {
     @Test
     void incrementsLeftOnAHomeWhoseClockIsAheadAreOlderThanThoseOfTheNextHome() {

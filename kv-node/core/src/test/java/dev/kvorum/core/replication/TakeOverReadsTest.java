@@ -25,7 +25,10 @@ class TakeOverReadsTest {
 
     private final OneOfThree home = new OneOfThree();
 
-    /** With W = 1 a home must read three replicas. Its own may lack writes, and there are only two others. */
+    /**
+     * With W = 1 a home (write coordinator) must read three replicas. Its own may lack writes, and there are only two
+     * others.
+     */
     @Test
     void homeThatStillMergesReadsBothOthersWhereOneReplicaMayHoldAWrite() {
         home.buckets = List.of(OneOfThree.bucket("default", 1));

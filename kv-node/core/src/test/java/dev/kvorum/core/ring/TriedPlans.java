@@ -47,7 +47,10 @@ final class TriedPlans {
                 .orElseThrow();
     }
 
-    /** The fewest homes that change among all ways to give every node the N-th part of what it holds, rounded. */
+    /**
+     * The fewest homes (write coordinators) that change among all ways to give every node the N-th part of what it
+     * holds, rounded.
+     */
     int fewestHomeMoves(List<List<NodeId>> table) {
         Map<List<Integer>, Integer> outcomes = new HashMap<>();
         outcomes.put(loads(new int[nodes.size()]), 0);

@@ -89,7 +89,10 @@ final class BrokenRules {
         return new KvObject(object.siblings().toArray(new Sibling[0]), version);
     }
 
-    /** Turns a version into a plain vector: each single dot then also covers all earlier writes of its actor. */
+    /**
+     * Turns a version into a plain vector: each single dot (write id) then also covers all earlier writes of its actor
+     * (writer id).
+     */
     static Version flat(Version version) {
         Version flat = version;
         for (int i = 0; i < version.dots.length; i += 2) {

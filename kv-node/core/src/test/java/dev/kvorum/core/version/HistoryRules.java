@@ -5,12 +5,21 @@ import java.util.List;
 /** The decisions of a replica in a {@link History}. This class decides as the product does; subclasses plant bugs. */
 class HistoryRules {
 
-    /** Which dots a replica issues after a crash. */
+    /**
+     * How a replica numbers its writes after a crash. Each write is named by the writer's id (its actor) and a sequence
+     * number.
+     */
     enum Restart {
         NEW_ACTOR,
-        /** Goes on after the highest sequence that reached its disk. */
+        /**
+         * The replica keeps its id, and continues after the highest number on its disk. So it may reuse the number of a
+         * lost write.
+         */
         ACTOR_AS_ON_DISK,
-        /** Goes on above everything it ever issued, as with a persisted upper bound. */
+        /**
+         * The replica keeps its id, and continues above every number that it ever used, as if it had stored an upper
+         * bound.
+         */
         ACTOR_ABOVE_A_CEILING
     }
 

@@ -4,8 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 
 /**
- * Values out of a small universe, so that random ones meet often: 3 actors × 8 sequences, a set of dots being a mask of
- * 24 bits. The masks are the model that versions and objects are judged by.
+ * Values out of a small universe, so that random ones meet often: 3 actors × 8 sequences, a set of dots (write ids)
+ * being a mask of 24 bits. The masks are the model that versions and objects are judged by. An actor is the id under
+ * which a process numbers its writes.
  */
 final class Samples {
 

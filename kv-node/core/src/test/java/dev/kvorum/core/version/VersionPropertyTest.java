@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Versions are sets of dots: each law is judged by plain set algebra on masks. */
+/** Versions are sets of dots (write ids): each law is judged by plain set algebra on masks. */
 class VersionPropertyTest {
 
     private static final long SEED = Long.getLong("kvorum.seed", 42);

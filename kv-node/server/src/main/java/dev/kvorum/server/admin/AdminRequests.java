@@ -23,7 +23,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Routes the requests of the admin door by their path. */
+/** Routes the requests of the admin API by their path. */
 final class AdminRequests {
 
     private static final String NOTHING_THERE =

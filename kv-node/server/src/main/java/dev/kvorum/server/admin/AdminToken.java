@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bearer token of the admin door, read from a file that may be replaced at any time. Digests are compared in
+ * The bearer token of the admin API, read from a file that may be replaced at any time. Digests are compared in
  * constant time, so that the response time reveals neither the token's length nor its beginning.
  */
 final class AdminToken {

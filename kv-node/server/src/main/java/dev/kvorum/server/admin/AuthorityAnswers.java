@@ -11,7 +11,7 @@ import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.web.Answers;
 import io.vertx.core.http.HttpServerRequest;
 
-/** Turns decisions of the authority into HTTP answers. */
+/** Turns decisions of the authority (the cluster's Raft group) into HTTP answers. */
 final class AuthorityAnswers {
 
     private static final int RETRY_MS = 1_000;

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The admin requests that the authority decides. Any node accepts them, and passes them to the node that leads the
- * authority.
+ * The admin requests that the authority (the cluster's Raft group) decides. Any node accepts them, and passes them to
+ * the node that leads the authority.
  */
 final class AuthorityRequests {
 

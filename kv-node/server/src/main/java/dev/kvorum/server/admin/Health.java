@@ -16,7 +16,8 @@ final class Health {
 
     /**
      * Succeeds when the store is open, or when the node can say what it waits for. Kubernetes restarts a pod for which
-     * this does not succeed in time, and a restart would bring back neither a disk nor a majority of the authority.
+     * this does not succeed in time, and a restart would bring back neither a disk nor a majority of the authority. The
+     * authority is the Raft group that decides nodes, shards and buckets.
      */
     static void started(HttpServerRequest request, NodeStanding standing) {
         boolean opens = standing.state() == NodeStanding.State.STARTING && standing.reason() == null;

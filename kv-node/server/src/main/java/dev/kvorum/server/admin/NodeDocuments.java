@@ -18,7 +18,7 @@ import dev.kvorum.server.json.RingJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON documents of the admin door about this node, the ring and the members. */
+/** The JSON documents of the admin API about this node, the ring and the members. */
 final class NodeDocuments {
 
     private final ServerConfig config;
@@ -81,7 +81,7 @@ final class NodeDocuments {
         json.endObject();
     }
 
-    /** The newest buckets that the authority has decided, as far as this node knows. */
+    /** The newest buckets that the authority (the cluster's Raft group) has decided, as far as this node knows. */
     private List<BucketSettings> buckets(@Nullable Founded founded) {
         if (founded == null) {
             return List.of();

@@ -11,7 +11,10 @@ import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.BodyReader;
 import io.vertx.core.http.HttpServerRequest;
 
-/** Handles {@code POST /admin/v1/recover}, which rebuilds the authority when most of its voters are lost for good. */
+/**
+ * Handles {@code POST /admin/v1/recover}, which rebuilds the authority (the cluster's Raft group) when most of its
+ * voters are lost for good.
+ */
 final class RecoveryRequests {
 
     private static final int MOST_BYTES = 65_536;

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The ring that a node uses, with what its copy of the authority's state says about each shard. */
+/**
+ * The ring that a node uses, with what its copy of the authority's state says about each shard. The authority is the
+ * Raft group that decides nodes, shards and buckets.
+ */
 final class RingDocument {
 
     private RingDocument() {}

@@ -23,7 +23,10 @@ final class StatsDocument {
     private final Recent recent;
     private final long startedNs = System.nanoTime();
 
-    /** @param figures of the node's storage, queues and replication; those of the doors come from {@code metrics} */
+    /**
+     * @param figures of the node's storage, queues and replication; those of the doors (network APIs) come from
+     *     {@code metrics}
+     */
     StatsDocument(NodeView node, Supplier<List<Reading>> figures, Metrics metrics) {
         this.node = node;
         this.figures = figures;

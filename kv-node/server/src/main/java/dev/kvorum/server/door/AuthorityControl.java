@@ -6,7 +6,10 @@ import dev.kvorum.core.authority.Command;
 import dev.kvorum.core.request.Outcome;
 import io.vertx.core.Future;
 
-/** Access to the cluster's authority for the admin door. Called on the door's thread; answers on any thread. */
+/**
+ * Access to the authority (the cluster's Raft group) for the admin door (network API). Called on the door's thread;
+ * answers on any thread.
+ */
 public interface AuthorityControl {
 
     /**

@@ -6,7 +6,7 @@ import io.vertx.core.Future;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What an administrator can make a node do. Called on the admin door's thread; answers on any thread. */
+/** What an administrator can make a node do. Called on the admin API's thread; answers on any thread. */
 public interface ClusterControl {
 
     /**
@@ -16,8 +16,9 @@ public interface ClusterControl {
     Future<Founding> found(Bootstrap document);
 
     /**
-     * Lets other nodes become the homes of this node's shards, and forwards the requests that still arrive to them.
-     * Completes when no request is in flight, or after {@code stopGraceMs}. Only a restart undoes it.
+     * Lets other nodes become the homes (write coordinators) of this node's shards, and forwards the requests that
+     * still arrive to them. Completes when no request is in flight, or after {@code stopGraceMs}. Only a restart undoes
+     * it.
      */
     Future<Void> drain();
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The ring and the buckets that a node uses once it belongs to a cluster. Immutable; replaced as a whole when the
- * authority has decided something new.
+ * authority (the cluster's Raft group) has decided something new.
  */
 public final class Founded {
 

@@ -7,7 +7,7 @@ import dev.kvorum.core.request.ClientRequest;
 
 /**
  * Passes on the requests that the gate of an event loop admits, and refuses the others. Each request counts as one
- * client. The RESP door asks the gate itself, because it admits a command on several keys as a whole.
+ * client. The RESP API asks the gate itself, because it admits a command on several keys as a whole.
  *
  * @param admitted takes the requests that have passed the gate
  */

@@ -6,8 +6,9 @@ import io.vertx.core.Future;
 import java.util.List;
 
 /**
- * The live keys of the slots whose home this node is, read from its own store. Called on the event loop of a door;
- * answers later, on the same loop. Other requests do not wait for it, because another thread reads the keys.
+ * The live keys of the slots whose writes this node coordinates (as their home), read from its own store. Called on the
+ * event loop of a door (network API); answers later, on the same loop. Other requests do not wait for it, because
+ * another thread reads the keys.
  */
 public interface HomeKeys {
 

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the doors can learn about the node. May be called from any thread, never blocks, and may return slightly old
- * values.
+ * What the doors (network APIs) can learn about the node. May be called from any thread, never blocks, and may return
+ * slightly old values.
  */
 public interface NodeView {
 
@@ -45,6 +45,6 @@ public interface NodeView {
     /** For how many milliseconds the most delayed event loop has not run. */
     long stillForMs();
 
-    /** Figures of storage, queues, replication and links. The doors add their own. */
+    /** Figures of storage, queues, replication and links (connection between nodes). The doors add their own. */
     List<Reading> readings();
 }

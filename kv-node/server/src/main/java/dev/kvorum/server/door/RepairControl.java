@@ -3,7 +3,7 @@ package dev.kvorum.server.door;
 import dev.kvorum.core.repair.RepairProgress;
 import io.vertx.core.Future;
 
-/** How the admin door sees and starts the repair work of a node. For any thread. */
+/** How the admin API sees and starts the repair work of a node. For any thread. */
 public interface RepairControl {
 
     RepairProgress progress();

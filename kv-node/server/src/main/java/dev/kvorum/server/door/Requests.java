@@ -3,8 +3,8 @@ package dev.kvorum.server.door;
 import dev.kvorum.core.request.ClientRequest;
 
 /**
- * Takes the requests for keys that the doors of one event loop have read, and carries them out. Used by that loop's
- * thread only.
+ * Takes the requests for keys that the doors (network APIs) of one event loop have read, and carries them out. Used by
+ * that loop's thread only.
  */
 public interface Requests {
 

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * Carries out a write whose {@code If-Match} names several versions. The key's home can compare with only one of them.
- * If it answers that the key has another version, and the header names that one too, the write is sent again for that
- * version. A version never returns once it is replaced, so each is tried at most once.
+ * Carries out a write whose {@code If-Match} names several versions. The key's home (write coordinator) can compare
+ * with only one of them. If it answers that the key has another version, and the header names that one too, the write
+ * is sent again for that version. A version never returns once it is replaced, so each is tried at most once.
  */
 final class AnyTag implements ReplySink {
 

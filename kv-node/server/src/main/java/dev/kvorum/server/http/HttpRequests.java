@@ -19,7 +19,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
-/** Routes the requests of the HTTP door by their path. Requests for single keys are recognised first. */
+/** Routes the requests of the HTTP API by their path. Requests for single keys are recognised first. */
 final class HttpRequests {
 
     private static final String BUCKETS = "/v1/buckets/";

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The query parameters of a request for a key. What the client leaves out comes from the settings of the bucket and the
- * door.
+ * door (network API).
  */
 record KeyQuery(Levels levels, int timeoutMs) {
 

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The plain API on the bucket {@code default}: JSON in, JSON out, no contexts. A write replaces all values that the
- * key's home knows. Of concurrent values, the newest is returned.
+ * key's home (write coordinator) knows. Of concurrent values, the newest is returned.
  */
 final class PlainApi {
 

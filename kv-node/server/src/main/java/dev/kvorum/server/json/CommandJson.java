@@ -14,8 +14,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the administrators' commands to the authority. Every field is required, exactly once, and no other is allowed;
- * each reader throws {@link InvalidJson} naming the field that is unknown, missing, of the wrong type or out of range.
+ * Reads the administrators' commands to the authority (the cluster's Raft group). Every field is required, exactly
+ * once, and no other is allowed; each reader throws {@link InvalidJson} naming the field that is unknown, missing, of
+ * the wrong type or out of range.
  */
 public final class CommandJson {
 

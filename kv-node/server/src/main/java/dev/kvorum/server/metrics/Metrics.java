@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * All metrics of a process. Created once, before the doors, which get a meter for each loop and protocol at the start.
- * The JVM's metrics are registered here; {@link #registry} also takes those of Vert.x and other libraries.
+ * All metrics of a process. Created once, before the doors (network APIs), which get a meter for each loop and protocol
+ * at the start. The JVM's metrics are registered here; {@link #registry} also takes those of Vert.x and other
+ * libraries.
  */
 public final class Metrics implements AutoCloseable {
 

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Rates and latencies of the last 1, 10 and 60 seconds. They are computed from snapshots of the meters' totals, so that
- * requests pay nothing for them. Used by the thread of the admin door, which calls {@link #look} once a second.
+ * requests pay nothing for them. Used by the thread of the admin API, which calls {@link #look} once a second.
  */
 public final class Recent {
 

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Whether this node belongs to a cluster. Once it has accepted a bootstrap document, it belongs to that cluster for
- * good, and administrators can reach the authority through this class. Methods may be called on any thread, unless
- * their comments say otherwise.
+ * good, and administrators can reach the authority (the cluster's Raft group) through this class. Methods may be called
+ * on any thread, unless their comments say otherwise.
  */
 final class Belonging implements AuthorityControl {
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * The Vert.x contexts of a node. Each has an event loop thread of its own.
  *
  * @param data one per data loop, in order
- * @param control for membership and the authority
+ * @param control for membership and the authority (the cluster's Raft group)
  * @param sockets the transport of their event loops
  */
 public record Contexts(List<Context> data, Context control, Sockets sockets) {

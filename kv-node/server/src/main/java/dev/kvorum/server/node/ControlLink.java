@@ -8,8 +8,8 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 
 /**
- * An open connection between two nodes that have greeted each other. It carries the messages of the authority, and is
- * used on the control context.
+ * An open connection between two nodes that have greeted each other. It carries the messages of the authority (the
+ * cluster's Raft group), and is used on the control context.
  */
 final class ControlLink {
 

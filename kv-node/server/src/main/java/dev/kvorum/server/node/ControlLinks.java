@@ -29,9 +29,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connections between nodes for messages of the authority, on the membership port. A connection is opened when
- * there is something to send, and closed when nothing has arrived on it for 4 s. A message that cannot be sent is
- * dropped; the authority's machines repeat what matters. Everything runs on the thread of the control context.
+ * The connections between nodes for messages of the authority (the cluster's Raft group), on the membership port. A
+ * connection is opened when there is something to send, and closed when nothing has arrived on it for 4 s. A message
+ * that cannot be sent is dropped; the authority's machines repeat what matters. Everything runs on the thread of the
+ * control context.
  *
  * <p>Each side begins with a greeting. A node of another cluster is disconnected. A node whose greeting is rejected for
  * another reason may still send commands, because registering is a command, and the authority checks each one. Its Raft

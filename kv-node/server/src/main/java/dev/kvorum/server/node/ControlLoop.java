@@ -104,8 +104,8 @@ final class ControlLoop {
     }
 
     /**
-     * From now on the authority hears of membership changes, and gets the connections to the membership port that are
-     * for it.
+     * From now on the authority (the cluster's Raft group) hears of membership changes, and gets the connections to the
+     * membership port that are for it.
      */
     void enrol(EnrolmentShell begun) {
         enrolment = begun;

@@ -48,7 +48,10 @@ final class Fate {
         }
     }
 
-    /** The cluster was recovered to this generation of the authority. The next process takes part in it. */
+    /**
+     * The cluster was recovered to this generation of the authority (the cluster's Raft group). The next process takes
+     * part in it.
+     */
     void supersede(long generation) {
         endAfter(
                 () -> AuthorityStart.keepGeneration(store.get(), generation),

@@ -13,8 +13,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads all objects of the slots whose home this node is, in the order of slots, for scans and key counts. Blocks; used
- * by one worker thread.
+ * Reads all objects of the slots whose writes this node coordinates (as their home), in the order of slots, for scans
+ * and key counts. Blocks; used by one worker thread.
  */
 final class HomeEntries {
 

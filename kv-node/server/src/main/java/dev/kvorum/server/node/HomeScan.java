@@ -21,9 +21,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 
 /**
- * Scans the keys of the slots whose home this node is, slot by slot. One thread runs all scans in turn, so that they do
- * not delay requests. A cursor holds a slot and, inside a slot that is too large for one page, the hash to go on from
- * ({@link SlotKeys}); the node remembers nothing between pages.
+ * Scans the keys of the slots whose writes this node coordinates (as their home), slot by slot. One thread runs all
+ * scans in turn, so that they do not delay requests. A cursor holds a slot and, inside a slot that is too large for one
+ * page, the hash to go on from ({@link SlotKeys}); the node remembers nothing between pages.
  */
 final class HomeScan implements HomeKeys {
 

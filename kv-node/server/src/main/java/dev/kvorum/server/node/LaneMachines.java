@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Makes the replication machines of a node, one for each lane. */
+/** Makes the replication machines of a node, one for each lane (group of shards). */
 final class LaneMachines {
 
     private LaneMachines() {}

@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One data event loop: gives a {@link LaneLoop} its clock, store and connections, and takes client requests from the
- * doors on the same thread. Everything runs on that thread unless a comment says otherwise.
+ * doors (network APIs) on the same thread. Everything runs on that thread unless a comment says otherwise.
  */
 final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLoop.Shell {
 
@@ -58,7 +58,7 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
         /** Passes an input to another loop of this node. */
         void hand(int loop, LoopInput input);
 
-        /** All shards of one lane have been merged from enough other replicas to vote in reads. */
+        /** All shards of one lane (group of shards) have been merged from enough other replicas to vote in reads. */
         void onMerged();
 
         /** All work that a lane began under a ring older than this epoch has ended. */
@@ -161,7 +161,9 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
 
     // ---- figures, for any thread, which may see slightly old values
 
-    /** Homes and live replicas of a lane's shards, as this loop sees them; null before the loop begins. */
+    /**
+     * The write coordinators and live replicas of a lane's shards, as this loop sees them; null before the loop begins.
+     */
     @Nullable
     ShardOutlook outlook(int lane) {
         LaneLoop begun = data;

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Turns the view of the membership machine into the rows that the doors show. */
+/** Turns the view of the membership machine into the rows that the doors (network APIs) show. */
 final class MemberRows {
 
     private MemberRows() {}

@@ -95,7 +95,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         return loops;
     }
 
-    /** Whether this node belongs to a cluster, and its part in the authority. */
+    /** Whether this node belongs to a cluster, and its part in the authority (the cluster's Raft group). */
     Belonging belonging() {
         return belonging;
     }

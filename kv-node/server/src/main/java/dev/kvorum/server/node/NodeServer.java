@@ -133,8 +133,8 @@ public final class NodeServer {
     }
 
     /**
-     * Stops in an orderly way: lets other nodes become the homes of this node's shards, answers the requests in flight,
-     * then closes the doors and the store. Further calls return the same future.
+     * Stops in an orderly way: lets other nodes become the homes (write coordinators) of this node's shards, answers
+     * the requests in flight, then closes the doors and the store. Further calls return the same future.
      */
     public synchronized Future<Void> stop() {
         Future<Void> begun = stopping;

@@ -16,7 +16,10 @@ import io.vertx.core.Vertx;
 import java.util.Arrays;
 import java.util.function.LongFunction;
 
-/** Reads and writes notes (hints and horizons) on the disk for the replication machines of one event loop. */
+/**
+ * Reads and writes notes (writes kept for absent replicas, and cut-off times of tombstone removal) on the disk for the
+ * replication machines of one event loop.
+ */
 final class NoteAccess implements CommitListener {
     /** Small, because each hint of a page becomes a write to a node that has just come back. */
     private static final PageLimits PAGE = new PageLimits(64, 256 << 10);

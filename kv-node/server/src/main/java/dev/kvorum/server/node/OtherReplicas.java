@@ -33,7 +33,7 @@ record OtherReplicas(NodeView node, NodeId self, String volumeId) {
 
     /**
      * Whether this node's copy of the authority's state lists its present volume. An older state may not show that
-     * other replicas have lost data too.
+     * other replicas have lost data too. The authority is the Raft group that decides nodes, shards and buckets.
      */
     private boolean knowsVolume(Founded founded) {
         NodeEntry entry = founded.state().node(self);

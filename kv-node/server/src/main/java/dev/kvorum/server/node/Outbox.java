@@ -39,7 +39,7 @@ final class Outbox {
         this.syncedCommit = syncedCommit;
     }
 
-    /** Messages to the node at the other end of this link go over it from now on. */
+    /** Messages to the node at the other end of this link (connection) go over it from now on. */
     void open(PeerLink link) {
         peers.put(link.peer, new Waiting(link));
     }

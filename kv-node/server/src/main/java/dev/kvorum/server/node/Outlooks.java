@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which node is the home of each shard, and how many of its replicas are alive, as seen by the event loop that serves
- * the shard. For any thread, which may see slightly old values.
+ * Which node is the home (write coordinator) of each shard, and how many of its replicas are alive, as seen by the
+ * event loop that serves the shard. For any thread, which may see slightly old values.
  */
 record Outlooks(List<Loop> loops, Lanes lanes) {
 

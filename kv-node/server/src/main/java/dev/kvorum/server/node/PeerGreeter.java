@@ -156,8 +156,8 @@ final class PeerGreeter {
     }
 
     /**
-     * Why an open link must be closed, judged by the state of the authority that this node has just adopted; null if
-     * the link may stay.
+     * Why an open link must be closed, judged by the state of the authority (the cluster's Raft group) that this node
+     * has just adopted; null if the link may stay.
      */
     @Nullable
     String refusalNow(PeerLink link) {

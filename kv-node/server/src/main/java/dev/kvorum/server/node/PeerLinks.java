@@ -73,7 +73,10 @@ final class PeerLinks {
 
         GreetingVerdict judge(Greeting other);
 
-        /** Judges the other side of an open link again, after this node has adopted a newer state of the authority. */
+        /**
+         * Judges the other side of an open link again, after this node has adopted a newer state of the authority (the
+         * cluster's Raft group).
+         */
         GreetingVerdict judgeAgain(Greeting other);
 
         /**

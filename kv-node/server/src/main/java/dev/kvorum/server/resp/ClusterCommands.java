@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /**
- * The {@code CLUSTER} subcommands. Each node is shown as a master without replicas that owns the slots whose home it
- * is. So Redis Cluster clients send each command straight to the home of its key.
+ * The {@code CLUSTER} subcommands. Each node is shown as a master without replicas that owns the slots whose home
+ * (write coordinator) it is. So Redis Cluster clients send each command straight to the home of its key.
  */
 final class ClusterCommands {
 

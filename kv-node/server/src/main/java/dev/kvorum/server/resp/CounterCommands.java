@@ -44,8 +44,8 @@ final class CounterCommands {
     }
 
     /**
-     * The key's home changes the value, and answers with the one before. The same computation is repeated here on that
-     * value, to get the result for the client, or the reason why there is none.
+     * The key's home (write coordinator) changes the value, and answers with the one before. The same computation is
+     * repeated here on that value, to get the result for the client, or the reason why there is none.
      */
     private void modify(RespConnection connection, Arguments arguments, Operation.Modify modify) {
         int keyBytes = arguments.key(1).length;

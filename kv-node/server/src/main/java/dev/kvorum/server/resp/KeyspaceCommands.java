@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commands that list or count keys. They cover only the slots whose home this node is, as with a master in Redis
- * Cluster.
+ * Commands that list or count keys. They cover only the slots whose writes this node coordinates, as with a master in
+ * Redis Cluster.
  */
 final class KeyspaceCommands {
 

@@ -288,7 +288,7 @@ final class RespConnection {
         }
     }
 
-    /** The door calls this at the end of a turn of the loop in which replies were written. */
+    /** The door (network API) calls this at the end of a turn of the loop in which replies were written. */
     void afterReplies() {
         flushDue = false;
         flush();

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Which node is the home of which slots at one moment. Neighbouring slots with the same home form one range. */
+/**
+ * Which node is the home (write coordinator) of which slots at one moment. Neighbouring slots with the same home form
+ * one range.
+ */
 final class SlotView {
 
     private final Ring ring;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the admin API's commands to the authority, against the authority's real rules. */
+/** Tests the admin API's commands to the authority (the cluster's Raft group), against the authority's real rules. */
 class AuthorityDoorIT {
 
     private static final String BUCKET = "{\"name\":\"carts\",\"mode\":\"quorum\",\"conflict\":\"siblings\","

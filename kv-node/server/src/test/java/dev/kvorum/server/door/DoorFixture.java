@@ -14,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** One event loop with a node in memory behind its doors; tests talk to it through sockets. */
+/** One event loop with a node in memory behind its doors (network APIs); tests talk to it through sockets. */
 public final class DoorFixture implements AutoCloseable {
 
     public final Vertx vertx;

@@ -15,7 +15,10 @@ import io.vertx.core.Future;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Applies the authority's real rules without a log. A command is decided at once, or not at all. */
+/**
+ * Applies the authority's real rules without a log. A command is decided at once, or not at all. The authority is the
+ * Raft group that decides nodes, shards and buckets.
+ */
 public final class FakeAuthority implements AuthorityControl {
 
     private final Rules rules = Rules.standard();

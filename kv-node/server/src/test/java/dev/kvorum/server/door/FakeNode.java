@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A fake node in a cluster of three, with 16 shards whose homes are assigned round-robin. Tests can set its state. */
+/**
+ * A fake node in a cluster of three, with 16 shards whose homes (write coordinators) are assigned round-robin. Tests
+ * can set its state.
+ */
 public final class FakeNode implements NodeView {
 
     public static final Bootstrap DOCUMENT = document();

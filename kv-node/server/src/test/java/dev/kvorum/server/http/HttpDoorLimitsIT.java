@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the HTTP door with too many clients, oversized requests, and requests during its shutdown. */
+/** Tests the HTTP API with too many clients, oversized requests, and requests during its shutdown. */
 class HttpDoorLimitsIT extends HttpTalk {
 
     private static final String GET = "GET /v1/buckets/default/keys/k HTTP/1.1\r\nHost: x\r\n\r\n";

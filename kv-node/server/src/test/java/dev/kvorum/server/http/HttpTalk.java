@@ -11,7 +11,7 @@ import java.net.http.HttpResponse;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 
-/** An HTTP door with a node in memory behind it, and the ways in which tests talk to it. */
+/** An HTTP API with a node in memory behind it, and the ways in which tests talk to it. */
 class HttpTalk {
 
     final DoorFixture fixture = new DoorFixture();

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests on three real nodes that each accepts commands for the authority, and that reads and writes work without it.
+ * Tests on three real nodes that each accepts commands for the authority (the cluster's Raft group), and that reads and
+ * writes work without it.
  */
 class AuthorityIT {
 

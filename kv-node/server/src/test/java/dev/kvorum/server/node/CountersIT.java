@@ -24,7 +24,7 @@ class CountersIT {
     @TempDir
     Path directory;
 
-    /** This test covers a single home, so a round during which the home changed is repeated. */
+    /** This test covers a single home (write coordinator), so a round during which the home changed is repeated. */
     @Test
     void noTwoClientsOfOneHomeAreGivenOneNumber() throws Exception {
         try (LoopbackNodes nodes = new LoopbackNodes(directory);

@@ -101,7 +101,7 @@ class FirstReleaseIT {
         assertThat(kept.document().buckets()).extracting(BucketSettings::name).containsExactly("default", "last");
     }
 
-    /** Checks the stored state of the authority, and this node's copy of its log. */
+    /** Checks the stored state of the authority (the cluster's Raft group), and this node's copy of its log. */
     private static void assertRegistered(NodeStorage storage) throws IOException {
         FoundingDocument.Kept kept = Objects.requireNonNull(new FoundingDocument(storage).load());
         ServerConfig config = ServerConfig.load(null, new TreeMap<>(Map.of("KVORUM_NAME", "node-0")));

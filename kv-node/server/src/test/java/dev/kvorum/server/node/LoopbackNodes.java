@@ -136,7 +136,7 @@ final class LoopbackNodes implements AutoCloseable {
         await(servers.get(node).stop());
     }
 
-    /** Stops the authority on this node; the rest of the node keeps running. */
+    /** Stops the authority (the cluster's Raft group) on this node; the rest of the node keeps running. */
     void endAuthority(int node) throws Exception {
         NodeProcess process = servers.get(node).process();
         await(Contexts.on(process.controlContext(), process.belonging()::close));
@@ -211,7 +211,9 @@ final class LoopbackNodes implements AutoCloseable {
         }
     }
 
-    /** Waits until all have warmed up, and the first replica of each shard is its home everywhere. */
+    /**
+     * Waits until all have warmed up, and the first replica of each shard is its home (write coordinator) everywhere.
+     */
     void awaitFirstHomes() {
         awaitTrue(
                 "all nodes are steady and the first replicas home",

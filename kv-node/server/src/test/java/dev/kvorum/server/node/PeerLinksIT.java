@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests links between nodes against a plain socket, which can misbehave as no real node does. */
+/** Tests the links (connections) between nodes against a plain socket, which can misbehave as no real node does. */
 class PeerLinksIT {
 
     private static final NodeId SELF = new NodeId(1, 0, 1);

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Both client doors behind one gate, whose queue a single client can fill. */
+/** Both client APIs behind one gate, whose queue a single client can fill. */
 class OverloadIT {
 
     private static final String BUSY = "-BUSY overloaded too many requests wait; retry after 200 ms\r\n";

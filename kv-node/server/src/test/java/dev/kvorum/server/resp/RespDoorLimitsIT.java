@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the RESP door with incomplete commands, idle clients, too many clients, and commands during its shutdown. */
+/** Tests the RESP API with incomplete commands, idle clients, too many clients, and commands during its shutdown. */
 class RespDoorLimitsIT {
 
     private final DoorFixture fixture = new DoorFixture();

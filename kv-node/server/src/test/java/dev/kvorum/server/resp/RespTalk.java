@@ -7,7 +7,7 @@ import dev.kvorum.server.door.RawSocket;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 
-/** A RESP door with a node in memory behind it, and one client. */
+/** A RESP API with a node in memory behind it, and one client. */
 class RespTalk {
 
     final DoorFixture fixture = new DoorFixture();

@@ -81,7 +81,7 @@ class SlowReadersIT extends RespTalk {
         try {
             socket.send(commands);
         } catch (RuntimeException closedByTheTest) {
-            // Expected: the sender was blocked because the door had stopped reading.
+            // Expected: the sender was blocked because the door (network API) had stopped reading.
         }
     }
 

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Injects faults into a simulated authority at random times, until {@link #stop}. Which kinds of faults there are was
- * drawn from the seed.
+ * Injects faults into a simulated authority (the cluster's Raft group) at random times, until {@link #stop}. Which
+ * kinds of faults there are was drawn from the seed.
  */
 final class AuthorityChaos {
 

@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the authority of a whole cluster. When the first node applies a committed command, {@link StateLaws} and
- * {@link VolumeLaws} check the result, and every other node must get the same result (I11). Clients must get the
- * answers that follow from the log, in real-time order (I10). A node may only use a state that is durable on its own
- * disk.
+ * Checks the authority, the Raft group of a whole cluster. When the first node applies a committed command,
+ * {@link StateLaws} and {@link VolumeLaws} check the result, and every other node must get the same result (I11).
+ * Clients must get the answers that follow from the log, in real-time order (I10). A node may only use a state that is
+ * durable on its own disk.
  */
 final class AuthorityChecker {
 

@@ -15,9 +15,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operators and people who send commands to the authority. Half of the commands are given to a node, which forwards
- * them to the leader. The other half a client sends itself, to one node after another, under the same command id until
- * one of them answers.
+ * The operators and people who send commands to the authority (the cluster's Raft group). Half of the commands are
+ * given to a node, which forwards them to the leader. The other half a client sends itself, to one node after another,
+ * under the same command id until one of them answers.
  */
 final class AuthorityClients {
 

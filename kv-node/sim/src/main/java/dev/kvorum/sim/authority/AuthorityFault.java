@@ -1,6 +1,6 @@
 package dev.kvorum.sim.authority;
 
-/** The faults that the simulator injects into a cluster with an authority. */
+/** The faults that the simulator injects into a cluster with an authority (its Raft group). */
 enum AuthorityFault {
     /** A process is killed. Of the writes that it had not synced, the first few survive; how many is random. */
     KILL,

@@ -29,7 +29,10 @@ import dev.kvorum.sim.world.Life;
 import dev.kvorum.sim.world.Victim;
 import org.jspecify.annotations.Nullable;
 
-/** A simulated node: its address, its volume, and the process that runs the authority and its log. */
+/**
+ * A simulated node: its address, its volume, and the process that runs the authority (the cluster's Raft group) and its
+ * log.
+ */
 final class AuthorityNode implements Victim {
 
     private final AuthorityWorld world;

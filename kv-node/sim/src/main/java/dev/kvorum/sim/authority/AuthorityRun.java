@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Simulates the authority of one cluster for one seed: faults first, then the recovery. */
+/** Simulates the authority (Raft group) of one cluster for one seed: faults first, then the recovery. */
 public final class AuthorityRun implements Course {
 
     private static final long LIMIT_US = 120_000_000;

@@ -11,8 +11,8 @@ import dev.kvorum.sim.world.Dice;
 import java.util.TreeSet;
 
 /**
- * Starts processes that the authority must not let into the cluster: thieves of a node's identity, copies of a volume,
- * nodes of other clusters.
+ * Starts processes that the authority (the cluster's Raft group) must not let into the cluster: thieves of a node's
+ * identity, copies of a volume, nodes of other clusters.
  */
 final class Strangers {
 

@@ -26,9 +26,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks what committed commands do with volumes: which starts the authority registers, which replicas become
- * incomplete, and when a shard counts as having lost writes. It keeps its own records, because the authority may forget
- * what this check needs.
+ * Checks what committed commands do with volumes: which starts the authority (the cluster's Raft group) registers,
+ * which replicas become incomplete, and when a shard counts as having lost writes. It keeps its own records, because
+ * the authority may forget what this check needs.
  */
 final class VolumeLaws {
 
@@ -125,7 +125,7 @@ final class VolumeLaws {
         };
     }
 
-    // ---- barriers
+    // ---- barriers: a changed shard waits until its replicas have finished their work under the old epoch
 
     private static void checkBarriers(Agreed agreed) {
         AuthorityState after = agreed.after();
@@ -191,7 +191,11 @@ final class VolumeLaws {
         law(shard.loss() != Loss.ACCEPTED || accepted.contains(shard.shard()), "nobody accepted the loss: %s", shard);
     }
 
-    /** Counts a replica as complete again if it copied the shard at its current epoch, after the barrier had passed. */
+    /**
+     * Counts a replica as holding all its data again after it has copied the shard, on three conditions. The shard's
+     * epoch has not changed since the copy. All replicas have finished their work under earlier epochs. And no possible
+     * data loss still waits for a person to accept it.
+     */
     private void complete(AuthorityState before, NodeId node, ShardEpoch copied) {
         Set<NodeId> without = incomplete.getOrDefault(copied.shard(), new TreeSet<>());
         ShardState was = before.shards().get(copied.shard());

@@ -16,7 +16,7 @@ import dev.kvorum.sim.world.Dice;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Draws the commands that operators and people send to the authority, sensible or not. */
+/** Draws the commands that operators and people send to the authority (the cluster's Raft group), sensible or not. */
 final class Wishes {
 
     private final AuthorityWorld world;

@@ -64,8 +64,8 @@ public final class DotChecker {
         int lostSince(long us);
 
         /**
-         * Whether no node and no link fails in this run. Then only one node at a time coordinates the writes of a
-         * shard, and {@code DotChecker} also checks I16.
+         * Whether no node and no link (connection between nodes) fails in this run. Then only one node at a time
+         * coordinates the writes of a shard, and {@code DotChecker} also checks I16.
          */
         default boolean nothingFails() {
             return false;

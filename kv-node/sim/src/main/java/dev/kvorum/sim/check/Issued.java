@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A write as its coordinator first stored it: the value, its dot, and what the write was meant to replace. */
+/**
+ * A write as its coordinator first stored it: the value, its dot (write id), and what the write was meant to replace.
+ */
 final class Issued {
 
     final Sibling sibling;

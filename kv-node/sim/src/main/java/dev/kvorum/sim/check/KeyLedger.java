@@ -17,8 +17,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that the checker knows about one key: the requests of clients, the writes with their dots, and the
- * guarantees that clients were given.
+ * Everything that the checker knows about one key: the requests of clients, the writes with their dots (write ids), and
+ * the guarantees that clients were given.
  */
 final class KeyLedger {
 

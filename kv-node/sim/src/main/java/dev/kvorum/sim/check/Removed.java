@@ -31,8 +31,8 @@ final class Removed {
     }
 
     /**
-     * Fails if a node stores a deleted value again. A value that expired before the removal horizon may come back,
-     * because it acts as a tombstone.
+     * Fails if a node stores a deleted value again. A value that expired before the cut-off time of tombstone removal
+     * may come back, because it acts as a tombstone.
      */
     void requireStillGone(KvObject stored, LongSupplier horizonMs) {
         if (revives(stored)) {

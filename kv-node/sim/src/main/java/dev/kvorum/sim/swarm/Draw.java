@@ -139,8 +139,8 @@ public final class Draw {
     }
 
     /**
-     * The number of lanes. A lane is a group of shards that has a state machine of its own on each node. Few lanes are
-     * drawn most of the time, because each takes time to simulate.
+     * The number of lanes, the groups of shards that share a thread. A lane is a group of shards that has a state
+     * machine of its own on each node. Few lanes are drawn most of the time, because each takes time to simulate.
      */
     private static int lanes(Dice dice) {
         return dice.of(1, 1, 1, 2, 2, 4);

@@ -11,7 +11,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The decisions of the authority that nodes need for reads and writes: ring, buckets, and which replicas lack data.
+ * The decisions of the authority (the cluster's Raft group) that nodes need for reads and writes: ring, buckets, and
+ * which replicas lack data.
  *
  * @param number grows with each decision, also if the ring and its epoch stay the same
  * @param rows of all shards, by number

@@ -70,7 +70,7 @@ public final class Disk {
         return notes.hasHad(object.encode());
     }
 
-    /** For each shard, the highest horizon of tombstone removal that was ever submitted to this disk. */
+    /** For each shard, the highest cut-off time (horizon) of tombstone removal that was ever submitted to this disk. */
     public Horizons horizons() {
         return notes.highest;
     }

@@ -344,7 +344,7 @@ public final class Node implements Victim {
         world.tell(this, () -> "has an empty volume");
     }
 
-    /** Starts a process on the new volume, with the decision by which the authority registered the volume. */
+    /** Starts a process on the new volume, with the decision by which the cluster registered the volume. */
     public void begin(Decided registered) {
         nameless = false;
         rows.begin(registered);

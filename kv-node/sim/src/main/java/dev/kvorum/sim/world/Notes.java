@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The hints and horizons on a simulated disk. A write takes effect, and is durable, some time before its machine hears
- * of it.
+ * The small records on a simulated disk: writes kept for absent replicas (hints), and cut-off times of tombstone
+ * removal (horizons).
  */
 final class Notes {
     private final Node node;

@@ -1,8 +1,8 @@
 package dev.kvorum.sim.world;
 
 /**
- * The ring and buckets that one node uses: the newest decision of the authority that has reached the node. They survive
- * a restart, but not the loss of the node's volume.
+ * The ring and buckets that one node uses: the newest decision of the authority (the cluster's Raft group) that has
+ * reached the node. They survive a restart, but not the loss of the node's volume.
  */
 public final class Rows {
 

@@ -49,7 +49,7 @@ public record WorldSettings(
     /**
      * What a run knows of the bug that is planted into it.
      *
-     * @param shell null unless the bug is in the simulator's own shell
+     * @param shell null unless the bug is in the simulator's own code around the core
      */
     public record Flaws(Area area, @Nullable ShellFlaw shell) {
 

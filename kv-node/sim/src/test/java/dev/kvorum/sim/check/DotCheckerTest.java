@@ -72,7 +72,7 @@ class DotCheckerTest {
         return new Achieved(2, 1, Durability.FSYNC, 1, Achieved.Repair.NONE_NEEDED);
     }
 
-    /** A client asks, the home stores the object, the client is told so. */
+    /** A client asks, the home (write coordinator) stores the object, the client is told so. */
     private void written(Attempt attempt, KvObject object, Version context, long atUs) {
         checker.onAsked(attempt);
         checker.onStored(KEY, object, 0, 2);
@@ -95,7 +95,7 @@ class DotCheckerTest {
         return KvObject.ABSENT.overwriteAll(sibling);
     }
 
-    /** Value 1 of actor A, acknowledged at 10 µs. */
+    /** Value 1 of actor (writer id) A, acknowledged at 10 µs. */
     private KvObject first() {
         KvObject object = alone(value(1, A, 1));
         written(put(1, null, 0), object, object.version(), 10);

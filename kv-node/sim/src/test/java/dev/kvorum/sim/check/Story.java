@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Generates a correct history of one key on three replicas (R = W = 2), and feeds it to a checker. Clients write with
- * and without contexts, two homes alternate, and some outcomes stay unknown.
+ * and without contexts, two homes (write coordinators) alternate, and some outcomes stay unknown.
  */
 final class Story {
 

@@ -10,7 +10,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs the seeded tests of {@code core}, which the build has compiled before this module, on patched code. */
 class CoreChecksTest {
 
-    /** Bugs of the authority's state machine. All its other bugs are in the rules. */
+    /**
+     * Bugs of the authority's state machine. All its other bugs are in the rules. The authority is the Raft group that
+     * decides nodes, shards and buckets.
+     */
     private static final List<String> OF_THE_MACHINE = List.of(
             "authority.ADOPTED_BEFORE_STORED",
             "authority.ANSWERED_BEFORE_COMMITTED",

@@ -11,7 +11,10 @@ import java.util.Locale;
 public enum Family {
     /** Objects, by slot, bucket and key. */
     DATA,
-    /** The notes of the replication machines: hints for nodes that are away, and the horizons of shards. */
+    /**
+     * The notes of the replication machines: hints for nodes that are away, and each shard's cut-off time of tombstone
+     * removal.
+     */
     HINTS,
     /** Log entries, votes and applied state of Raft groups. */
     RAFT,

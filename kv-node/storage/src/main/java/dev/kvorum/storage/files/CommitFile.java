@@ -31,8 +31,8 @@ public final class CommitFile implements AutoCloseable {
     private static final int FILE_BYTES = SECTORS * Sector.BYTES;
 
     /**
-     * Finds the newest mark. Two marks with equal numbers differ if a kill came while the standing was changed. Then
-     * the more careful one counts, which says that the node has to merge.
+     * Finds the newest mark. Two marks with equal numbers differ if a kill came while the mark's flag for possibly lost
+     * writes was changed. Then the more careful one counts, which says that the node has to merge.
      */
     private static final Comparator<CommitMark> NEWEST = Comparator.comparingLong(CommitMark::committed)
             .thenComparingLong(CommitMark::synced)
