@@ -39,7 +39,7 @@ final class Pulse {
     }
 
     /**
-     * Discards the delays measured so far, since those of the start say nothing about later. Called on the loop's
+     * Discards the delays measured so far, because a starting process is always slow. Called on the loop's
      * thread.
      */
     void forget() {
