@@ -61,7 +61,7 @@ record JavaSource(
     }
 
     /**
-     * A place in a Java file that uses something on which a rule has an opinion.
+     * A place in a Java file that uses something that a lint rule restricts.
      *
      * @param what {@code sleep}, {@code double} or {@code float}
      */

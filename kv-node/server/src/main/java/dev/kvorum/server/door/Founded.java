@@ -25,10 +25,10 @@ public final class Founded {
     private final Durability durability;
 
     /**
-     * A bucket as the doors use it.
+     * A bucket with what the HTTP and RESP APIs need for a request to it.
      *
-     * @param number identifies the bucket in a {@link dev.kvorum.core.ring.Key}: its position in the list
-     * @param levels for requests that do not choose any
+     * @param number identifies the bucket in a {@link dev.kvorum.core.ring.Key}: its position among all buckets
+     * @param levels how many replicas a request waits for, and how durably, unless it says so itself
      */
     public record Bucket(int number, BucketSettings settings, Levels levels) {
 
