@@ -75,7 +75,7 @@ class RecoveryIT {
     void aCommitFileThatFellBehindTheLogOwesAMergeAndLosesNothing() throws IOException {
         Path commit = volume.dataDir().resolve(StoreFiles.COMMIT);
         NodeStorage writing = volume.open();
-        // The kernel writes the mapped file back late, and drops what it has not written when the file system gives up.
+        // Restored below, as if the file system shut down after disk errors before it wrote this file's updates.
         byte[] onDisk = Files.readAllBytes(commit);
         Volume.write(writing, 1, 300, Durability.FSYNC);
         volume.kill(writing);
