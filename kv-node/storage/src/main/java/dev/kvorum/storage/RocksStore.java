@@ -40,7 +40,7 @@ final class RocksStore implements AutoCloseable {
     /** The key of the volume id in the meta family. It is written when the volume is created. */
     static final byte[] VOLUME_KEY = {1};
 
-    /** The key of the volume's {@link Arrival} in the meta family. The record is there until the arrival is settled. */
+    /** The meta family's key of the record that this volume replaced another. Deleted once the cluster knows that. */
     static final byte[] ARRIVAL_KEY = {2};
 
     private static final String LIVE_DATA = "rocksdb.estimate-live-data-size";
