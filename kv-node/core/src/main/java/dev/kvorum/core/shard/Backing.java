@@ -29,7 +29,9 @@ final class Backing {
     }
 
     /**
-     * A node's unanswered request to be accepted as the home, and the other home that this replica last named to it.
+     * A node's request to become the home (write coordinator) of a shard, which this replica has not granted yet.
+     *
+     * @param told the node that this replica last told the asker is the home instead; null if it has not replied
      */
     private record Asked(Yield claim, @Nullable NodeId told, long sinceMs, long untilMs) {}
 
