@@ -26,6 +26,7 @@ final class Layers {
     private static final String OPERATOR = "dev.kvorum.operator..";
     private static final String CRDS = "dev.kvorum.crds..";
     private static final String LOCAL = "dev.kvorum.local..";
+    private static final String CLIENT = "dev.kvorum.client..";
     private static final String BENCHMARKS = "dev.kvorum.benchmarks..";
     private static final String E2E = "dev.kvorum.e2e..";
     private static final String[] KUBERNETES = {
@@ -93,8 +94,15 @@ final class Layers {
             .because("it is the second shell around the same machines")
             .allowEmptyShould(true);
 
+    static final ArchRule CLIENT_STANDS_ON_VERTX_ALONE = classes()
+            .that(resideInAPackage(CLIENT))
+            .should()
+            .onlyDependOnClassesThat(resideInAnyPackage(CLIENT, "io.vertx..", "java..", "org.jspecify.."))
+            .because("an application that uses the client must not need the jars of a node")
+            .allowEmptyShould(true);
+
     static final ArchRule VERTX_STAYS_IN_ITS_SHELLS = noClasses()
-            .that(not(resideInAnyPackage(SERVER, BENCHMARKS, E2E)))
+            .that(not(resideInAnyPackage(SERVER, CLIENT, BENCHMARKS, E2E)))
             .should()
             .dependOnClassesThat(resideInAnyPackage("io.vertx..", "io.netty.."))
             .because("the store's Vert.x 5 and the Vert.x 4 of Quarkus must never share a class path")
@@ -143,6 +151,7 @@ final class Layers {
             ONLY_NODE_KNOWS_NODE,
             STEP_STANDS_ALONE,
             SIM_STANDS_ON_CORE_ALONE,
+            CLIENT_STANDS_ON_VERTX_ALONE,
             VERTX_STAYS_IN_ITS_SHELLS,
             ROCKSDB_STAYS_IN_STORAGE,
             STORE_KNOWS_NO_KUBERNETES,

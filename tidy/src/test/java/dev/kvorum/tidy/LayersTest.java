@@ -107,6 +107,12 @@ class LayersTest {
     }
 
     @Test
+    void theClientMayNotUseTheCore() throws IOException {
+        planted.with("dev.kvorum.core.ring.Ring").with("dev.kvorum.client.Bucket", "dev.kvorum.core.ring.Ring ring;");
+        breaks(Layers.CLIENT_STANDS_ON_VERTX_ALONE);
+    }
+
+    @Test
     void vertxMayNotReachTheOperator() throws IOException {
         planted.with("io.vertx.core.Vertx").with("dev.kvorum.operator.act.Writer", "io.vertx.core.Vertx vertx;");
         breaks(Layers.VERTX_STAYS_IN_ITS_SHELLS);

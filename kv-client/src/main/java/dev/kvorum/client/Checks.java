@@ -1,0 +1,58 @@
+package dev.kvorum.client;
+
+import dev.kvorum.client.error.ErrorCode;
+import dev.kvorum.client.error.KvorumException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Checks of what an application passes to the client. */
+final class Checks {
+
+    private static final int KEY_MOST_BYTES = 1_024;
+    private static final int ENTRY_MOST_BYTES = 10_240;
+    private static final Duration LONGEST = Duration.ofMillis(1L << 47);
+
+    private Checks() {}
+
+    static int range(String name, int number, int most) {
+        if (number < 1 || number > most) {
+            throw new IllegalArgumentException(name + " is " + number + "; use 1 to " + most);
+        }
+        return number;
+    }
+
+    static long millis(String name, Duration duration) {
+        if (duration.isNegative() || duration.compareTo(LONGEST) > 0 || duration.toMillis() == 0) {
+            throw new IllegalArgumentException(name + " is " + duration + "; use 1 ms to 2^47 ms");
+        }
+        return duration.toMillis();
+    }
+
+    static String header(String name, String text, int most) {
+        if (text.isBlank() || text.length() > most || !text.chars().allMatch(c -> c >= ' ' && c < 127)) {
+            throw new IllegalArgumentException(name + " must have 1 to " + most + " printable ASCII characters");
+        }
+        return text.strip();
+    }
+
+    static String context(String context) {
+        return header("a context", context, 4_096);
+    }
+
+    /** The failure that a node would answer for these sizes, or null. Refusing here bounds the memory of the queue. */
+    static @Nullable KvorumException refusal(Key key, int valueBytes) {
+        int keyBytes = key.shared().length;
+        if (keyBytes == 0 || keyBytes > KEY_MOST_BYTES) {
+            return KvorumException.notApplied(
+                    keyBytes == 0 ? ErrorCode.BAD_REQUEST : ErrorCode.KEY_TOO_LARGE,
+                    "the key has " + keyBytes + " bytes; a key has 1 to " + KEY_MOST_BYTES);
+        }
+        int mostBytes = ENTRY_MOST_BYTES - keyBytes;
+        if (valueBytes > mostBytes) {
+            return KvorumException.notApplied(
+                    ErrorCode.VALUE_TOO_LARGE,
+                    "the value has " + valueBytes + " bytes; beside this key it has at most " + mostBytes);
+        }
+        return null;
+    }
+}

@@ -1,0 +1,9 @@
+package dev.kvorum.client;
+
+/** How safe a write must be on a replica before that replica counts. */
+public enum Durability {
+    /** The operating system has the write. It survives a crash of the node, but not a power cut. */
+    OS,
+    /** The write is on the disk. */
+    FSYNC
+}

@@ -1,0 +1,69 @@
+package dev.kvorum.client;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.kvorum.client.wire.Reply;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a read has found under a key.
+ *
+ * @param siblings the live values, the newest first; more than one after concurrent writes
+ * @param context a write with this context replaces exactly these values
+ * @param etag the version, for {@link WriteOptions#ifMatch}; empty if there is no value
+ * @param replicas how many replicas answered
+ */
+public record Entry(List<Value> siblings, String context, String etag, int replicas) {
+
+    private static final Pattern PART =
+            Pattern.compile("--\\S+\r\nContent-Type: ([^\r]*)\r\nContent-Length: (\\d+)\r\n\r\n");
+
+    public Entry {
+        siblings = List.copyOf(siblings);
+    }
+
+    /**
+     * The newest value. An application that merges concurrent writes reads {@link #siblings} instead.
+     *
+     * @throws java.util.NoSuchElementException if {@link Bucket#lookUp} has found no value
+     */
+    public Value value() {
+        return siblings.getFirst();
+    }
+
+    static Entry of(Reply.Http answer) {
+        List<Value> siblings = switch (answer.status()) {
+            case 404 -> List.of();
+            case 300 -> parts(answer.body());
+            default -> List.of(new Value(answer.header("content-type"), answer.body()));
+        };
+        return new Entry(
+                siblings,
+                answer.header("kvorum-context"),
+                siblings.isEmpty() ? "" : answer.header("etag"),
+                Integer.parseInt(answer.header("kvorum-replicas")));
+    }
+
+    /** Reads a node's {@code multipart/mixed}. Unlike the JSON form, it has each value byte for byte. */
+    private static List<Value> parts(byte[] body) {
+        List<Value> values = new ArrayList<>();
+        String text = new String(body, ISO_8859_1);
+        Matcher head = PART.matcher(text);
+        while (head.lookingAt()) {
+            String type = head.group(1);
+            int from = head.end();
+            int to = from + Integer.parseInt(head.group(2));
+            head.region(to + 2, body.length);
+            values.add(new Value(type, Arrays.copyOfRange(body, from, to)));
+        }
+        // The context covers all siblings, so a write with it would delete one that was skipped here.
+        if (!text.substring(head.regionStart()).matches("--\\S+--\r\n")) {
+            throw new IllegalArgumentException("sibling " + (values.size() + 1) + " is malformed");
+        }
+        return values;
+    }
+}

@@ -1,0 +1,161 @@
+package dev.kvorum.client;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.kvorum.client.error.KvorumException;
+import dev.kvorum.client.route.ClientLoop;
+import dev.kvorum.client.wire.Reply;
+import dev.kvorum.client.wire.Request;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Reads and writes the default bucket over pipelined RESP, at the levels of the bucket's settings. There are no
+ * contexts: a read returns the newest value, and a write replaces what the key's home has. Any thread may use it.
+ * Arrays are copied, so the caller may reuse them at once.
+ */
+public final class PlainBucket {
+
+    private final ClientLoop loop;
+    private final long timeoutMs;
+
+    PlainBucket(ClientLoop loop, long timeoutMs) {
+        this.loop = loop;
+        this.timeoutMs = timeoutMs;
+    }
+
+    /** The same bucket, with another timeout for each request. */
+    public PlainBucket withTimeout(Duration timeout) {
+        return new PlainBucket(loop, Checks.millis("timeout", timeout));
+    }
+
+    public Future<Optional<byte[]>> get(Key key) {
+        return read("GET", key, PlainBucket::value);
+    }
+
+    public Future<Boolean> exists(Key key) {
+        return read("EXISTS", key, PlainBucket::isOne);
+    }
+
+    /** The time until the value expires; nothing if it never does, or if there is no value. */
+    public Future<Optional<Duration>> ttl(Key key) {
+        return read(
+                "PTTL",
+                key,
+                reply -> Optional.of(number(reply)).filter(ms -> ms >= 0).map(Duration::ofMillis));
+    }
+
+    public Future<Void> put(Key key, byte[] value) {
+        return write("SET", key, PlainBucket::isOk, value.clone()).mapEmpty();
+    }
+
+    public Future<Void> put(Key key, byte[] value, Duration ttl) {
+        return write("SET", key, PlainBucket::isOk, value.clone(), word("PX"), millis(ttl))
+                .mapEmpty();
+    }
+
+    /** Writes only if the key has no value, and tells whether it did. */
+    public Future<Boolean> putIfAbsent(Key key, byte[] value) {
+        return write("SET", key, PlainBucket::isOk, value.clone(), word("NX"));
+    }
+
+    public Future<Boolean> putIfAbsent(Key key, byte[] value, Duration ttl) {
+        return write("SET", key, PlainBucket::isOk, value.clone(), word("NX"), word("PX"), millis(ttl));
+    }
+
+    /** Writes only if the key has a value, and tells whether it did. */
+    public Future<Boolean> putIfPresent(Key key, byte[] value) {
+        return write("SET", key, PlainBucket::isOk, value.clone(), word("XX"));
+    }
+
+    /** Writes, and returns the value before. */
+    public Future<Optional<byte[]>> getAndPut(Key key, byte[] value) {
+        return write("GETSET", key, PlainBucket::value, value.clone());
+    }
+
+    /** Deletes, and tells whether there was a value. */
+    public Future<Boolean> delete(Key key) {
+        return write("DEL", key, PlainBucket::isOne);
+    }
+
+    /** Deletes, and returns the value before. */
+    public Future<Optional<byte[]>> getAndDelete(Key key) {
+        return write("GETDEL", key, PlainBucket::value);
+    }
+
+    /** Adds to a decimal number and returns the sum. A missing value counts as 0, and the amount may be negative. */
+    public Future<Long> increment(Key key, long amount) {
+        return write("INCRBY", key, PlainBucket::number, word(Long.toString(amount)));
+    }
+
+    /** Appends to the value and returns its new length. */
+    public Future<Long> append(Key key, byte[] tail) {
+        return write("APPEND", key, PlainBucket::number, tail.clone());
+    }
+
+    /** Lets the value expire, and tells whether there is one. */
+    public Future<Boolean> expire(Key key, Duration ttl) {
+        return write("PEXPIRE", key, PlainBucket::isOne, millis(ttl));
+    }
+
+    /** Removes the expiry of the value, and tells whether it had one. */
+    public Future<Boolean> persist(Key key) {
+        return write("PERSIST", key, PlainBucket::isOne);
+    }
+
+    /**
+     * Lists the keys that match a pattern such as {@code user:*}, in pages and in no order. The timeout applies to each
+     * page. Fails with {@code HOMES_CHANGED} if the homes are seen to change meanwhile.
+     *
+     * @param reader takes a page; the next one is fetched when the future that it returns has succeeded
+     */
+    public Future<Void> scan(String pattern, Function<List<Key>, Future<Void>> reader) {
+        return new Scan(loop, timeoutMs, pattern, reader).run();
+    }
+
+    private <T> Future<T> read(String command, Key key, Function<Reply, T> decoder) {
+        return call(key, 0, new Request.Resp(Request.Purpose.READ, word(command), key.shared()), decoder);
+    }
+
+    /** If the command has a value, that is the first of the arguments. */
+    private <T> Future<T> write(String command, Key key, Function<Reply, T> decoder, byte[]... arguments) {
+        byte[][] words = new byte[arguments.length + 2][];
+        words[0] = word(command);
+        words[1] = key.shared();
+        System.arraycopy(arguments, 0, words, 2, arguments.length);
+        int valueBytes = arguments.length == 0 ? 0 : arguments[0].length;
+        return call(key, valueBytes, new Request.Resp(Request.Purpose.WRITE, words), decoder);
+    }
+
+    private <T> Future<T> call(Key key, int valueBytes, Request request, Function<Reply, T> decoder) {
+        KvorumException refusal = Checks.refusal(key, valueBytes);
+        return refusal == null ? loop.call(key.home(), request, timeoutMs, decoder) : Future.failedFuture(refusal);
+    }
+
+    private static byte[] word(String text) {
+        return text.getBytes(ISO_8859_1);
+    }
+
+    private static byte[] millis(Duration ttl) {
+        return word(Long.toString(Checks.millis("ttl", ttl)));
+    }
+
+    private static Optional<byte[]> value(Reply reply) {
+        return reply instanceof Reply.Nothing ? Optional.empty() : Optional.of(((Reply.Bytes) reply).bytes());
+    }
+
+    private static long number(Reply reply) {
+        return ((Reply.Count) reply).number();
+    }
+
+    private static boolean isOne(Reply reply) {
+        return number(reply) == 1;
+    }
+
+    private static boolean isOk(Reply reply) {
+        return value(reply).isPresent();
+    }
+}

@@ -1,0 +1,65 @@
+package dev.kvorum.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Bytes with their content type. Immutable. A key and its value have at most 10,240 bytes together. */
+public final class Value {
+
+    private final String contentType;
+    private final byte[] bytes;
+
+    Value(String contentType, byte[] bytes) {
+        this.contentType = contentType;
+        this.bytes = bytes;
+    }
+
+    public static Value of(String contentType, byte[] bytes) {
+        return new Value(Checks.header("a content type", contentType, 255), bytes.clone());
+    }
+
+    public static Value of(byte[] bytes) {
+        return new Value("application/octet-stream", bytes.clone());
+    }
+
+    public static Value text(String text) {
+        return new Value("text/plain; charset=utf-8", text.getBytes(UTF_8));
+    }
+
+    /** A JSON document. The node refuses the write if the text is not JSON. */
+    public static Value json(String json) {
+        return new Value("application/json", json.getBytes(UTF_8));
+    }
+
+    public String contentType() {
+        return contentType;
+    }
+
+    public byte[] bytes() {
+        return bytes.clone();
+    }
+
+    /** The bytes read as UTF-8. */
+    public String asText() {
+        return new String(bytes, UTF_8);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Value value
+                && contentType.equals(value.contentType)
+                && Arrays.equals(bytes, value.bytes);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * contentType.hashCode() + Arrays.hashCode(bytes);
+    }
+
+    @Override
+    public String toString() {
+        return bytes.length + " bytes of " + contentType;
+    }
+}

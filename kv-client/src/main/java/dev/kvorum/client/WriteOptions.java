@@ -1,0 +1,73 @@
+package dev.kvorum.client;
+
+import java.time.Duration;
+import java.util.Locale;
+
+/**
+ * How many replicas a write waits for, which values it replaces, and under which condition. Immutable. A write whose
+ * condition does not hold fails with {@code PRECONDITION_FAILED}. Conditions are advisory during a partition.
+ */
+public final class WriteOptions {
+
+    final Parameters parameters;
+
+    private WriteOptions(Parameters parameters) {
+        this.parameters = parameters;
+    }
+
+    /** As many replicas as the settings of the bucket say. */
+    public static WriteOptions defaults() {
+        return new WriteOptions(Parameters.NONE);
+    }
+
+    public static WriteOptions one() {
+        return replicas(1);
+    }
+
+    public static WriteOptions quorum() {
+        return new WriteOptions(Parameters.NONE.withQuery("w", "quorum"));
+    }
+
+    public static WriteOptions all() {
+        return new WriteOptions(Parameters.NONE.withQuery("w", "all"));
+    }
+
+    public static WriteOptions replicas(int count) {
+        return new WriteOptions(Parameters.NONE.withCount("w", count));
+    }
+
+    /** Replaces only the values that this context covers; others stay as siblings. */
+    public WriteOptions withContext(String context) {
+        return new WriteOptions(parameters.withHeader("kvorum-context", Checks.context(context)));
+    }
+
+    /** Lets the value expire. Not for a deletion. */
+    public WriteOptions withTtl(Duration ttl) {
+        return new WriteOptions(parameters.withHeader("kvorum-ttl", Checks.millis("ttl", ttl) + "ms"));
+    }
+
+    public WriteOptions withDurability(Durability durability) {
+        return new WriteOptions(
+                parameters.withQuery("durability", durability.name().toLowerCase(Locale.ROOT)));
+    }
+
+    /** Waits for replicas in this many zones. */
+    public WriteOptions withZones(int count) {
+        return new WriteOptions(parameters.withCount("zones", count));
+    }
+
+    /** Writes only if the key still has this version. */
+    public WriteOptions ifMatch(String etag) {
+        return new WriteOptions(parameters.withHeader("if-match", Checks.header("an etag", etag, 255)));
+    }
+
+    /** Writes only if the key has a value. */
+    public WriteOptions ifPresent() {
+        return ifMatch("*");
+    }
+
+    /** Writes only if the key has no value. Not for a deletion. */
+    public WriteOptions ifAbsent() {
+        return new WriteOptions(parameters.withHeader("if-none-match", "*"));
+    }
+}

@@ -1,0 +1,43 @@
+package dev.kvorum.client.error;
+
+import java.util.stream.Stream;
+
+/** Why a request failed. Constants without a comment are the nodes' codes: see {@code docs/reference/errors.md}. */
+public enum ErrorCode {
+    BAD_REQUEST,
+    KEY_TOO_LARGE,
+    VALUE_TOO_LARGE,
+    BUCKET_UNKNOWN,
+    PRECONDITION_FAILED,
+    SIBLING_LIMIT,
+    WRONG_KIND,
+    QUORUM_UNAVAILABLE,
+    SESSION_BEHIND,
+    POSSIBLE_LOSS,
+    OVERLOADED,
+    STORAGE_FULL,
+    FENCED,
+    STARTING,
+    /** The deadline of the node or of the client has passed. */
+    TIMEOUT,
+    /** The request was not sent, because there was no connection. */
+    UNREACHABLE,
+    /** The connection broke or fell silent after the request was sent. */
+    CONNECTION_LOST,
+    /** The client has as many open requests as its options allow. */
+    QUEUE_FULL,
+    /** The client was closed. */
+    CLOSED,
+    /** Slots got another home during a scan, so the scan could have missed keys. */
+    HOMES_CHANGED,
+    /** The client does not understand the answer. It may be an error that a later release has added. */
+    UNEXPECTED;
+
+    /** The code that nodes write as this word, or {@link #UNEXPECTED}. */
+    public static ErrorCode of(String word) {
+        return Stream.of(values())
+                .filter(code -> code.name().equalsIgnoreCase(word))
+                .findFirst()
+                .orElse(UNEXPECTED);
+    }
+}

@@ -1,0 +1,147 @@
+package dev.kvorum.client.route;
+
+import dev.kvorum.client.error.ErrorCode;
+import dev.kvorum.client.error.KvorumException;
+import dev.kvorum.client.error.Outcome;
+import dev.kvorum.client.wire.Address;
+import dev.kvorum.client.wire.Links;
+import dev.kvorum.client.wire.Reply;
+import dev.kvorum.client.wire.Request;
+import io.vertx.core.Closeable;
+import io.vertx.core.Completable;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Takes requests from any thread to the client's event loop, and their results back to the caller's context. It counts
+ * a request before the hand-over, so that the limit also bounds the task queue of the loop.
+ */
+public final class ClientLoop {
+
+    private static final int TICK_MS = 20;
+
+    private final ContextInternal context;
+    private final Links links;
+    private final Calls calls;
+    private final int openMost;
+    private final AtomicInteger open = new AtomicInteger();
+    private final Promise<Void> ended = Promise.promise();
+    private final Closeable closeHook = this::onOwnerClosed;
+    private volatile boolean closing;
+    private boolean stopped;
+
+    /** Uses the caller's event loop if there is one, so that its requests need not change threads. */
+    public ClientLoop(Vertx vertx, List<Address> seeds, int openMost, Function<Context, Links> linksOn) {
+        ContextInternal caller = ((ContextInternal) vertx.getOrCreateContext()).unwrap();
+        this.context = caller.isEventLoopContext() ? caller : caller.owner().createEventLoopContext();
+        this.links = linksOn.apply(context);
+        this.calls = new Calls(links, seeds, ClientLoop::nowMs);
+        this.openMost = openMost;
+        caller.addCloseHook(closeHook);
+        ended.future().onComplete(over -> caller.removeCloseHook(closeHook));
+        context.runOnContext(first -> tick());
+    }
+
+    /** Sends a request. If it succeeds, {@code decoder} makes the result from the reply. */
+    public <T> Future<T> call(Target target, Request request, long timeoutMs, Function<Reply, T> decoder) {
+        // Counting comes first. Otherwise the loop could see no open request and stop while this one is on its way.
+        if (open.incrementAndGet() > openMost || closing) {
+            return refuse();
+        }
+        ContextInternal caller = ContextInternal.current();
+        Promise<T> result = (caller == null ? context : caller).promise();
+        Consumer<Reply> receiver = reply -> complete(result, request, reply, decoder);
+        long deadlineMs = nowMs() + timeoutMs;
+        try {
+            if (context.inThread()) {
+                calls.begin(target, request, deadlineMs, receiver);
+            } else {
+                context.runOnContext(onLoop -> calls.begin(target, request, deadlineMs, receiver));
+            }
+        } catch (RejectedExecutionException vertxIsClosed) {
+            closing = true;
+            return refuse();
+        }
+        return result.future();
+    }
+
+    /** Refuses new requests, and closes the connections when the open ones have ended. */
+    public Future<Void> shutdown() {
+        closing = true;
+        ContextInternal caller = ContextInternal.current();
+        Promise<Void> result = caller == null ? Promise.promise() : caller.promise();
+        ended.future().onComplete(over -> result.complete());
+        return result.future();
+    }
+
+    /** Like {@link #shutdown}, but waits for the end unless the caller is an event loop. */
+    public void close() {
+        closing = true;
+        if (!Context.isOnEventLoopThread()) {
+            // Future.await() would throw on a worker thread.
+            ended.future().toCompletionStage().toCompletableFuture().join();
+        }
+    }
+
+    private <T> Future<T> refuse() {
+        open.decrementAndGet();
+        String full = openMost + " requests are open; wait for some, or raise openRequests";
+        return Future.failedFuture(
+                closing
+                        ? KvorumException.notApplied(ErrorCode.CLOSED, "the client was closed")
+                        : KvorumException.notApplied(ErrorCode.QUEUE_FULL, full));
+    }
+
+    private <T> void complete(Promise<T> result, Request request, Reply reply, Function<Reply, T> decoder) {
+        open.decrementAndGet();
+        if (reply instanceof Reply.Failed(var failure)) {
+            result.fail(failure);
+            return;
+        }
+        try {
+            result.complete(decoder.apply(reply));
+        } catch (RuntimeException malformed) {
+            Outcome outcome = request.purpose() == Request.Purpose.WRITE ? Outcome.UNKNOWN : Outcome.NOT_APPLIED;
+            result.tryFail(new KvorumException(ErrorCode.UNEXPECTED, outcome, "unreadable answer: " + malformed, 0));
+        }
+    }
+
+    private void tick() {
+        if (closing && open.get() == 0) {
+            stop();
+        } else if (!stopped) {
+            context.setTimer(TICK_MS, next -> tick());
+            links.tick(TICK_MS);
+            calls.tick();
+        }
+    }
+
+    /** Vert.x cancels the timers of a verticle that ends. Open requests would then never reach their deadlines. */
+    private void onOwnerClosed(Completable<Void> done) {
+        closing = true;
+        context.runOnContext(onLoop -> stop());
+        ended.future().onComplete(over -> done.succeed());
+    }
+
+    private void stop() {
+        if (!stopped) {
+            stopped = true;
+            calls.close();
+            // A socket closes only after its last bytes have left, which a frozen node can put off for ever.
+            links.close().timeout(1, TimeUnit.SECONDS).onComplete(closed -> ended.complete());
+        }
+    }
+
+    private static long nowMs() {
+        return System.nanoTime() / 1_000_000;
+    }
+}

@@ -1,0 +1,61 @@
+package dev.kvorum.client.route;
+
+import dev.kvorum.client.wire.Address;
+import dev.kvorum.client.wire.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** All nodes of the ring and the home of each slot, as one node has seen them at one moment. */
+public record Homes(List<Address> nodes, List<Range> ranges) {
+
+    /** Unlike {@code CLUSTER SLOTS}, this command also names the nodes that are the home of nothing just now. */
+    public static final Request QUESTION = Request.Resp.of(Request.Purpose.PROBE, "CLUSTER", "NODES");
+
+    private static final Pattern LINE = Pattern.compile("\\S+ (\\S+):(\\d+)@\\S+(?: \\S+){6}([-\\d ]*)");
+    private static final Pattern RANGE = Pattern.compile("(\\d+)(?:-(\\d+))?");
+
+    /** The slots from {@code first} to {@code last}, both included. */
+    public record Range(int first, int last, Address home) {
+
+        public Range {
+            if (first > last || last >= Slots.COUNT) {
+                throw new IllegalArgumentException(first + "-" + last + " is no range of slots");
+            }
+        }
+    }
+
+    /**
+     * Reads the answer to {@link #QUESTION}.
+     *
+     * @throws IllegalArgumentException if the text is something else
+     */
+    public static Homes parse(String text) {
+        List<Address> nodes = new ArrayList<>();
+        List<Range> ranges = new ArrayList<>();
+        for (String line : text.lines().toList()) {
+            Matcher fields = LINE.matcher(line);
+            if (!fields.matches()) {
+                throw new IllegalArgumentException("not a line of CLUSTER NODES: " + line);
+            }
+            Address node = new Address(fields.group(1), Integer.parseInt(fields.group(2)));
+            nodes.add(node);
+            Matcher range = RANGE.matcher(fields.group(3));
+            while (range.find()) {
+                String last = Objects.requireNonNullElse(range.group(2), range.group(1));
+                ranges.add(new Range(Integer.parseInt(range.group(1)), Integer.parseInt(last), node));
+            }
+        }
+        return new Homes(List.copyOf(nodes), List.copyOf(ranges));
+    }
+
+    /** Whether every slot has a home. */
+    public boolean isComplete() {
+        return ranges.stream()
+                        .mapToInt(range -> range.last() - range.first() + 1)
+                        .sum()
+                == Slots.COUNT;
+    }
+}

@@ -1,0 +1,185 @@
+package dev.kvorum.client.route;
+
+import dev.kvorum.client.error.ErrorCode;
+import dev.kvorum.client.error.KvorumException;
+import dev.kvorum.client.wire.Address;
+import dev.kvorum.client.wire.Exchange;
+import dev.kvorum.client.wire.Network;
+import dev.kvorum.client.wire.Reply;
+import dev.kvorum.client.wire.Request;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows the homes and the health of the nodes, and chooses the node for each attempt. Nodes forward a request instead
+ * of redirecting it, so the router learns of new homes only by asking. For the same reason, outdated homes cost one hop
+ * and never a wrong answer.
+ */
+final class Router {
+
+    static final int PROBE_MS = 1_000;
+    static final int PROBE_IN_TROUBLE_MS = 200;
+
+    private static final Request STATE = Request.Resp.of(Request.Purpose.PROBE, "CLUSTER", "INFO");
+
+    private final Network network;
+    private final List<Address> seeds;
+    private final Map<Address, Node> nodes = new LinkedHashMap<>();
+    private final @Nullable Node[] homeOfSlot = new Node[Slots.COUNT];
+    private Homes homes = new Homes(List.of(), List.of());
+    private String lastTrouble = "none has answered yet";
+    private long nextProbeMs = Long.MIN_VALUE;
+    private int turn;
+
+    private enum Health {
+        SERVING,
+        /** The node answers, but cannot serve all slots. It may be on the small side of a partition. */
+        IMPAIRED,
+        /** The node gets no requests until it has answered a probe. */
+        UNREACHABLE
+    }
+
+    private static final class Node {
+        final Address address;
+        Health health = Health.UNREACHABLE;
+        boolean probing;
+
+        Node(Address address) {
+            this.address = address;
+        }
+    }
+
+    private record Question(Request request, Consumer<Reply> receiver) implements Exchange {
+        @Override
+        public void onReply(Reply reply) {
+            receiver.accept(reply);
+        }
+    }
+
+    Router(Network network, List<Address> seeds) {
+        this.network = network;
+        this.seeds = seeds;
+        seeds.forEach(seed -> nodes.put(seed, new Node(seed)));
+    }
+
+    /** The home of the slot, unless another node is in better health. Null if no node is reachable. */
+    @Nullable
+    Address choose(int slot) {
+        Node home = homeOfSlot[slot];
+        if (home != null && home.health == Health.SERVING) {
+            return home.address;
+        }
+        List<Node> serving = nodesThatAre(Health.SERVING);
+        List<Node> best = serving.isEmpty() ? nodesThatAre(Health.IMPAIRED) : serving;
+        if (home != null && best.contains(home)) {
+            return home.address;
+        }
+        return best.isEmpty() ? null : best.get(slot % best.size()).address;
+    }
+
+    /** Why a node last became unreachable. */
+    String lastTrouble() {
+        return lastTrouble;
+    }
+
+    /** Avoids the node if the failure suggests that another one would do better. */
+    void onFailure(Address address, KvorumException failure) {
+        Node node = nodes.get(address);
+        if (node == null) {
+            return;
+        }
+        ErrorCode code = failure.code();
+        if (code == ErrorCode.UNREACHABLE || code == ErrorCode.CONNECTION_LOST) {
+            becomeUnreachable(node, failure.detail());
+        } else if (code == ErrorCode.STARTING || code == ErrorCode.FENCED || code == ErrorCode.QUORUM_UNAVAILABLE) {
+            node.health = Health.IMPAIRED;
+        }
+    }
+
+    /** Probes the serving nodes in turn, one in each round, and all other nodes in every round. */
+    void tick(long nowMs) {
+        long earlyMs = isInTrouble() ? PROBE_MS - PROBE_IN_TROUBLE_MS : 0;
+        if (nowMs + earlyMs < nextProbeMs) {
+            return;
+        }
+        nextProbeMs = nowMs + PROBE_MS;
+        List<Node> serving = nodesThatAre(Health.SERVING);
+        if (!serving.isEmpty()) {
+            probe(serving.get(Math.floorMod(turn++, serving.size())));
+        }
+        nodesThatAre(Health.IMPAIRED).forEach(this::probe);
+        nodesThatAre(Health.UNREACHABLE).forEach(this::probe);
+    }
+
+    private boolean isInTrouble() {
+        for (Homes.Range range : homes.ranges()) {
+            Node home = homeOfSlot[range.first()];
+            if (home != null && home.health != Health.SERVING) {
+                return true;
+            }
+        }
+        return homes.ranges().isEmpty();
+    }
+
+    private void probe(Node node) {
+        if (!node.probing) {
+            node.probing = true;
+            ask(node, STATE, state -> ask(node, Homes.QUESTION, lines -> onProbed(node, state, lines)));
+        }
+    }
+
+    private void ask(Node node, Request request, Consumer<String> then) {
+        network.send(node.address, new Question(request, reply -> {
+            if (reply instanceof Reply.Bytes answer) {
+                then.accept(answer.text());
+            } else {
+                node.probing = false;
+                becomeUnreachable(
+                        node,
+                        reply instanceof Reply.Failed(var failure) ? failure.detail() : node.address + " is no node");
+            }
+        }));
+    }
+
+    private void onProbed(Node node, String state, String lines) {
+        node.probing = false;
+        node.health = state.contains("cluster_state:ok") ? Health.SERVING : Health.IMPAIRED;
+        // A node that is cut off takes the others for dead. Its view counts only if there is no better one.
+        if (node.health == Health.SERVING || nodesThatAre(Health.SERVING).isEmpty()) {
+            try {
+                adopt(Homes.parse(lines));
+            } catch (IllegalArgumentException malformed) {
+                becomeUnreachable(node, node.address + ": " + malformed.getMessage());
+            }
+        }
+    }
+
+    private void adopt(Homes next) {
+        if (next.nodes().isEmpty() || next.equals(homes)) {
+            return;
+        }
+        homes = next;
+        // Seeds stay, because their names still lead to the cluster after all nodes have got new addresses.
+        nodes.keySet()
+                .removeIf(address -> !seeds.contains(address) && !next.nodes().contains(address));
+        next.nodes().forEach(address -> nodes.putIfAbsent(address, new Node(address)));
+        Arrays.fill(homeOfSlot, null);
+        for (Homes.Range range : next.ranges()) {
+            Arrays.fill(homeOfSlot, range.first(), range.last() + 1, nodes.get(range.home()));
+        }
+        nodesThatAre(Health.UNREACHABLE).forEach(this::probe);
+    }
+
+    private void becomeUnreachable(Node node, String reason) {
+        node.health = Health.UNREACHABLE;
+        lastTrouble = reason;
+    }
+
+    private List<Node> nodesThatAre(Health health) {
+        return nodes.values().stream().filter(node -> node.health == health).toList();
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Chooses the node for each request, and decides about deadlines and retries. A write is sent again only if all its
+ * earlier attempts are known to have had no effect. Not for use by applications.
+ */
+@NullMarked
+package dev.kvorum.client.route;
+
+import org.jspecify.annotations.NullMarked;

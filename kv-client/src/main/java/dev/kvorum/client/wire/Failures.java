@@ -1,0 +1,71 @@
+package dev.kvorum.client.wire;
+
+import dev.kvorum.client.error.ErrorCode;
+import dev.kvorum.client.error.KvorumException;
+import dev.kvorum.client.error.Outcome;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Reads the errors of both doors. An error that does not prove that nothing was applied has an unknown outcome. */
+final class Failures {
+
+    private static final Set<String> REFUSING_PREFIXES = Set.of("CLUSTERDOWN", "LOADING", "READONLY", "BUSY");
+    private static final Set<ErrorCode> REFUSING_CODES = Set.of(
+            ErrorCode.BAD_REQUEST,
+            ErrorCode.KEY_TOO_LARGE,
+            ErrorCode.VALUE_TOO_LARGE,
+            ErrorCode.BUCKET_UNKNOWN,
+            ErrorCode.SIBLING_LIMIT);
+
+    /** Nodes word these refusals as Redis does, without a code. */
+    private static final Pattern BAD_REQUEST =
+            Pattern.compile("ERR (value is not an integer|increment or decrement would overflow|invalid expire)");
+
+    /** RESP has no field for the time to wait. These are the times that a node names over HTTP. */
+    private static final Map<ErrorCode, Integer> RETRY_AFTER_MS = Map.of(
+            ErrorCode.QUORUM_UNAVAILABLE, 200,
+            ErrorCode.SESSION_BEHIND, 200,
+            ErrorCode.OVERLOADED, 200,
+            ErrorCode.STARTING, 200,
+            ErrorCode.STORAGE_FULL, 1_000,
+            ErrorCode.FENCED, 1_000,
+            ErrorCode.POSSIBLE_LOSS, 1_000);
+
+    private Failures() {}
+
+    /** Reads an error line of RESP: a prefix, the code and the detail. */
+    static KvorumException ofLine(String line) {
+        if (line.startsWith("WRONGTYPE ")) {
+            return KvorumException.notApplied(ErrorCode.WRONG_KIND, line);
+        }
+        if (BAD_REQUEST.matcher(line).lookingAt()) {
+            return KvorumException.notApplied(ErrorCode.BAD_REQUEST, line);
+        }
+        String[] words = line.split(" ", 3);
+        ErrorCode code = words.length < 3 ? ErrorCode.UNEXPECTED : ErrorCode.of(words[1]);
+        boolean refused = REFUSING_PREFIXES.contains(words[0]) || REFUSING_CODES.contains(code);
+        return new KvorumException(
+                code,
+                refused ? Outcome.NOT_APPLIED : Outcome.UNKNOWN,
+                code == ErrorCode.UNEXPECTED ? line : words[2],
+                RETRY_AFTER_MS.getOrDefault(code, 0));
+    }
+
+    /** Reads a body of the type {@code application/problem+json}. */
+    static KvorumException ofProblem(int status, Buffer body) {
+        try {
+            JsonObject problem = new JsonObject(body);
+            return new KvorumException(
+                    ErrorCode.of(problem.getString("code", "")),
+                    "not_applied".equals(problem.getString("outcome")) ? Outcome.NOT_APPLIED : Outcome.UNKNOWN,
+                    problem.getString("detail", "HTTP status " + status),
+                    problem.getInteger("retryAfterMs", 0));
+        } catch (RuntimeException foreign) {
+            return KvorumException.unknown(
+                    ErrorCode.UNEXPECTED, "HTTP status " + status + " from something else than a node");
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package dev.kvorum.client.wire;
+
+import dev.kvorum.client.error.ErrorCode;
+import dev.kvorum.client.error.KvorumException;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientAgent;
+import io.vertx.core.http.HttpClientConnection;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpConnectOptions;
+import io.vertx.core.http.RequestOptions;
+import org.jspecify.annotations.Nullable;
+
+/** An HTTP/2 connection. Each request is a stream of its own, so answers come in any order. */
+final class HttpLink extends Link {
+
+    /** How many streams a node allows on one connection. */
+    private static final int IN_FLIGHT_MOST = 100;
+
+    private static final String LEAVING = "the node is closing the connection";
+
+    private final HttpClientAgent client;
+    private @Nullable HttpClientConnection connection;
+    private boolean leaving;
+
+    HttpLink(Context context, Address address, long silenceMostMs, HttpClientAgent client) {
+        super(context, address, silenceMostMs);
+        this.client = client;
+    }
+
+    @Override
+    void connect() {
+        client.connect(new HttpConnectOptions().setHost(address.host()).setPort(address.port()))
+                .onComplete(this::onConnected, this::onBroken);
+    }
+
+    private void onConnected(HttpClientConnection opened) {
+        connection = opened;
+        opened.exceptionHandler(this::onBroken);
+        opened.closeHandler(gone -> close("the node closed the connection"));
+        opened.goAwayHandler(notice -> leaving = true);
+        if (isClosed()) {
+            disconnect();
+        }
+        onHeard();
+    }
+
+    @Override
+    void flush() {
+        if (leaving && sent.isEmpty()) {
+            close(LEAVING);
+        } else if (leaving) {
+            // The node still answers the streams that it has accepted.
+            refuseWaiting(LEAVING);
+        }
+        while (!leaving && connection != null && sent.size() < IN_FLIGHT_MOST && hasWaiting()) {
+            Exchange next = take();
+            ask(connection, (Request.Http) next.request())
+                    .otherwise(this::lost)
+                    .onSuccess(reply -> onReply(next, reply));
+        }
+    }
+
+    private static Future<Reply> ask(HttpClientConnection connection, Request.Http request) {
+        RequestOptions options =
+                new RequestOptions().setMethod(request.method()).setURI(request.uri());
+        request.headers().forEach(options::putHeader);
+        return connection
+                .request(options)
+                .compose(stream ->
+                        request.body().length == 0 ? stream.send() : stream.send(Buffer.buffer(request.body())))
+                .compose(response -> response.body().map(body -> replyOf(response, body)));
+    }
+
+    private static Reply replyOf(HttpClientResponse response, Buffer body) {
+        int status = response.statusCode();
+        boolean absent = status == 404 && response.headers().contains("kvorum-context");
+        return status <= 300 || absent
+                ? new Reply.Http(status, response.headers(), body.getBytes())
+                : new Reply.Failed(Failures.ofProblem(status, body));
+    }
+
+    private Reply lost(Throwable cause) {
+        return new Reply.Failed(KvorumException.unknown(ErrorCode.CONNECTION_LOST, address + ": " + cause));
+    }
+
+    private void onReply(Exchange exchange, Reply reply) {
+        if (!isClosed() && sent.remove(exchange)) {
+            onHeard();
+            exchange.onReply(reply);
+        }
+    }
+
+    @Override
+    void disconnect() {
+        if (connection != null) {
+            connection.close();
+        }
+    }
+}

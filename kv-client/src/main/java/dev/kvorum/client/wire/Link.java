@@ -1,0 +1,123 @@
+package dev.kvorum.client.wire;
+
+import dev.kvorum.client.error.ErrorCode;
+import dev.kvorum.client.error.KvorumException;
+import io.vertx.core.Context;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+
+/**
+ * One connection to a node, from the attempt to open it until it is closed. Requests that wait are kept apart from
+ * those that were sent. When the connection fails, only the sent ones have an unknown outcome.
+ */
+abstract sealed class Link permits RespLink, HttpLink {
+
+    private static final int IDLE_MOST_MS = 60_000;
+
+    /** The requests that were sent and are not answered, the oldest first. */
+    final Queue<Exchange> sent = new ArrayDeque<>();
+
+    final Address address;
+
+    private final Queue<Exchange> waiting = new ArrayDeque<>();
+    private final Context context;
+    private final long silenceMostMs;
+    private long silentMs;
+    private boolean flushDue;
+    private boolean closed;
+
+    Link(Context context, Address address, long silenceMostMs) {
+        this.context = context;
+        this.address = address;
+        this.silenceMostMs = silenceMostMs;
+    }
+
+    abstract void connect();
+
+    /** Sends waiting requests, as many as the connection takes now. */
+    abstract void flush();
+
+    abstract void disconnect();
+
+    final boolean isClosed() {
+        return closed;
+    }
+
+    final void send(Exchange exchange) {
+        if (isIdle()) {
+            silentMs = 0;
+        }
+        waiting.add(exchange);
+        flushLater();
+    }
+
+    /** Flushes at the end of this turn of the event loop, so that all requests of the turn leave together. */
+    final void flushLater() {
+        if (!flushDue && !waiting.isEmpty()) {
+            flushDue = true;
+            context.runOnContext(turnEnds -> {
+                flushDue = false;
+                flush();
+            });
+        }
+    }
+
+    /** Drops requests whose callers have given up from the head of the queue, and tells whether another one waits. */
+    final boolean hasWaiting() {
+        while (!waiting.isEmpty() && waiting.element().isOver()) {
+            waiting.remove();
+        }
+        return !waiting.isEmpty();
+    }
+
+    /** Returns the request that {@link #hasWaiting} has found, and counts it as sent. */
+    final Exchange take() {
+        Exchange next = waiting.remove();
+        sent.add(next);
+        next.onSent();
+        return next;
+    }
+
+    final void onHeard() {
+        silentMs = 0;
+        flushLater();
+    }
+
+    /** Counts silence in ticks and not by the clock, so that a pause of the client is not blamed on the node. */
+    final void tick(int tickMs) {
+        waiting.removeIf(Exchange::isOver);
+        silentMs += tickMs;
+        if (silentMs > (isIdle() ? IDLE_MOST_MS : silenceMostMs)) {
+            close("no answer for " + silenceMostMs + " ms");
+        }
+    }
+
+    final void onBroken(Throwable cause) {
+        close(Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
+    }
+
+    final void close(String reason) {
+        if (!closed) {
+            closed = true;
+            disconnect();
+            refuseWaiting(reason);
+            failAll(sent, KvorumException.unknown(ErrorCode.CONNECTION_LOST, address + ": " + reason));
+        }
+    }
+
+    final void refuseWaiting(String reason) {
+        failAll(waiting, KvorumException.notApplied(ErrorCode.UNREACHABLE, address + ": " + reason));
+    }
+
+    private static void failAll(Queue<Exchange> queue, KvorumException failure) {
+        List<Exchange> failed = List.copyOf(queue);
+        queue.clear();
+        failed.forEach(exchange -> exchange.onReply(new Reply.Failed(failure)));
+    }
+
+    private boolean isIdle() {
+        return sent.isEmpty() && waiting.isEmpty();
+    }
+}

@@ -1,0 +1,12 @@
+package dev.kvorum.client.wire;
+
+/** Carries requests to nodes. Tests of routing replace it with a fake. */
+@FunctionalInterface
+public interface Network {
+
+    /**
+     * Queues a request without blocking. The exchange gets exactly one reply, unless it is over before it is sent.
+     * The reply never comes before this method has returned.
+     */
+    void send(Address node, Exchange exchange);
+}

@@ -1,0 +1,42 @@
+package dev.kvorum.client.wire;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kvorum.client.error.KvorumException;
+import io.vertx.core.MultiMap;
+import java.util.List;
+import java.util.Objects;
+
+/** How one attempt has ended: with the answer of a node, or with a failure. */
+@SuppressWarnings("ArrayRecordComponent") // nobody compares these records
+public sealed interface Reply {
+
+    /** A simple or a bulk string of RESP. */
+    record Bytes(byte[] bytes) implements Reply {
+
+        public String text() {
+            return new String(bytes, UTF_8);
+        }
+    }
+
+    /** The null of RESP. */
+    record Nothing() implements Reply {}
+
+    /** An integer of RESP. */
+    record Count(long number) implements Reply {}
+
+    /** An array of RESP. */
+    record Many(List<Reply> elements) implements Reply {}
+
+    /** An HTTP answer that reports success, or that the key has no value. */
+    record Http(int status, MultiMap headers, byte[] body) implements Reply {
+
+        /** A header that the answer must have. */
+        public String header(String name) {
+            return Objects.requireNonNull(headers.get(name), () -> "header " + name + " is missing");
+        }
+    }
+
+    /** An error from the node, or the failure of the connection. */
+    record Failed(KvorumException failure) implements Reply {}
+}

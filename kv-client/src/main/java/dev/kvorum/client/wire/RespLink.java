@@ -1,0 +1,85 @@
+package dev.kvorum.client.wire;
+
+import io.vertx.core.Context;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetSocket;
+import org.jspecify.annotations.Nullable;
+
+/** A pipelined RESP connection. A request that has timed out keeps its place, because replies are matched by order. */
+final class RespLink extends Link {
+
+    /** The default of a node's {@code respPipelineDepth}. More commands would only wait in the socket. */
+    private static final int IN_FLIGHT_MOST = 1_024;
+
+    private static final int WRITE_BYTES = 32 << 10;
+
+    private final NetClient client;
+    private final RespReader reader = new RespReader();
+    private final RespWriter writer = new RespWriter();
+    private @Nullable NetSocket socket;
+
+    RespLink(Context context, Address address, long silenceMostMs, NetClient client) {
+        super(context, address, silenceMostMs);
+        this.client = client;
+    }
+
+    @Override
+    void connect() {
+        client.connect(address.port(), address.host()).onComplete(this::onConnected, this::onBroken);
+    }
+
+    private void onConnected(NetSocket opened) {
+        socket = opened;
+        opened.handler(this::onBytes).exceptionHandler(this::onBroken);
+        opened.drainHandler(drained -> flushLater()).closeHandler(gone -> close("the node closed the connection"));
+        if (isClosed()) {
+            disconnect();
+        }
+        onHeard();
+    }
+
+    @Override
+    void flush() {
+        while (socket != null && !isClosed() && !socket.writeQueueFull() && collect()) {
+            socket.write(writer.take());
+        }
+    }
+
+    /** Encodes the commands for one write. Returns whether there are any. */
+    private boolean collect() {
+        while (writer.sizeBytes() < WRITE_BYTES && sent.size() < IN_FLIGHT_MOST && hasWaiting()) {
+            Exchange next = take();
+            writer.append(((Request.Resp) next.request()).words());
+        }
+        return writer.sizeBytes() > 0;
+    }
+
+    private void onBytes(Buffer piece) {
+        try {
+            reader.append(piece);
+            for (Reply reply = reader.next(); reply != null && !isClosed(); reply = reader.next()) {
+                onReply(reply);
+            }
+            onHeard();
+        } catch (IllegalArgumentException malformed) {
+            onBroken(malformed);
+        }
+    }
+
+    private void onReply(Reply reply) {
+        if (sent.isEmpty()) {
+            // A node with too many connections says so before it is asked anything.
+            close(reply instanceof Reply.Failed(var failure) ? failure.detail() : "a reply came without a request");
+        } else {
+            sent.remove().onReply(reply);
+        }
+    }
+
+    @Override
+    void disconnect() {
+        if (socket != null) {
+            socket.close();
+        }
+    }
+}

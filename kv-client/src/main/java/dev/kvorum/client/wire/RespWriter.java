@@ -1,0 +1,57 @@
+package dev.kvorum.client.wire;
+
+import io.vertx.core.buffer.Buffer;
+import java.util.Arrays;
+
+/** Collects RESP commands, so that they leave in one write. */
+final class RespWriter {
+
+    /** Room for the type, the length and both line ends of one word. */
+    private static final int FRAME_MOST_BYTES = 16;
+
+    private byte[] bytes = new byte[1_024];
+    private int size;
+
+    void append(byte[][] words) {
+        head('*', words.length);
+        for (byte[] word : words) {
+            head('$', word.length);
+            System.arraycopy(word, 0, bytes, size, word.length);
+            size += word.length;
+            endLine();
+        }
+    }
+
+    int sizeBytes() {
+        return size;
+    }
+
+    /** The commands that were appended since the last call. */
+    Buffer take() {
+        Buffer taken = Buffer.buffer(size).appendBytes(bytes, 0, size);
+        size = 0;
+        return taken;
+    }
+
+    private void head(char type, int length) {
+        int needed = size + length + FRAME_MOST_BYTES;
+        if (needed > bytes.length) {
+            bytes = Arrays.copyOf(bytes, 2 * needed);
+        }
+        bytes[size++] = (byte) type;
+        digits(length);
+        endLine();
+    }
+
+    private void digits(int number) {
+        if (number >= 10) {
+            digits(number / 10);
+        }
+        bytes[size++] = (byte) ('0' + number % 10);
+    }
+
+    private void endLine() {
+        bytes[size++] = '\r';
+        bytes[size++] = '\n';
+    }
+}

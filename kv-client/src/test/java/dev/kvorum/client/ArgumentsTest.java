@@ -1,0 +1,34 @@
+package dev.kvorum.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.kvorum.client.wire.Address;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ArgumentsTest {
+
+    @Test
+    void aUriNamesOneOrMoreNodes() {
+        assertThat(Address.allOf("kvorum://a,b.c:7,[::1]:8"))
+                .containsExactly(new Address("a", 6379), new Address("b.c", 7), new Address("::1", 8));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a:1", "kvorum://", "kvorum://a,", "kvorum://a:0", "kvorum://a:70000", "kvorum://a/b"})
+    void anotherUriIsRefused(String uri) {
+        assertThatIllegalArgumentException().isThrownBy(() -> Address.allOf(uri));
+    }
+
+    @Test
+    void wrongOptionsAreRefusedByName() {
+        assertThatThrownBy(() -> ClientOptions.defaults().withTimeout(Duration.ZERO))
+                .hasMessageContaining("timeout");
+        assertThatThrownBy(() -> ClientOptions.defaults().withConnections(0)).hasMessageContaining("connections");
+        assertThatThrownBy(() -> WriteOptions.all().withContext("a\r\nb")).hasMessageContaining("context");
+    }
+}

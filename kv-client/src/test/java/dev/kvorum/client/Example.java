@@ -1,0 +1,23 @@
+package dev.kvorum.client;
+
+import io.vertx.core.Vertx;
+
+/** The example of {@code docs/reference/java-client.md}. */
+final class Example {
+
+    private Example() {}
+
+    static String run(Vertx vertx, String uri, ClientOptions options) {
+        try (var kvorum = KvorumClient.connect(vertx, uri, options)) {
+            Bucket orders = kvorum.bucket("orders");
+            orders.put("o-17", Value.json("{\"total\":42}")).await();
+
+            Entry entry = orders.get("o-17", ReadOptions.quorum()).await().orElseThrow();
+            WriteOptions replacing = WriteOptions.quorum().withContext(entry.context());
+            orders.put("o-17", Value.json("{\"total\":43}"), replacing).await();
+
+            long visits = kvorum.plain().increment(Key.of("visits"), 1).await();
+            return entry.value().asText() + " " + visits; // {"total":42} 1
+        }
+    }
+}

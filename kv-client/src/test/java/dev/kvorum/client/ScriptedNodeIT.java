@@ -1,0 +1,122 @@
+package dev.kvorum.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetSocket;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Faults that a real node cannot show on demand. The fake answers probes, and leaves other requests to the test. */
+@Timeout(120)
+class ScriptedNodeIT {
+
+    private static final String HOST = "127.68.2.1";
+    private static final Key KEY = Key.of("k");
+
+    private final Vertx nodeVertx = Vertx.vertx();
+    private final Vertx vertx = Vertx.vertx();
+    private final Promise<NetSocket> asked = Promise.promise();
+    private final AtomicInteger lastSlot = new AtomicInteger(16_383);
+    private final int port = nodeVertx
+            .createNetServer()
+            .connectHandler(socket -> socket.handler(bytes -> onBytes(socket, bytes.toString())))
+            .listen(0, HOST)
+            .await()
+            .actualPort();
+
+    @AfterEach
+    void stop() {
+        vertx.close().await();
+        nodeVertx.close().await();
+    }
+
+    @Test
+    void aFullClientRefusesAndAClosingOneFinishesWhatIsOpen() {
+        KvorumClient client = connect(ThreeNodes.PATIENT.withOpenRequests(1));
+        Future<Long> open = client.plain().increment(KEY, 1);
+        assertThatThrownBy(client.plain().get(KEY)::await).hasMessageStartingWith("queue_full (not_applied)");
+        Future<Void> closed = client.shutdown();
+        assertThatThrownBy(client.plain().get(KEY)::await).hasMessageStartingWith("closed (not_applied)");
+        asked.future().await().write(":1\r\n");
+        closed.await();
+        assertThat(open.await()).isEqualTo(1);
+    }
+
+    @Test
+    void aBrokenConnectionLeavesAWriteUnknown() {
+        Future<Long> open = connect(ThreeNodes.PATIENT).plain().increment(KEY, 1);
+        asked.future().await().close();
+        assertThatThrownBy(open::await).hasMessageStartingWith("connection_lost (unknown)");
+    }
+
+    @Test
+    void aSilentNodeIsGivenUpAtBothDoors() {
+        int httpPort = nodeVertx
+                .createHttpServer()
+                .requestHandler(ignored -> {})
+                .listen(0, HOST)
+                .await()
+                .actualPort();
+        KvorumClient client =
+                connect(ThreeNodes.PATIENT.withSilence(Duration.ofMillis(300)).withHttpPort(httpPort));
+        assertThatThrownBy(client.plain().delete(KEY)::await).hasMessageStartingWith("connection_lost (unknown)");
+        assertThatThrownBy(client.bucket("b").delete("k")::await).hasMessageStartingWith("connection_lost (unknown)");
+    }
+
+    @Test
+    void closingVertxFailsTheOpenRequests() {
+        try (KvorumClient client = connect(ThreeNodes.PATIENT)) {
+            Future<Long> open = client.plain().increment(KEY, 1);
+            asked.future().await();
+            vertx.close().await();
+            assertThat(open.cause()).hasMessageContaining("(unknown)");
+            assertThatThrownBy(client.ping()::await).hasMessageStartingWith("closed (not_applied)");
+        }
+    }
+
+    @Test
+    void aClientEndsWithItsVerticle() {
+        Promise<KvorumClient> made = Promise.promise();
+        String verticle = vertx.deployVerticle(
+                        context -> Future.succeededFuture(made.tryComplete(connect(ThreeNodes.PATIENT))))
+                .await();
+        try (KvorumClient client = made.future().await()) {
+            Future<Long> open = client.plain().increment(KEY, 1);
+            asked.future().await();
+            vertx.undeploy(verticle).await();
+            assertThatThrownBy(open::await).hasMessageContaining("(unknown)");
+        }
+    }
+
+    @Test
+    void aScanFailsIfItsNodeLosesSlots() {
+        Future<Void> scan = connect(ThreeNodes.PATIENT).plain().scan("*", keys -> Future.succeededFuture());
+        NetSocket socket = asked.future().await();
+        lastSlot.set(100);
+        socket.write("*2\r\n$1\r\n0\r\n*0\r\n");
+        assertThatThrownBy(scan::await).hasMessageStartingWith("homes_changed");
+    }
+
+    private KvorumClient connect(ClientOptions options) {
+        return KvorumClient.connect(vertx, "kvorum://" + HOST + ":" + port, options);
+    }
+
+    private void onBytes(NetSocket socket, String commands) {
+        for (String word : commands.lines().toList()) {
+            switch (word) {
+                case "INFO" -> socket.write("+cluster_state:ok\r\n");
+                case "NODES" ->
+                    socket.write("+1 %s:%s@1 master - 0 0 1 connected 0-%s\r\n".formatted(HOST, port, lastSlot));
+                case "INCRBY", "SCAN" -> asked.tryComplete(socket);
+                default -> {}
+            }
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package dev.kvorum.client;
+
+import dev.kvorum.client.route.Slots;
+import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ports;
+import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.server.config.ServerConfig;
+import dev.kvorum.server.node.NodeServer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+
+/** Three whole nodes in this JVM. Their time limits are so long that a slow machine does not look like a fault. */
+final class ThreeNodes {
+
+    static final Duration PATIENCE = Duration.ofSeconds(90);
+    static final ClientOptions PATIENT =
+            ClientOptions.defaults().withTimeout(PATIENCE).withSilence(PATIENCE);
+
+    private static final int SHARDS = 16;
+
+    private final List<NodeServer> servers = new ArrayList<>();
+    private final List<NodeId> ids = new ArrayList<>();
+
+    static String host(int node) {
+        return "127.68.1." + (node + 1);
+    }
+
+    void start(Path directory) {
+        List<RingNode> nodes = new ArrayList<>();
+        for (int node = 0; node < 3; node++) {
+            NodeServer server = new NodeServer(config(directory, node), () -> {});
+            servers.add(server);
+            server.start().await();
+            ids.add(Objects.requireNonNull(server.process().identity()).id());
+            Ports ports = new Ports(8080, 6379, 7600, 7601, 9600);
+            nodes.add(new RingNode(ids.getLast(), "node-" + node, "zone-" + node, 1, host(node), ports));
+        }
+        var quorum = dev.kvorum.core.ring.Level.QUORUM;
+        var buckets = List.of(BucketSettings.named("default"), BucketSettings.named("orders"));
+        var document =
+                new Bootstrap("it", 1, SHARDS, 3, quorum, quorum, Bootstrap.Durability.FSYNC, nodes, ids, buckets);
+        servers.forEach(server -> server.process().found(document).await());
+        Awaitility.await()
+                .atMost(PATIENCE)
+                .until(() ->
+                        servers.stream().allMatch(server -> server.process().liveReplicas(0) == 3));
+    }
+
+    /** The home of a key, as the last node sees it. */
+    int home(Key key) {
+        return ids.indexOf(servers.getLast().process().home(Slots.of(key.bytes()) * SHARDS / 16_384));
+    }
+
+    /** How many requests have come through the doors of a node. Those forwarded by other nodes do not count. */
+    long requests(int node) {
+        return servers.get(node)
+                .metrics()
+                .scrape(List.of())
+                .lines()
+                .filter(line -> line.startsWith("kvorum_requests_total"))
+                .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                .sum();
+    }
+
+    /** The result is no future of Vert.x, because the node's event loops end with the node. */
+    CompletableFuture<Void> stop(int node) {
+        return servers.get(node).stop().toCompletionStage().toCompletableFuture();
+    }
+
+    void stopAll() {
+        IntStream.range(0, servers.size()).mapToObj(this::stop).toList().forEach(CompletableFuture::join);
+    }
+
+    private static ServerConfig config(Path directory, int node) {
+        TreeMap<String, String> variables = new TreeMap<>();
+        variables.put("KVORUM_NAME", "node-" + node);
+        variables.put("KVORUM_ZONE", "zone-" + node);
+        variables.put("KVORUM_DATA_DIR", directory.resolve("node-" + node).toString());
+        variables.put("KVORUM_BIND_HOST", host(node));
+        variables.put("KVORUM_ADVERTISE_HOST", host(node));
+        variables.put("KVORUM_LOOPS", "1");
+        variables.put("KVORUM_BLOCK_CACHE_BYTES", "16777216");
+        variables.put("KVORUM_REQUEST_TIMEOUT_MS", "30000");
+        variables.put("KVORUM_PROBE_INTERVAL_MS", "5000");
+        variables.put("KVORUM_OVERLOAD_CLIENTS", "10000");
+        return ServerConfig.load(null, variables);
+    }
+}

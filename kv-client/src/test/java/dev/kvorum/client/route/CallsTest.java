@@ -1,0 +1,214 @@
+package dev.kvorum.client.route;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.client.error.ErrorCode;
+import dev.kvorum.client.error.KvorumException;
+import dev.kvorum.client.error.Outcome;
+import dev.kvorum.client.wire.Address;
+import dev.kvorum.client.wire.Exchange;
+import dev.kvorum.client.wire.Reply;
+import dev.kvorum.client.wire.Request;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Routing, retries and deadlines, with two fake nodes and a clock that the test moves. */
+class CallsTest {
+
+    private static final Address A = new Address("a", 1);
+    private static final Address B = new Address("b", 1);
+    private static final int SLOT_OF_B = 9_000;
+    private static final int TIMEOUT_MS = 5_000;
+    private static final Request READ = Request.Resp.of(Request.Purpose.READ, "GET", "k");
+    private static final Request WRITE = Request.Resp.of(Request.Purpose.WRITE, "INCR", "k");
+
+    private final KvorumException lost = KvorumException.unknown(ErrorCode.CONNECTION_LOST, "reset");
+    private final KvorumException busy = new KvorumException(ErrorCode.OVERLOADED, Outcome.NOT_APPLIED, "", 200);
+
+    private final Queue<Attempt> probes = new ArrayDeque<>();
+    private final Queue<Attempt> attempts = new ArrayDeque<>();
+    private final Map<Address, String> states = new HashMap<>(Map.of(A, "ok", B, "ok"));
+    private final Map<Address, String> views = new HashMap<>();
+    private final List<Reply> results = new ArrayList<>();
+    private long nowMs;
+    private final Calls calls = new Calls(this::send, List.of(A), () -> nowMs);
+
+    private record Attempt(Address node, Exchange exchange) {
+        void fail(KvorumException failure) {
+            exchange.onReply(new Reply.Failed(failure));
+        }
+    }
+
+    @BeforeEach
+    void learnHomes() {
+        states.keySet().forEach(node -> views.put(node, view(" 0-8191 16383", " 8192-16382")));
+        pass(20);
+    }
+
+    @Test
+    void aRequestGoesToTheHomeOfItsSlot() {
+        assertThat(Stream.of(0, 8_191, 8_192, 16_382, 16_383).map(this::nodeFor))
+                .containsExactly(A, A, B, B, A);
+    }
+
+    @Test
+    void aNewHomeIsLearnedWithoutAnyFailure() {
+        views.replaceAll((node, old) -> view(" 0-16383", ""));
+        pass(Router.PROBE_MS);
+        assertThat(nodeFor(SLOT_OF_B)).isEqualTo(A);
+    }
+
+    @Test
+    void aDeadHomeIsAvoidedUntilItAnswersAgain() {
+        states.remove(B);
+        begin(WRITE).fail(lost);
+        pass(3 * Router.PROBE_MS);
+        assertThat(nodeFor(SLOT_OF_B)).isEqualTo(A);
+        states.put(B, "ok");
+        pass(Router.PROBE_IN_TROUBLE_MS);
+        assertThat(nodeFor(SLOT_OF_B)).isEqualTo(B);
+    }
+
+    @Test
+    void aNodeThatIsCutOffIsUsedOnlyIfNoOtherAnswers() {
+        states.put(B, "fail");
+        views.put(B, view("", " 0-16383"));
+        pass(2 * Router.PROBE_MS);
+        assertThat(nodeFor(SLOT_OF_B)).isEqualTo(A);
+        states.remove(A);
+        pass(2 * Router.PROBE_MS);
+        assertThat(nodeFor(0)).isEqualTo(B);
+    }
+
+    @Test
+    void aWriteWithAnUnknownOutcomeIsNeverSentAgain() {
+        begin(WRITE).fail(lost);
+        pass(TIMEOUT_MS);
+        assertThat(attempts).isEmpty();
+        assertFailed(ErrorCode.CONNECTION_LOST, Outcome.UNKNOWN);
+    }
+
+    @Test
+    void aLostReadAndAnUnsentWriteGoToAnotherNode() {
+        Attempt read = begin(READ);
+        begin(WRITE).fail(KvorumException.notApplied(ErrorCode.UNREACHABLE, "refused"));
+        read.fail(lost);
+        pass(20);
+        assertThat(attempts).extracting(Attempt::node).containsExactly(A, A);
+    }
+
+    @Test
+    void aRetryWaitsAsLongAsTheNodeAsks() {
+        begin(WRITE).fail(busy);
+        pass(180);
+        assertThat(attempts).isEmpty();
+        pass(120);
+        assertThat(attempts).hasSize(1);
+    }
+
+    @Test
+    void aRefusalIsReportedAtOnceIfTheWaitWouldPassTheDeadline() {
+        Attempt attempt = begin(WRITE);
+        pass(TIMEOUT_MS - 100);
+        attempt.fail(busy);
+        assertFailed(ErrorCode.OVERLOADED, Outcome.NOT_APPLIED);
+    }
+
+    @Test
+    void aBadRequestIsNotRepeated() {
+        begin(READ).fail(KvorumException.notApplied(ErrorCode.BAD_REQUEST, ""));
+        assertFailed(ErrorCode.BAD_REQUEST, Outcome.NOT_APPLIED);
+    }
+
+    @Test
+    void retriesAddATenthToTheLoad() {
+        for (int i = 0; i <= 2_000; i++) {
+            begin(WRITE).fail(busy);
+        }
+        pass(300);
+        assertThat(attempts).hasSize(Retries.RESERVE + 200);
+    }
+
+    @Test
+    void aRetryThatTimesOutIsUnknownThoughTheFirstAttemptWasRefused() {
+        begin(WRITE).fail(busy);
+        pass(300);
+        attempts.element().exchange().onSent();
+        pass(TIMEOUT_MS);
+        attempts.remove().exchange().onReply(new Reply.Count(1));
+        assertFailed(ErrorCode.TIMEOUT, Outcome.UNKNOWN);
+    }
+
+    @Test
+    void aWriteThatTimesOutInTheQueueIsWithdrawn() {
+        Attempt queued = begin(WRITE);
+        pass(TIMEOUT_MS);
+        assertThat(queued.exchange().isOver()).isTrue();
+        assertFailed(ErrorCode.TIMEOUT, Outcome.NOT_APPLIED);
+    }
+
+    @Test
+    void withoutAnyNodeARequestFailsAtItsDeadline() {
+        states.clear();
+        pass(2 * Router.PROBE_MS);
+        calls.begin(Target.ANY, WRITE, nowMs + TIMEOUT_MS, results::add);
+        pass(TIMEOUT_MS - 20);
+        assertThat(results).isEmpty();
+        pass(20);
+        assertFailed(ErrorCode.UNREACHABLE, Outcome.NOT_APPLIED);
+    }
+
+    private void assertFailed(ErrorCode code, Outcome outcome) {
+        assertThat(results).hasSize(1);
+        KvorumException failure = ((Reply.Failed) results.getFirst()).failure();
+        assertThat(failure.code()).isEqualTo(code);
+        assertThat(failure.outcome()).isEqualTo(outcome);
+    }
+
+    private Attempt begin(Request request) {
+        calls.begin(new Target.HomeOf(SLOT_OF_B), request, nowMs + TIMEOUT_MS, results::add);
+        return attempts.remove();
+    }
+
+    private Address nodeFor(int slot) {
+        calls.begin(new Target.HomeOf(slot), READ, nowMs + TIMEOUT_MS, results::add);
+        return attempts.remove().node();
+    }
+
+    private void send(Address node, Exchange exchange) {
+        (exchange.request().purpose() == Request.Purpose.PROBE ? probes : attempts).add(new Attempt(node, exchange));
+    }
+
+    private void pass(int ms) {
+        for (int passed = 0; passed < ms; passed += 20) {
+            nowMs += 20;
+            calls.tick();
+            while (!probes.isEmpty()) {
+                answer(probes.remove());
+            }
+        }
+    }
+
+    private void answer(Attempt probe) {
+        String state = states.get(probe.node());
+        if (state == null) {
+            probe.fail(lost);
+            return;
+        }
+        boolean asksHomes = probe.exchange().request().equals(Homes.QUESTION);
+        String text = asksHomes ? views.getOrDefault(probe.node(), "") : "cluster_state:" + state;
+        probe.exchange().onReply(new Reply.Bytes(text.getBytes(UTF_8)));
+    }
+
+    private static String view(String slotsOfA, String slotsOfB) {
+        return "1 a:1@2 master - 0 0 1 connected" + slotsOfA + "\n2 b:1@2 master - 0 0 1 connected" + slotsOfB + "\n";
+    }
+}
