@@ -1,5 +1,7 @@
 package dev.kvorum.benchmarks;
 
+import dev.kvorum.client.ClientOptions;
+import dev.kvorum.client.KvorumClient;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /** Sends requests of one workload after another to RESP servers, and measures the answers. Runs on one event loop. */
 final class Load {
@@ -23,10 +26,14 @@ final class Load {
     private final NetClient client;
     private final List<SocketAddress> servers;
 
-    Load(Vertx vertx, List<SocketAddress> servers) {
+    /** The options of the Java client that sends the load; null for plain connections. */
+    private final @Nullable ClientOptions javaClient;
+
+    Load(Vertx vertx, List<SocketAddress> servers, @Nullable ClientOptions javaClient) {
         this.vertx = vertx;
         this.client = vertx.createNetClient(new NetClientOptions().setTcpNoDelay(true));
         this.servers = servers;
+        this.javaClient = javaClient;
     }
 
     /** Writes every key of the workload once. */
@@ -50,17 +57,11 @@ final class Load {
     Future<Recorder> run(Workload workload, int warmUpSeconds, Runnable atStart, Runnable atEnd) {
         Recorder recorder = new Recorder();
         SplittableRandom random = new SplittableRandom(workload.hashCode());
-        List<Future<LoadConnection>> opening = new ArrayList<>();
-        for (int i = 0; i < workload.connections(); i++) {
-            SplittableRandom own = random.split();
-            opening.add(connect(i).map(socket -> new LoadConnection(socket, workload, recorder, own)));
-        }
-        return Future.all(opening).compose(opened -> {
-            List<LoadConnection> connections = opened.list();
-            long schedule = workload.perSecond() == 0 ? -1 : schedule(workload, connections);
-            if (workload.perSecond() == 0) {
-                connections.forEach(LoadConnection::begin);
-            }
+        Future<List<Sender>> opened = javaClient == null
+                ? openConnections(workload, recorder, random)
+                : openClient(javaClient).map(kvorum -> List.of(new ClientSender(kvorum, workload, recorder, random)));
+        return opened.compose(senders -> {
+            long schedule = begin(workload, senders);
             return after(warmUpSeconds)
                     .compose(warm -> {
                         atStart.run();
@@ -71,30 +72,56 @@ final class Load {
                         recorder.end();
                         atEnd.run();
                         vertx.cancelTimer(schedule);
-                        connections.forEach(LoadConnection::stop);
-                        return quiet(connections);
-                    })
-                    .map(quiet -> {
-                        connections.forEach(LoadConnection::close);
-                        return recorder;
+                        return end(senders).map(recorder);
                     });
         });
     }
 
+    private Future<List<Sender>> openConnections(Workload workload, Recorder recorder, SplittableRandom random) {
+        List<Future<Sender>> opening = new ArrayList<>();
+        for (int i = 0; i < workload.connections(); i++) {
+            SplittableRandom own = random.split();
+            opening.add(connect(i).map(socket -> new LoadConnection(socket, workload, recorder, own)));
+        }
+        return Future.all(opening).map(opened -> opened.list());
+    }
+
+    private Future<KvorumClient> openClient(ClientOptions options) {
+        List<String> seeds = servers.stream()
+                .map(server -> server.host() + ':' + server.port())
+                .toList();
+        KvorumClient kvorum = KvorumClient.connect(vertx, "kvorum://" + String.join(",", seeds), options);
+        return kvorum.ping().map(kvorum);
+    }
+
+    /** Returns the id of the timer of an open loop, or -1 for a closed loop. */
+    private long begin(Workload workload, List<Sender> senders) {
+        if (workload.perSecond() > 0) {
+            return schedule(workload, senders);
+        }
+        senders.forEach(Sender::begin);
+        return -1;
+    }
+
+    private Future<Void> end(List<Sender> senders) {
+        senders.forEach(Sender::stop);
+        return quiet(senders).andThen(quiet -> senders.forEach(Sender::close));
+    }
+
     /**
      * Starts the timer of an open loop. At each tick it sends the requests that have become due, spread over the
-     * connections. Returns the id of the timer.
+     * senders. Returns the id of the timer.
      */
-    private long schedule(Workload workload, List<LoadConnection> connections) {
+    private long schedule(Workload workload, List<Sender> senders) {
         long intervalNs = 1_000_000_000L / workload.perSecond();
         long[] state = {System.nanoTime(), 0};
         return vertx.setPeriodic(TICK_MS, tick -> {
             long now = System.nanoTime();
             while (state[0] <= now) {
-                connections.get((int) (state[1]++ % connections.size())).start(state[0]);
+                senders.get((int) (state[1]++ % senders.size())).start(state[0]);
                 state[0] += intervalNs;
             }
-            connections.forEach(LoadConnection::flush);
+            senders.forEach(Sender::flush);
         });
     }
 
@@ -108,11 +135,11 @@ final class Load {
         return promise.future();
     }
 
-    private Future<Void> quiet(List<LoadConnection> connections) {
+    private Future<Void> quiet(List<Sender> senders) {
         Promise<Void> promise = Promise.promise();
         long giveUpNs = System.nanoTime() + 5_000_000_000L;
         vertx.setPeriodic(QUIET_LOOK_MS, look -> {
-            boolean none = connections.stream().allMatch(connection -> connection.waiting() == 0);
+            boolean none = senders.stream().allMatch(sender -> sender.waiting() == 0);
             if (none || System.nanoTime() > giveUpNs) {
                 vertx.cancelTimer(look);
                 promise.complete();

@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
  * One client connection. In a closed loop it sends a new request for each answer; in an open loop it sends requests on
  * schedule, whether or not earlier ones were answered. Runs on the client's event loop.
  */
-final class LoadConnection implements Replies.Listener {
+final class LoadConnection implements Sender, Replies.Listener {
 
     private final NetSocket socket;
     private final Requests requests;
@@ -33,19 +33,16 @@ final class LoadConnection implements Replies.Listener {
         });
     }
 
-    /** Sends the first requests of a closed loop. Later ones follow when answers arrive. */
-    void begin() {
+    @Override
+    public void begin() {
         for (int i = 0; i < workload.perConnection(); i++) {
             start(System.nanoTime());
         }
         flush();
     }
 
-    /**
-     * Sends one request. Its latency counts from the time at which it was due, even if it is sent later. So a slow
-     * server cannot hide delays by slowing the client down.
-     */
-    void start(long dueNs) {
+    @Override
+    public void start(long dueNs) {
         requests.next();
         if (waiting == startedNs.length) {
             grow();
@@ -53,21 +50,25 @@ final class LoadConnection implements Replies.Listener {
         startedNs[(head + waiting++) & (startedNs.length - 1)] = dueNs;
     }
 
-    void flush() {
+    @Override
+    public void flush() {
         if (!requests.isEmpty()) {
             socket.write(Buffer.buffer(requests.take()));
         }
     }
 
-    void stop() {
+    @Override
+    public void stop() {
         stopped = true;
     }
 
-    int waiting() {
+    @Override
+    public int waiting() {
         return waiting;
     }
 
-    void close() {
+    @Override
+    public void close() {
         socket.close();
     }
 

@@ -1,5 +1,6 @@
 package dev.kvorum.benchmarks;
 
+import dev.kvorum.client.ClientOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
@@ -74,6 +75,15 @@ public final class Main implements Callable<Integer> {
             description = "keys that each command of --overload writes (default: ${DEFAULT-VALUE})")
     private int batch = 50;
 
+    @Option(
+            names = "--client",
+            arity = "0..1",
+            fallbackValue = "1",
+            paramLabel = "CONNECTIONS",
+            description = "sends the load to the homes through the Java client, with this many connections to each node"
+                    + " (${FALLBACK-VALUE} if left out)")
+    private @Nullable Integer client;
+
     @Option(names = "--json", description = "appends one JSON line per row to this file")
     private @Nullable Path json;
 
@@ -91,7 +101,17 @@ public final class Main implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         List<Workload> workloads = workloads();
-        return overload == null ? measureAll(workloads) : measureOverload(workloads.getFirst(), overload);
+        ClientOptions javaClient = client == null ? null : clientOptions(client);
+        return overload == null ? measureAll(workloads, javaClient) : measureOverload(workloads.getFirst(), overload);
+    }
+
+    private ClientOptions clientOptions(int connections) {
+        if (overload != null || !target.equals("kvorum")) {
+            throw new IllegalArgumentException("--client takes neither --overload nor another --target than kvorum");
+        }
+        // A closed loop must fit into the client's queue, and an open loop may fall behind by some seconds.
+        int open = outstanding.stream().reduce(1_000_000, Math::max);
+        return ClientOptions.defaults().withConnections(connections).withOpenRequests(open);
     }
 
     private int measureOverload(Workload workload, int factor) throws IOException {
@@ -106,12 +126,13 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    private int measureAll(List<Workload> workloads) throws InterruptedException, ExecutionException {
+    private int measureAll(List<Workload> workloads, @Nullable ClientOptions javaClient)
+            throws InterruptedException, ExecutionException {
         Vertx vertx = Vertx.vertx(
                 new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(1).setPreferNativeTransport(true));
         boolean clean = true;
         try (Servers servers = servers()) {
-            Load load = new Load(vertx, servers.addresses());
+            Load load = new Load(vertx, servers.addresses(), javaClient);
             int filled = -1;
             System.out.println(Row.HEAD);
             for (Workload workload : workloads) {
@@ -179,7 +200,7 @@ public final class Main implements Callable<Integer> {
         Recorder recorder =
                 await(load.run(workload, warmUp, () -> look(before, servers, ours), () -> look(after, servers, ours)));
         return new Row(
-                servers.name(),
+                client == null ? servers.name() : "client",
                 workload,
                 (after[0] - before[0]) / 1e9,
                 recorder,

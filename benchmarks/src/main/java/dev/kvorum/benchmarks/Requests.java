@@ -34,11 +34,7 @@ final class Requests {
 
     /** Appends the next request of the workload to the buffer. Returns whether the request is a read. */
     boolean next() {
-        boolean read = switch (workload.operation()) {
-            case GET -> true;
-            case PUT -> false;
-            case MIXED -> random.nextBoolean();
-        };
+        boolean read = drawIsRead();
         int key = random.nextInt(workload.keys());
         if (read) {
             get(key);
@@ -46,6 +42,25 @@ final class Requests {
             set(key);
         }
         return read;
+    }
+
+    boolean drawIsRead() {
+        return switch (workload.operation()) {
+            case GET -> true;
+            case PUT -> false;
+            case MIXED -> random.nextBoolean();
+        };
+    }
+
+    /** A random key, for a client that encodes its own commands. */
+    byte[] drawKey() {
+        byte[] key = new byte[KEY_BYTES];
+        writeKey(random.nextInt(workload.keys()), key, 0);
+        return key;
+    }
+
+    byte[] value() {
+        return value;
     }
 
     void get(int key) {
@@ -87,16 +102,20 @@ final class Requests {
 
     private void appendKey(int key) {
         ensure(KEY_BYTES);
-        bytes[size] = 'k';
-        bytes[size + 1] = 'e';
-        bytes[size + 2] = 'y';
-        bytes[size + 3] = ':';
+        writeKey(key, bytes, size);
+        size += KEY_BYTES;
+    }
+
+    private static void writeKey(int key, byte[] into, int from) {
+        into[from] = 'k';
+        into[from + 1] = 'e';
+        into[from + 2] = 'y';
+        into[from + 3] = ':';
         int rest = key;
-        for (int at = size + KEY_BYTES - 1; at >= size + 4; at--) {
-            bytes[at] = (byte) ('0' + rest % 10);
+        for (int at = from + KEY_BYTES - 1; at >= from + 4; at--) {
+            into[at] = (byte) ('0' + rest % 10);
             rest /= 10;
         }
-        size += KEY_BYTES;
     }
 
     private void append(byte[] source) {
