@@ -15,6 +15,7 @@ class BugBenchTest {
 
     /** Bugs that need many hundreds of seeds. This test skips them; {@code ./kvorum sim --bugs} looks for them. */
     private static final List<String> RARE = List.of(
+            "replication.ANY_ACK_COUNTS",
             "replication.OWN_PAUSE_UNNOTICED",
             "replication.RETURN_IS_NO_TAKE_OVER",
             "replication.TORN_TAIL_VOTES",

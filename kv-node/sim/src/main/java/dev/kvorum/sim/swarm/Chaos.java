@@ -2,6 +2,7 @@ package dev.kvorum.sim.swarm;
 
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.sim.course.Blows;
+import dev.kvorum.sim.load.LoadSettings;
 import dev.kvorum.sim.world.Action;
 import dev.kvorum.sim.world.Cuts;
 import dev.kvorum.sim.world.Decided;
@@ -221,9 +222,11 @@ public final class Chaos {
             blows.after(REST_AFTER_COLD_START_MS, () -> somebodyIsCold = false);
             return;
         }
+        // Where no request may fail twice, pauses outlast its deadline. Shorter ones would only delay it.
+        int mostPauseMs = settings.load().again() == LoadSettings.Again.PATIENTLY ? 4_000 : 1_200;
         blows.after(dice.between(20, dice.of(300, 1_500)), () -> {
             node.pause();
-            blows.after(dice.between(50, 1_200), () -> {
+            blows.after(dice.between(50, mostPauseMs), () -> {
                 node.resume();
                 standStill(node, times - 1);
             });
