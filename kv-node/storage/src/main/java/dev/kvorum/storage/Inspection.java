@@ -105,7 +105,9 @@ final class Inspection {
         if (!last.volumeId().equals(starts.owner().volumeId())) {
             return unsound(StoreFiles.ROCKSDB, "belongs to another volume");
         }
-        if (last.number() < required) {
+        Optional<Damage> foreign = LoggedBatches.firstForeign(files, last.volumeId());
+if (foreign.isPresent()) { return new Finding.Unsound(foreign.get()); }
+if (last.number() < required) {
             return new Finding.Unsound(whereTheLogEnds(last.number(), required));
         }
         if (flushed < required && LoggedBatches.first(files, last.volumeId()) > flushed + 1) {

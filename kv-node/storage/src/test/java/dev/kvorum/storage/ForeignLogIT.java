@@ -1,0 +1,57 @@
+package dev.kvorum.storage;
+
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.StandardCopyOption;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import dev.kvorum.storage.commit.Family;
+import dev.kvorum.storage.commit.Change;
+
+/**
+ * RocksDB tells its logs apart by number, size and sequence numbers. All of these are equal on two volumes that have
+ * taken the same writes in the same batches.
+ */
+class ForeignLogIT {
+
+    private static final StorageConfig.Memory TINY = new StorageConfig.Memory(8 << 20, 1 << 20, 8 << 20);
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void aLogOfAnotherVolumeIsNoticedWhereverItStands() throws Exception {
+        Volume own = filled("own");
+        List<Path> foreign = logs(filled("foreign"));
+        assertThat(foreign).hasSizeGreaterThan(2).hasSameSizeAs(logs(own));
+        for (int place = 0; place < foreign.size(); place++) {
+            Path copy = directory.resolve("tried-" + place);
+            Tree.copy(own.directory(), copy);
+            Volume tried = Volume.ofRunningKernel(copy);
+            Files.copy(foreign.get(place), logs(tried).get(place), StandardCopyOption.REPLACE_EXISTING);
+
+            assertThat(NodeStorage.open(tried.config().with(TINY))).as("log %d", place).isInstanceOf(Recovery.Amnesia.class);
+        }
+    }
+
+    /** Each flush of the data begins a new log. The old ones stay, because the other families were not flushed. */
+    private Volume filled(String name) throws IOException {
+        Volume volume = new Volume(directory.resolve(name));
+        try (NodeStorage storage = Volume.storage(NodeStorage.open(volume.config().with(TINY)))) {
+            for (int number = 0; number < 3; number++) {
+                Volume.apply(storage, new Change.Put(Family.DATA, Volume.key(number), new byte[3 << 19]));
+            }
+        }
+        return volume;
+    }
+
+    private static List<Path> logs(Volume volume) throws IOException {
+        try (Stream<Path> files = Files.list(volume.dataDir().resolve(StoreFiles.ROCKSDB))) {
+            return files.filter(file -> file.toString().endsWith(".log")).sorted().toList();
+        }
+    }
+}
