@@ -1,5 +1,6 @@
 package dev.kvorum.sim;
 
+import dev.kvorum.sim.check.Violation;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.ring.Key;
@@ -68,14 +69,17 @@ final class Recovery {
         readAll();
         until("nothing is in flight or pending in any machine", this::isQuiet);
         until("all replicas vote, and hold the newest entry of their shard (I12)", this::areCurrent);
-        requireSettledRows();
-        if (world.nodes().stream().allMatch(Node::answers)) {
+        requireSettledRows(); world.nodes().forEach(this::requireNoLeftovers); if (world.nodes().stream().allMatch(Node::answers)) {
             world.nodes().forEach(node -> node.rows().adopt(chaos.newest()));
             unread.awaitCleanDisks(checker);
         }
     }
 
-    private void readAll() {
+    private void requireNoLeftovers(Node node) {
+for (Key key : node.disk().contents().keySet()) { if (!chaos.newest().isComplete(shardOf(key), node.id())) {
+throw new Violation("ring: " + node + " keeps " + key + " of a shard that has moved away"); } } }
+
+private void readAll() {
         List<Key> keys = clients.keys();
         for (int i = 0; i < keys.size(); i++) {
             if (isReadable(keys.get(i))) {
@@ -97,11 +101,11 @@ final class Recovery {
     }
 
     private boolean areComplete() {
-        return chaos.newest().rows().stream().allMatch(row -> row.incomplete().isEmpty() && row.loss() == Loss.NONE);
+        return chaos.newest().rows().stream().allMatch(row -> row.incomplete().isEmpty() && row.loss() == Loss.NONE) && !chaos.changesRing();
     }
 
     private int shardOf(Key key) {
-        return world.founding().shardOf(key.slot());
+        return chaos.newest().ring().shardOf(key.slot());
     }
 
     /**
@@ -330,7 +334,7 @@ final class Recovery {
      * Each node computes the home from the shard's replicas and the live members, and by now all agree on both.
      */
     private boolean homesAgree() {
-        for (int shard = 0; shard < world.founding().shards(); shard++) {
+        for (int shard = 0; shard < chaos.newest().ring().shards(); shard++) {
             TreeSet<NodeId> homes = new TreeSet<>();
             for (Node node : world.nodes()) {
                 if (node.machines().isEmpty()) {

@@ -1,5 +1,7 @@
 package dev.kvorum.sim;
 
+import dev.kvorum.sim.world.Healing;
+import dev.kvorum.sim.swarm.Fault;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.HandOver;
 import dev.kvorum.core.request.ClientReply;
@@ -42,10 +44,11 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     SeedRun(long seed, Scenario scenario, WorldSettings.Flaws flaws, Trail trail) {
         Luck luck = Luck.of(seed);
         this.trail = trail;
-        nothingFails = scenario == Scenario.MOVES;
+        nothingFails = scenario == Scenario.MOVES || scenario == Scenario.SCALE;
         boolean rebuilds = scenario == Scenario.SWARM && seed % 4 == 2;
         settings = Draw.of(rebuilds ? Scenario.REPAIR : scenario, flaws, luck.settings());
-        world = new World(settings.world(), Bug.healing(flaws, luck.settings()), luck, trail, this);
+        Healing healing = settings.faults().contains(Fault.NEW_RING) ? Healing.all(luck.settings()) : Bug.healing(flaws, luck.settings());
+world = new World(settings.world(), healing, luck, trail, this);
         checker = new DotChecker(settings.world().factor(), this);
         clients = new Clients(world, settings.load(), luck.load(), checker, seed);
         chaos = new Chaos(world, settings, luck.chaos());
@@ -103,9 +106,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
 
     @Override
     public long horizonMs(Key key) {
-        int shard = world.founding().shardOf(key.slot());
+        
         return world.nodes().stream()
-                .mapToLong(node -> node.disk().horizons().ms(shard))
+                .mapToLong(node -> node.disk().horizons().ms(node.ring().shardOf(key.slot())))
                 .max()
                 .orElse(0);
     }
@@ -154,7 +157,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
 
     @Override
     public long excusedUntilUs(Key key) {
-        return chaos.excusedUntilUs(world.founding().shardOf(key.slot()));
+        return chaos.excusedUntilUs(chaos.newest().ring().shardOf(key.slot()));
     }
 
     @Override

@@ -83,7 +83,13 @@ final class StoredTree {
         TreeRecords.add(changes, slot, change);
     }
 
-    /** Ends the batch, and returns what it must contain about the tree. */
+    /** Adds the changes that make the hashes of these slots 0, after those that the batch has so far. */
+synchronized void reset(int first, int end) {
+HashTree batch = new HashTree();
+TreeRecords.apply(new WireReader(changes.array(), 0, changes.size()), batch);
+for (int slot = first; slot < end; slot++) { add(slot, tree.leaf(slot) ^ batch.leaf(slot)); } }
+
+/** Ends the batch, and returns what it must contain about the tree. */
     synchronized Change seal(long batch) {
         isSealed = true;
         if (owesCheckpoint || batch % TreeRecords.JOURNAL_BATCHES == 0) {

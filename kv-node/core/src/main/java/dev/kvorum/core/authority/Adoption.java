@@ -73,7 +73,8 @@ final class Adoption {
     Rebuilt reportRebuilt(AuthorityState durable, NodeId self, VolumeId volume) {
         rebuilt.entrySet().removeIf(each -> {
             ShardState shard = durable.shards().get(each.getKey());
-            return shard.epoch() > each.getValue() || !shard.incomplete().contains(self);
+            boolean isAwaited = shard.incomplete().contains(self) || shard.row().isLeftBy(self);
+            return shard.epoch() > each.getValue() || !isAwaited;
         });
         List<ShardEpoch> reported = rebuilt.entrySet().stream()
                 .limit(MOST_REPORTED)

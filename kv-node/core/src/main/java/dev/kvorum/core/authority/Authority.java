@@ -171,6 +171,8 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
             nextDutyMs = nowMs + DUTY_MS;
             report();
             lead();
+        } else if (state().history().running() != null) {
+            report();
         }
     }
 
@@ -235,9 +237,9 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         if (!isLeader() || proposals.containsValue(submission.id())) {
             return;
         }
-        int sizeBytes = submission.encode().length;
-        if (sizeBytes > Submission.MOST_BYTES) {
-            answered(submission.id(), 0, Submissions.tooLong(sizeBytes));
+        Answer veto = LeaderDuties.veto(submission, state(), configuration);
+        if (veto != null) {
+            answered(submission.id(), 0, veto);
             return;
         }
         proposals.put(++lastOpId, submission.id());

@@ -7,6 +7,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.ring.Weights;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -39,7 +40,8 @@ public record AuthorityState(
         int weakestWrite,
         SortedMap<ClusterSetting, Long> settings,
         int featureLevel,
-        Recents recents) {
+        Recents recents,
+        RingHistory history) {
 
     /** The state before the first log entry. */
     public static final AuthorityState EMPTY = new AuthorityState(
@@ -53,7 +55,8 @@ public record AuthorityState(
             0,
             new TreeMap<>(),
             0,
-            Recents.NONE);
+            Recents.NONE,
+            RingHistory.NONE);
 
     static final int MOST_NODES = 1_024;
     static final int MOST_BUCKETS = 1_024;
@@ -117,8 +120,24 @@ public record AuthorityState(
      * stopped, because too few complete replicas would be left.
      */
     public boolean rebuilds(NodeId node) {
-        return featureLevel >= FeatureLevels.REBUILDS
-                && shards.stream().anyMatch(shard -> shard.incomplete().contains(node));
+        return featureLevel >= FeatureLevels.REBUILDS && shards.stream().anyMatch(shard -> shard.isLackedBy(node));
+    }
+
+    /** The nodes among which the shards are divided, or are being divided by the running change. */
+    public Weights owners() {
+        if (!history.changes().isEmpty()) {
+            TreeMap<NodeId, Integer> named =
+                    new TreeMap<>(history.changes().getLast().to().byNode());
+            named.keySet()
+                    .removeIf(id -> !nodes.containsKey(id) || nodes.get(id).state() == NodeState.RETIRED);
+            return new Weights(named);
+        }
+        TreeSet<NodeId> holders = new TreeSet<>();
+        shards.forEach(shard -> holders.addAll(shard.entry().replicas()));
+        return Weights.of(nodes.values().stream()
+                .map(NodeEntry::node)
+                .filter(node -> holders.contains(node.id()))
+                .toList());
     }
 
     /** The data protocols that all nodes know. */
@@ -149,6 +168,7 @@ public record AuthorityState(
                 && nodes.equals(other.nodes)
                 && buckets.equals(other.buckets)
                 && settings.equals(other.settings)
+                && history.equals(other.history)
                 && shards.equals(other.shards);
     }
 
@@ -163,6 +183,6 @@ public record AuthorityState(
                 epoch,
                 charter.factor(),
                 places,
-                shards.stream().map(ShardState::entry).toList());
+                new Ring.Shards(shards.stream().map(ShardState::entry).toList(), history.splits()));
     }
 }

@@ -2,14 +2,11 @@ package dev.kvorum.core.authority;
 
 import java.util.Arrays;
 
-/**
- * A number that applies to the whole cluster. The authority (the cluster's Raft group) keeps the values, but no node
- * acts on them yet. Stored by ordinal, so constants may only be appended.
- */
+/** A number that applies to the whole cluster. Stored by ordinal, so constants may only be appended. */
 public enum ClusterSetting {
     /** How many replicas may be moved to or from a node at the same time. */
     MAX_CONCURRENT_MOVES_PER_NODE("maxConcurrentMovesPerNode", 2, 1, 64),
-    /** How many bytes per second a node may send for moves and rebuilds. */
+    /** How many bytes per second a node may send or receive for moves. */
     BYTES_PER_SECOND_PER_NODE("bytesPerSecondPerNode", 50L << 20, 64L << 10, 100L << 30);
 
     private final String word;

@@ -3,6 +3,7 @@ package dev.kvorum.core.authority;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.RingTarget;
 import java.util.List;
 
 /**
@@ -32,6 +33,8 @@ public sealed interface Command {
             case AlterBucket ignored -> true;
             case SetSetting ignored -> true;
             case RaiseFeatureLevel ignored -> true;
+            case ChangeRing ignored -> true;
+            case SplitShards ignored -> true;
         };
     }
 
@@ -60,8 +63,8 @@ public sealed interface Command {
     }
 
     /**
-     * A replica on a new volume reports that it has copied all data of these shards, so it is complete now. Nodes below
-     * feature level 2 do not know this command.
+     * A node reports that its data of these shards match their entries. As an incomplete replica it has copied all of
+     * them; after leaving a replica set it has deleted them. Nodes below feature level 2 do not know this command.
      */
     record Rebuilt(NodeId node, VolumeId volume, List<ShardEpoch> shards) implements Command {
         public Rebuilt {
@@ -78,6 +81,17 @@ public sealed interface Command {
      * @param epoch of the shard's entry when the person saw the loss; a later loss must be accepted again
      */
     record AcceptLoss(int shard, long epoch) implements Command {}
+
+    /**
+     * Moves the shards to the replicas that the target names. Needs feature level 5.
+     *
+     * @param supersedes the id of the running change that this one replaces; empty if none is running
+     * @param askedAtMs wall clock of the node that took the request
+     */
+    record ChangeRing(String id, String supersedes, long askedAtMs, RingTarget target) implements Command {}
+
+    /** Doubles the number of shards to the given one. Needs feature level 5. */
+    record SplitShards(int shards) implements Command {}
 
     /** Takes a node that holds no shards out of the cluster for good. */
     record Retire(NodeId node, VolumeId volume) implements Command {}

@@ -3,6 +3,7 @@ package dev.kvorum.core.authority;
 import dev.kvorum.core.authority.Command.AcceptLoss;
 import dev.kvorum.core.authority.Command.AlterBucket;
 import dev.kvorum.core.authority.Command.BarrierPassed;
+import dev.kvorum.core.authority.Command.ChangeRing;
 import dev.kvorum.core.authority.Command.ChooseVoters;
 import dev.kvorum.core.authority.Command.DeclareBucket;
 import dev.kvorum.core.authority.Command.DeclareLost;
@@ -15,9 +16,11 @@ import dev.kvorum.core.authority.Command.Recover;
 import dev.kvorum.core.authority.Command.Register;
 import dev.kvorum.core.authority.Command.Retire;
 import dev.kvorum.core.authority.Command.SetSetting;
+import dev.kvorum.core.authority.Command.SplitShards;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.RingTarget;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
@@ -41,6 +44,8 @@ final class CommandCodec {
     private static final int CHOOSE_VOTERS = 13;
     private static final int RECOVER = 14;
     private static final int REBUILT = 15;
+    private static final int CHANGE_RING = 16;
+    private static final int SPLIT_SHARDS = 17;
 
     private static final int NO_PROOF = 0;
     private static final int COUNTER = 1;
@@ -55,10 +60,10 @@ final class CommandCodec {
             case NewVolume anew -> write(anew, out);
             case BarrierPassed passed -> writePassed(passed, out);
             case Rebuilt copied -> writeRebuilt(copied, out);
-            case DeclareLost(NodeId node, VolumeId volume, Cause cause) ->
-                write(node, volume, out.putByte(DECLARE_LOST)).putEnum(cause);
-            case AcceptLoss(int shard, long epoch) ->
-                out.putByte(ACCEPT_LOSS).putVar(shard).putVar(epoch);
+            case DeclareLost lost ->
+                write(lost.node(), lost.volume(), out.putByte(DECLARE_LOST)).putEnum(lost.cause());
+            case AcceptLoss loss ->
+                out.putByte(ACCEPT_LOSS).putVar(loss.shard()).putVar(loss.epoch());
             case Retire(NodeId node, VolumeId volume) -> write(node, volume, out.putByte(RETIRE));
             case OpenSession(String operator) -> out.putByte(OPEN_SESSION).putText(operator);
             case DeclareBucket(BucketSettings settings) -> settings.write(out.putByte(DECLARE_BUCKET));
@@ -67,11 +72,20 @@ final class CommandCodec {
                 out.putByte(SET_SETTING).putEnum(setting).putVar(value);
             case RaiseFeatureLevel(int level) ->
                 out.putByte(RAISE_FEATURE_LEVEL).putVar(level);
-            case ChooseVoters(List<NodeId> from, List<NodeId> voters) ->
-                write(voters, write(from, out.putByte(CHOOSE_VOTERS)));
-            case Recover(long generation, List<NodeId> voters) ->
-                write(voters, out.putByte(RECOVER).putVar(generation));
+            case ChooseVoters choice -> write(choice.voters(), write(choice.from(), out.putByte(CHOOSE_VOTERS)));
+            case Recover recovery ->
+                write(recovery.voters(), out.putByte(RECOVER).putVar(recovery.generation()));
+            case ChangeRing change -> write(change, out);
+            case SplitShards(int shards) -> out.putByte(SPLIT_SHARDS).putVar(shards);
         }
+    }
+
+    private static void write(ChangeRing change, WireWriter out) {
+        out.putByte(CHANGE_RING)
+                .putText(change.id())
+                .putText(change.supersedes())
+                .putLong(change.askedAtMs());
+        change.target().write(out);
     }
 
     private static void write(NewVolume anew, WireWriter out) {
@@ -97,6 +111,8 @@ final class CommandCodec {
             case SET_SETTING -> new SetSetting(in.getEnum(ClusterSetting.values()), in.getVar());
             case RAISE_FEATURE_LEVEL -> new RaiseFeatureLevel(Texts.smallNumber(in));
             case CHOOSE_VOTERS -> new ChooseVoters(readNodes(in), readNodes(in));
+            case CHANGE_RING -> new ChangeRing(in.getText(), in.getText(), in.getLong(), RingTarget.read(in));
+            case SPLIT_SHARDS -> new SplitShards(Texts.smallNumber(in));
             case RECOVER -> new Recover(in.getVar(), readNodes(in));
             default -> throw new MalformedException("unknown command kind " + kind);
         };

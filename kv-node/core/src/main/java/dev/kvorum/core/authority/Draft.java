@@ -2,6 +2,7 @@ package dev.kvorum.core.authority;
 
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +28,7 @@ final class Draft {
     int weakestWrite;
     int featureLevel;
     Recents recents;
+    RingHistory history;
 
     private final long formerEpoch;
 
@@ -43,11 +45,23 @@ final class Draft {
         settings = new TreeMap<>(state.settings());
         featureLevel = state.featureLevel();
         recents = state.recents();
+        history = state.history();
     }
 
     AuthorityState toState() {
         return new AuthorityState(
-                charter, nodes, shards, epoch, voters, session, buckets, weakestWrite, settings, featureLevel, recents);
+                charter,
+                nodes,
+                shards,
+                epoch,
+                voters,
+                session,
+                buckets,
+                weakestWrite,
+                settings,
+                featureLevel,
+                recents,
+                history);
     }
 
     /** The epoch of all changes by this command: one above the former epoch, however often this method is called. */
@@ -107,5 +121,15 @@ final class Draft {
 
     void removeVoter(NodeId node) {
         voters = voters.stream().filter(voter -> !voter.equals(node)).toList();
+    }
+
+    /** Gives the shard this row under a new epoch, with a barrier that waits for all its replicas. */
+    void announce(Row row) {
+        ShardState next = new ShardState(row.at(nextEpoch()), new TreeSet<>());
+        put(next.awaiting(members(next)));
+    }
+
+    long setting(ClusterSetting setting) {
+        return settings.getOrDefault(setting, setting.standard());
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class FeatureLevels {
 
     /** The highest level that this build knows. */
-    static final int KNOWN = 4;
+    static final int KNOWN = 5;
 
     /** The first feature level at which nodes know {@link Command.Rebuilt}. */
     static final int REBUILDS = 2;

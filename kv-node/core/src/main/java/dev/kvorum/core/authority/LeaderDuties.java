@@ -6,6 +6,7 @@ import dev.kvorum.core.authority.Command.Found;
 import dev.kvorum.core.authority.Command.RaiseFeatureLevel;
 import dev.kvorum.core.authority.Waiting.Purpose;
 import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,5 +73,32 @@ final class LeaderDuties {
         SortedSet<Seat> learners = state.seats(others);
         boolean there = log == null || (voters.equals(log.voters()) && learners.equals(log.learners()));
         return there || voters.isEmpty() ? null : new LogMembers(voters, learners);
+    }
+
+    /** Why the leader must keep this command out of the log; null if it need not. */
+    static @Nullable Answer veto(Submission submission, AuthorityState state, @Nullable ConfigurationChanged log) {
+        int sizeBytes = submission.encode().length;
+        if (sizeBytes > Submission.MOST_BYTES) {
+            return Submissions.tooLong(sizeBytes);
+        }
+        Command command = submission.command();
+        boolean changesRing = command instanceof Command.ChangeRing || command instanceof Command.SplitShards;
+        if (changesRing && state.featureLevel() < Feature.RING_CHANGES.level()) {
+            // An older build could not read the log entry.
+            return new Answer.Refused(RefusalCode.BUILD_TOO_OLD, "ring changes need feature level 5; update all nodes");
+        }
+        if (command instanceof Command.Retire retire && isLosingVote(retire.node(), state, log)) {
+            return new Answer.Refused(
+                    RefusalCode.NODE_VOTES, "the node is handing over its vote; ask again in a moment");
+        }
+        return null;
+    }
+
+    /** Whether other voters were chosen, but the log still counts this one. Stopping it could cost the majority. */
+    private static boolean isLosingVote(NodeId node, AuthorityState state, @Nullable ConfigurationChanged log) {
+        return !state.voters().contains(node)
+                && !state.owners().has(node)
+                && (log == null
+                        || log.voters().stream().anyMatch(seat -> seat.node().equals(node)));
     }
 }

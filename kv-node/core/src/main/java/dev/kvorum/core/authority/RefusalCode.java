@@ -56,7 +56,9 @@ public enum RefusalCode {
     /** The command was based on a state that has changed meanwhile. */
     STALE,
     /** An earlier copy of the command may have taken effect, but its answer is no longer remembered. */
-    TOO_LATE;
+    TOO_LATE,
+    /** A ring change is running, and the command does not supersede it. */
+    CHANGE_RUNNING;
 
     public String word() {
         return name().toLowerCase(Locale.ROOT);

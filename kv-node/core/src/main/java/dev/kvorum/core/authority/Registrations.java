@@ -2,6 +2,7 @@ package dev.kvorum.core.authority;
 
 import dev.kvorum.core.authority.Answer.Refused;
 import dev.kvorum.core.authority.Answer.Registered;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.RingNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +80,7 @@ final class Registrations {
         if (taken != null) {
             return taken;
         }
-        if (draft.nodes.size() >= AuthorityState.MOST_NODES) {
+        if (!makesRoom(draft)) {
             return refuse(
                     RefusalCode.BAD_REQUEST,
                     "there were " + AuthorityState.MOST_NODES + " nodes already; a cluster knows no more");
@@ -89,6 +90,17 @@ final class Registrations {
         draft.put(new NodeEntry(
                 start.node(), NodeState.ACTIVE, volume, volume.volume(), start.featureLevel(), List.of()));
         return registered(draft, start);
+    }
+
+    /** A cluster that grows and shrinks every day would fill the list with retired nodes, so one is forgotten. */
+    private static boolean makesRoom(Draft draft) {
+        if (draft.nodes.size() >= AuthorityState.MOST_NODES && draft.featureLevel >= Feature.RING_CHANGES.level()) {
+            draft.nodes.values().stream()
+                    .filter(node -> node.state() == NodeState.RETIRED)
+                    .findFirst()
+                    .ifPresent(node -> draft.nodes.remove(node.id()));
+        }
+        return draft.nodes.size() < AuthorityState.MOST_NODES;
     }
 
     private @Nullable Answer taken(Draft draft, Start start) {

@@ -5,6 +5,7 @@ import dev.kvorum.core.authority.Answer.SessionOpened;
 import dev.kvorum.core.authority.Command.AcceptLoss;
 import dev.kvorum.core.authority.Command.AlterBucket;
 import dev.kvorum.core.authority.Command.BarrierPassed;
+import dev.kvorum.core.authority.Command.ChangeRing;
 import dev.kvorum.core.authority.Command.ChooseVoters;
 import dev.kvorum.core.authority.Command.DeclareBucket;
 import dev.kvorum.core.authority.Command.DeclareLost;
@@ -17,6 +18,7 @@ import dev.kvorum.core.authority.Command.Recover;
 import dev.kvorum.core.authority.Command.Register;
 import dev.kvorum.core.authority.Command.Retire;
 import dev.kvorum.core.authority.Command.SetSetting;
+import dev.kvorum.core.authority.Command.SplitShards;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
@@ -98,6 +100,9 @@ public final class Rules {
             answer = carryOut(draft, entry.command());
         }
         boolean refused = answer instanceof Refused;
+        if (!refused) {
+            Moves.advance(draft);
+        }
         return new Applied(refused ? state : draft.toState(), index, answer);
     }
 
@@ -131,6 +136,8 @@ public final class Rules {
             case DeclareLost(NodeId node, VolumeId volume, Cause ignored) -> shards.lose(draft, node, volume);
             case AcceptLoss(int shard, long epoch) -> shards.accept(draft, shard, epoch);
             case Retire(NodeId node, VolumeId volume) -> shards.retire(draft, node, volume);
+            case ChangeRing change -> RingChanges.change(draft, change);
+            case SplitShards(int number) -> RingChanges.split(draft, number);
             case OpenSession(String operator) -> open(draft, operator);
             case DeclareBucket(BucketSettings settings) -> buckets.declare(draft, settings);
             case AlterBucket(BucketSettings settings) -> buckets.alter(draft, settings);

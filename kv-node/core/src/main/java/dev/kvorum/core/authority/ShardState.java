@@ -1,9 +1,11 @@
 package dev.kvorum.core.authority;
 
 import dev.kvorum.core.ring.Loss;
+import dev.kvorum.core.ring.Move;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.Collection;
@@ -19,6 +21,11 @@ import java.util.TreeSet;
  *     begun before; the barrier has passed when there are none
  */
 public record ShardState(Row row, SortedSet<NodeId> awaited) {
+
+    /** Added to the stored number of the loss if a move follows. Shards without a move keep the form of older builds. */
+    private static final int MOVING = 64;
+
+    private static final List<Loss> LOSSES = List.of(Loss.values());
 
     public ShardState {
         awaited = Collections.unmodifiableSortedSet(new TreeSet<>(awaited));
@@ -46,6 +53,11 @@ public record ShardState(Row row, SortedSet<NodeId> awaited) {
 
     public SortedSet<NodeId> incomplete() {
         return row.incomplete();
+    }
+
+    /** Whether reads should go to this node, but it has lost its data of the shard. */
+    boolean isLackedBy(NodeId node) {
+        return !row.isComplete(node) && row.readSet().contains(node);
     }
 
     public Loss loss() {
@@ -77,7 +89,13 @@ public record ShardState(Row row, SortedSet<NodeId> awaited) {
         List<NodeId> complete =
                 replicas.stream().filter(node -> !incomplete.contains(node)).toList();
         ShardEntry entry = new ShardEntry(shard, epoch, replicas);
-        return new ShardState(new Row(entry, complete, in.getEnum(Loss.values())), awaited);
+        int flags = in.getByte();
+        int loss = flags & ~MOVING;
+        if (loss >= LOSSES.size()) {
+            throw new MalformedException("shard " + shard + " with loss " + loss);
+        }
+        Move move = flags == loss ? null : Move.read(in);
+        return new ShardState(new Row(entry, complete, LOSSES.get(loss), move), awaited);
     }
 
     void write(WireWriter out) {
@@ -85,7 +103,11 @@ public record ShardState(Row row, SortedSet<NodeId> awaited) {
         write(row.replicas(), out);
         write(row.incomplete(), out);
         write(awaited, out);
-        out.putEnum(row.loss());
+        Move move = row.move();
+        out.putByte(LOSSES.indexOf(row.loss()) + (move == null ? 0 : MOVING));
+        if (move != null) {
+            move.write(out);
+        }
     }
 
     private static void write(Collection<NodeId> nodes, WireWriter out) {

@@ -43,16 +43,22 @@ final class Shards {
         }
         for (ShardEpoch reported : rebuilt.shards()) {
             ShardState shard = reported.shard() < draft.shards.size() ? draft.shards.get(reported.shard()) : null;
-            if (shard != null && isCopied(shard, reported.epoch(), node.id())) {
-                ShardState whole = shard.with(shard.row().rebuilt(node.id()));
-                draft.put(renewed(draft, whole, draft.nextEpoch()));
+            if (shard != null) {
+                onReported(draft, shard, reported.epoch(), node.id());
             }
         }
-        if (draft.shardsOf(node.id()).stream()
-                .noneMatch(shard -> shard.incomplete().contains(node.id()))) {
+        if (draft.shards.stream().noneMatch(shard -> shard.isLackedBy(node.id()))) {
             draft.put(node.with(NodeState.ACTIVE));
         }
         return draft.done();
+    }
+
+    private void onReported(Draft draft, ShardState shard, long epoch, NodeId node) {
+        if (isCopied(shard, epoch, node)) {
+            draft.announce(shard.row().rebuilt(node));
+        } else if (shard.epoch() == epoch && shard.row().isLeftBy(node)) {
+            draft.put(shard.with(shard.row().withMove(null)));
+        }
     }
 
     private boolean isCopied(ShardState shard, long epoch, NodeId node) {
@@ -166,7 +172,13 @@ final class Shards {
     }
 
     private static @Nullable String held(Draft draft, NodeEntry node) {
-        List<ShardState> held = draft.shardsOf(node.id());
+        if (draft.history.target().nodes().has(node.id())) {
+            return "the running ring change moves shards to node " + node.node().name() + "; cancel it first";
+        }
+        List<ShardState> held = draft.shards.stream()
+                .filter(shard ->
+                        shard.entry().isReplica(node.id()) || shard.row().isLeftBy(node.id()))
+                .toList();
         return held.isEmpty()
                 ? null
                 : "node " + node.node().name() + " holds " + held.size() + " shards, the first is "

@@ -25,6 +25,7 @@ import java.util.zip.CRC32C;
  * key 1    remembered commands
  * key 2    buckets
  * key 3    nodes
+ * key 4      ring changes and splits; absent until the first one
  * key 16+k shards 64k to 64k+63
  * </pre>
  */
@@ -40,6 +41,7 @@ public final class StateForm {
     private static final int RECENTS = 1;
     private static final int BUCKETS = 2;
     private static final int NODES = 3;
+    private static final int HISTORY = 4;
     private static final int FIRST_SHARDS = 16;
     private static final int SHARDS_EACH = 64;
     private static final int MOST_SHARDS = 16_384;
@@ -132,6 +134,9 @@ public final class StateForm {
         nodes.putVar(state.nodes().size());
         state.nodes().values().forEach(node -> node.write(nodes));
         sections.put(NODES, nodes.toBytes());
+        if (!state.history().equals(RingHistory.NONE)) {
+            sections.put(HISTORY, state.history().encode());
+        }
         for (int first = 0; first < state.shards().size(); first += SHARDS_EACH) {
             WireWriter out = new WireWriter();
             int end = Math.min(state.shards().size(), first + SHARDS_EACH);
@@ -171,6 +176,7 @@ public final class StateForm {
             draft.buckets.addAll(whole(take(left, BUCKETS), in -> Texts.list(in, 5, BucketSettings::read)));
             whole(take(left, NODES), in -> Texts.list(in, NodeId.BYTES, NodeEntry::read))
                     .forEach(draft::put);
+            draft.history = left.containsKey(HISTORY) ? whole(take(left, HISTORY), RingHistory::read) : draft.history;
             for (int first = 0; first < shards; first += SHARDS_EACH) {
                 readShards(
                         draft, Math.min(shards, first + SHARDS_EACH), take(left, FIRST_SHARDS + first / SHARDS_EACH));

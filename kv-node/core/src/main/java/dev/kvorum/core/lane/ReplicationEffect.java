@@ -57,6 +57,12 @@ public sealed interface ReplicationEffect {
     /** Write or delete these notes, and sync them and all earlier writes. */
     record WriteNotes(long id, List<Note> notes) implements ReplicationEffect {}
 
+    /**
+     * Delete all objects of these slots and reset their hashes, in one synced write, even if the disk is full. It must take
+     * effect before any later {@link Store}. Answered like {@link WriteNotes}.
+     */
+    record Drop(long id, SlotRange slots) implements ReplicationEffect {}
+
     /** Read a page of the notes in this range. */
     record ReadNotes(long id, Note.Range range) implements ReplicationEffect {}
 
@@ -81,8 +87,8 @@ public sealed interface ReplicationEffect {
     record Merged() implements ReplicationEffect {}
 
     /**
-     * This node has copied all data of a shard of which it was an incomplete replica. The shell reports this to the
-     * authority, which makes the replica complete unless the shard has changed since.
+     * This node has copied all data of a shard of which it was an incomplete replica, or deleted those of a shard that
+     * it has left. The shell reports this to the authority, which ignores it if the shard has changed since.
      *
      * @param epoch of the shard's entry
      */

@@ -30,6 +30,7 @@ import dev.kvorum.core.lane.ReplicationInput.WasAway;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.rebalance.Departures;
 import dev.kvorum.core.removal.Obstacle;
 import dev.kvorum.core.removal.Removal;
 import dev.kvorum.core.repair.Pulls;
@@ -75,6 +76,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     private final Settling settling;
     final Hints hints;
     final Removal removal;
+    private final Departures departures;
     private final MessageRouting messages;
 
     /**
@@ -94,6 +96,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         pulls = repair.pulls();
         settling = new Settling(here, coordinator, objects, replica);
         removal = new Removal(here, objects, settling, repair, lane);
+        departures = new Departures(here, settling, lane);
         messages = new MessageRouting(this);
     }
 
@@ -199,6 +202,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         hints.onNotes(answer);
         repair.onNotes(answer);
         removal.onNotes(answer);
+        departures.onStoreAnswer(answer);
     }
 
     // ---- changes of time, ring, live nodes, and what this node may do with its data
@@ -213,6 +217,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         hints.onTick();
         repair.onTick();
         removal.onTick();
+        departures.onTick();
         for (var timer = here.timers.due(here.nowMs()); timer != null; timer = here.timers.due(here.nowMs())) {
             onDue(timer.cause(), timer.operationId());
         }
@@ -242,12 +247,18 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         links.onRingChanged();
         hints.onRingChanged();
 
+        boolean isSplit =
+                former != null && former.ring().shards() < table.ring().shards();
+        if (isSplit) {
+            claims.onSplit(former.ring().shards());
+        }
         claims.onChanged();
         changed.forEach(this::onEntryChanged);
-        if (former != null && table.hasWeakerWrites(former)) {
-            pulls.onWeakerWrites();
+        if (isSplit || (former != null && table.hasWeakerWrites(former))) {
+            pulls.startOver();
         }
         settling.begin(changed);
+        departures.onRingChanged();
         replica.onRingChanged(messages::takeMessage);
         pulls.reconsider();
     }

@@ -6,6 +6,8 @@ public enum Obstacle {
     FEATURE_LEVEL,
     /** A replica is being rebuilt, or is lost. */
     REPLICA_INCOMPLETE,
+    /** A replica is moving to another node. */
+    REPLICA_MOVING,
     /** A replica cannot be reached, or does not answer reads at present. */
     REPLICA_AWAY,
     /** The clock of a replica is behind by more than {@code removeAfterMs}, so it considers the keys too young. */

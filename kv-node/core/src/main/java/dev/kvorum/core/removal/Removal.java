@@ -133,6 +133,9 @@ public final class Removal {
         if (!here.table().has(Feature.REMOVAL)) {
             return Obstacle.FEATURE_LEVEL;
         }
+        if (row.move() != null) {
+            return Obstacle.REPLICA_MOVING;
+        }
         if (row.complete().size() < row.replicas().size()) {
             return Obstacle.REPLICA_INCOMPLETE;
         }

@@ -14,7 +14,9 @@ import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.Move;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.AfterStore;
 import dev.kvorum.core.shard.LocalObjects;
@@ -60,11 +62,16 @@ final class Copies {
         int page;
         int pageAtLastRetry = -1;
         int silentRetries;
+        /** When the rate limit of a move allows the next page. */
+        long notBeforeMs = Long.MIN_VALUE;
+
         long askedMs;
         long pageBytes;
 
         /** Whether the next page waits for the throttle. */
         boolean rests;
+        /** Whether the last page has been merged. */
+        boolean isRead;
 
         Stream(long id, int shard, NodeId source) {
             this.id = id;
@@ -147,8 +154,8 @@ final class Copies {
 
     private void open(int shard) {
         List<NodeId> merged = missing.getOrDefault(shard, List.of());
-        for (NodeId replica : here.table().row(shard).complete()) {
-            if (here.view().isLive(replica) && !merged.contains(replica)) {
+        for (NodeId replica : here.table().row(shard).voters()) {
+            if (here.view().isLive(replica) && !merged.contains(replica) && isSource(shard, replica)) {
                 Stream stream = new Stream(here.nextId(), shard, replica);
                 streams.put(stream.id, stream);
                 rest(stream);
@@ -156,6 +163,22 @@ final class Copies {
                 return;
             }
         }
+    }
+
+    /**
+     * The replica whose place this node takes; null if the shard is not moving here, or that replica has lost its data. A
+     * copy of it alone leaves every write on as many replicas as before.
+     */
+    private @Nullable NodeId predecessor(int shard) {
+        Row row = here.table().row(shard);
+        Move move = row.move();
+        return move != null && row.isArrivingAt(here.self) && row.isComplete(move.source()) ? move.source() : null;
+    }
+
+    /** A replica that is recovering unsynced writes cannot be the only source, because it may lack some. */
+    private boolean isSource(int shard, NodeId replica) {
+        NodeId only = predecessor(shard);
+        return only == null || (only.equals(replica) && here.view().isOpenVoting(replica));
     }
 
     void onTick() {
@@ -172,7 +195,12 @@ final class Copies {
     }
 
     private void wake(Stream stream) {
-        if (stream.rests && mayAsk()) {
+        if (!stream.rests || here.nowMs() < stream.notBeforeMs) {
+            return;
+        }
+        if (stream.isRead) {
+            finish(stream);
+        } else if (mayAsk()) {
             stream.rests = false;
             stream.askedMs = here.nowMs();
             stream.pageAtLastRetry = -1;
@@ -231,6 +259,7 @@ final class Copies {
         Stream stream = streams.get(page.id());
         if (stream == null
                 || !from.equals(stream.source)
+                || !isSource(stream.shard, from)
                 || stream.question == null
                 || isRepeated(page, stream.after)) {
             return;
@@ -298,15 +327,22 @@ final class Copies {
         if (here.standing() != Standing.MERGING) {
             here.throttle.spend(stream.pageBytes, stream.askedMs, here.nowMs());
         }
-        if (stream.after != null) {
-            rest(stream);
-            return;
+        Row row = here.table().row(stream.shard);
+        Move move = row.move();
+        if (move != null && row.isArrivingAt(here.self)) {
+            stream.notBeforeMs = stream.askedMs + stream.pageBytes * 1_000 / move.bytesPerSecond();
         }
+        stream.isRead = stream.after == null;
+        rest(stream);
+    }
+
+    private void finish(Stream stream) {
         streams.remove(stream.id);
         List<NodeId> sources = missing.get(stream.shard);
         if (sources != null) {
             sources.add(stream.source);
-            if (sources.size() >= here.table().copySources(stream.shard)) {
+            if (predecessor(stream.shard) != null
+                    || sources.size() >= here.table().copySources(stream.shard)) {
                 missing.remove(stream.shard);
                 shardsDone++;
                 copied.accept(stream.shard);

@@ -22,6 +22,7 @@ import java.util.TreeMap;
  *       replica. When it has one, it reports that, and the authority (the cluster's Raft group) makes its replica
  *       complete. It begins a shard only when no replica works under an earlier epoch any more. Otherwise a write that
  *       was still being acknowledged by the lost volume could be missing in the copy.
+ *   <li><b>Move.</b> The target of a move is an incomplete replica, too. It copies from the replica that it replaces.
  * </ul>
  */
 public final class Pulls {
@@ -130,10 +131,10 @@ public final class Pulls {
     }
 
     /**
-     * Called when a bucket's write level fell. Acknowledged writes may now be on fewer replicas than this copying
-     * relied on, so it starts over.
+     * Called when shards were split, or when a bucket's write level fell. Acknowledged writes may then be on fewer
+     * replicas than the copying so far relied on.
      */
-    public void onWeakerWrites() {
+    public void startOver() {
         copies.clear();
         merging = false;
     }

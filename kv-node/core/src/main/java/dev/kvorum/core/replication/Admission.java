@@ -96,9 +96,9 @@ final class Admission {
         int shard = here.shardOf(request.key());
         Row row = here.table().row(shard);
         // An incomplete replica does not become complete while a request waits, so its vote is not waited for.
-        int voters = Math.min(request.levels().read(), row.complete().size());
-        return here.live(row.complete()) >= voters
-                && here.live(row.replicas()) >= request.levels().write();
+        int voters = Math.min(request.levels().read(), row.voters().size());
+        return here.live(row.voters()) >= voters
+                && row.count(here::isLive) >= request.levels().write();
     }
 
     private @Nullable Failed refusal(ClientRequest request) {

@@ -93,7 +93,7 @@ public final class Coordinator implements Settling.Requests {
     private boolean mayTake(ClientRequest request) {
         int shard = here.shardOf(request.key());
         boolean knowsHome = request.operation() instanceof Operation.Write && here.home(shard) != null && here.serves();
-        return (here.coordinates() && here.mayCoordinate(shard)) || (knowsHome && !here.homes.isSelf(shard));
+        return (here.coordinates() && here.isRead(shard)) || (knowsHome && !here.homes.isSelf(shard));
     }
 
     public void onForwarded(NodeId from, Forwarded answer) {

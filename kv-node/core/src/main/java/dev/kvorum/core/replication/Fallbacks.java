@@ -54,7 +54,7 @@ final class Fallbacks {
         }
         List<StandIn> chosen = new ArrayList<>(write.standIns);
         chosen.removeIf(standIn -> !standIn.isKept && !here.view().isLive(standIn.fallback));
-        for (NodeId replica : here.table().row(write.shard).complete()) {
+        for (NodeId replica : here.table().row(write.shard).voters()) {
             if (isAway(replica, write) && chosen.stream().noneMatch(other -> other.replica.equals(replica))) {
                 here.table().fallbacks(write.shard, replica).stream()
                         .filter(here.view()::isLive)
@@ -93,7 +93,7 @@ final class Fallbacks {
     boolean isSloppy(WriteOperation write) {
         return here.table().isSloppy(write.key())
                 && Mutations.isUnconditional(write.operation)
-                && here.live(here.entry(write.shard).replicas())
+                && here.table().row(write.shard).count(here::isLive)
                         < write.levels().write();
     }
 
@@ -107,14 +107,14 @@ final class Fallbacks {
      * hold the write, because hints may be dropped.
      */
     List<NodeId> withKept(List<NodeId> replicas, WriteOperation write) {
-        boolean counts =
-                isSloppy(write) && replicas.stream().anyMatch(here.table().row(write.shard)::isComplete);
+        boolean counts = isSloppy(write) && here.table().row(write.shard).hasVoterAmong(replicas);
         return counts ? with(replicas, write.lead.standIns.stream().filter(standIn -> standIn.isKept)) : replicas;
     }
 
     private static List<NodeId> with(List<NodeId> replicas, Stream<StandIn> standIns) {
         List<NodeId> nodes = new ArrayList<>(replicas);
-        standIns.filter(standIn -> !replicas.contains(standIn.replica)).forEach(standIn -> nodes.add(standIn.fallback));
+        standIns.filter(standIn -> !replicas.contains(standIn.replica) && !replicas.contains(standIn.fallback))
+                .forEach(standIn -> nodes.add(standIn.fallback));
         return nodes;
     }
 }

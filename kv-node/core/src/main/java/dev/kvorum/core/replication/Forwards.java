@@ -166,17 +166,21 @@ final class Forwards {
         NodeId next = forward.refusers.size() <= MOST_REFUSALS && here.remainingMs(forward.deadlineMs) > 0
                 ? nextTarget(forward)
                 : null;
-        if (next == null) {
+        if (next == null && here.table().row(forward.shard).move() != null) {
+            // Nodes hear of the stages of a move at different times, and agree again in a moment.
+            operations.remove(forward.id);
+            admission.hold(forward.origin, forward.request, forward.deadlineMs);
+        } else if (next == null) {
             end(
                     forward,
                     Failed.notApplied(
                             ErrorCode.QUORUM_UNAVAILABLE, "nobody coordinates shard " + forward.shard + ": " + why));
-            return;
+        } else {
+            forward.target = next;
+            forward.givenUpAtMs = ForwardOperation.NEVER;
+            here.trace(Event.FORWARDED_AGAIN, forward.shard);
+            send(forward);
         }
-        forward.target = next;
-        forward.givenUpAtMs = ForwardOperation.NEVER;
-        here.trace(Event.FORWARDED_AGAIN, forward.shard);
-        send(forward);
     }
 
     private @Nullable NodeId nextTarget(ForwardOperation forward) {

@@ -28,7 +28,8 @@ final class Quorums {
             }
         }
         Levels asked = write.levels();
-        return isStrict(row, reachable, asked) || isSloppy(reachable, fallbacks.withReachable(reachable, write), asked);
+        return isStrict(row, reachable, asked)
+                || isSloppy(row, reachable, fallbacks.withReachable(reachable, write), asked);
     }
 
     /** The replica and zone counts to report to the client of a write; null while too few nodes hold it. */
@@ -48,7 +49,7 @@ final class Quorums {
             return here.achieved(holders, asked.durability(), row.entry(), Achieved.Repair.NONE_NEEDED);
         }
         List<NodeId> all = fallbacks.withKept(holders, write);
-        return isSloppy(holders, all, asked)
+        return isSloppy(row, holders, all, asked)
                 ? here.achieved(all, asked.durability(), row.entry(), Achieved.Repair.HINTED)
                 : null;
     }
@@ -57,9 +58,9 @@ final class Quorums {
         return row.isEnoughToWrite(replicas, asked.write()) && hasZones(replicas, asked);
     }
 
-    private boolean isSloppy(List<NodeId> replicas, List<NodeId> withFallbacks, Levels asked) {
-        return replicas.size() < asked.write()
-                && withFallbacks.size() >= asked.write()
+    private boolean isSloppy(Row row, List<NodeId> replicas, List<NodeId> withFallbacks, Levels asked) {
+        return row.count(replicas) < asked.write()
+                && withFallbacks.size() - row.surplus(withFallbacks) >= asked.write()
                 && hasZones(withFallbacks, asked);
     }
 

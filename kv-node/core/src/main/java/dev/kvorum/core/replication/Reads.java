@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Coordinates client reads. Asks one replica for the object and R−1 others for its digest. If they differ, it asks for
@@ -89,11 +90,25 @@ final class Reads {
     private void answerIfCovered(ReadOperation read, Gather gather, KvObject object) {
         List<NodeId> nodes = new ArrayList<>(3);
         gather.answers.forEach(answer -> nodes.add(answer.node()));
-        if (covers(read, gather, object)) {
+        if (!covers(read, gather, object)) {
+            gathers.widen(read, gather);
+        } else if (isHeld(read, nodes)) {
+            answer(read, object, nodes, Repair.NONE_NEEDED);
+        } else if (object.isAbsent()) {
+            nodes.add(here.entry(read.shard).replicas().getLast()); // an absent key needs no copy
             answer(read, object, nodes, Repair.NONE_NEEDED);
         } else {
-            gathers.widen(read, gather);
+            repair(read, gather);
         }
+    }
+
+    /**
+     * Whether R replicas hold what the client is shown. While a replica moves, that must be so in the old and the new set.
+     * Otherwise a later read, of the other set, could show an older value.
+     */
+    private boolean isHeld(ReadOperation read, List<NodeId> holders) {
+        return here.table().row(read.shard).count(holders)
+                >= read.request.levels().read();
     }
 
     private boolean covers(ReadOperation read, Gather gather, KvObject object) {
@@ -117,6 +132,7 @@ final class Reads {
             (answer.digest() == digest ? read.holders : lagging).add(answer.node());
         }
         read.repairing.addAll(lagging);
+        addSparesOfMove(read);
         ArrayDeque<ReadOperation> waiting = repairs.get(read.request.key());
         if (waiting == null) {
             repairs.put(read.request.key(), new ArrayDeque<>(0));
@@ -127,6 +143,23 @@ final class Reads {
         }
     }
 
+    /** If the replicas that answered are too few in one set of a move, all others are asked to store the state, too. */
+    private void addSparesOfMove(ReadOperation read) {
+        if (here.table().row(read.shard).hasTwoSets() && !mayBeHeld(read)) {
+            for (NodeId replica : here.entry(read.shard).replicas()) {
+                if (here.isLive(replica) && !read.holders.contains(replica) && !read.repairing.contains(replica)) {
+                    read.repairing.add(replica);
+                }
+            }
+        }
+    }
+
+    private boolean mayBeHeld(ReadOperation read) {
+        return isHeld(
+                read,
+                Stream.concat(read.holders.stream(), read.repairing.stream()).toList());
+    }
+
     private void sendRepairs(ReadOperation read) {
         read.phase = Phase.REPAIRING;
         here.trace(Event.REPAIRED, read.shard);
@@ -135,6 +168,9 @@ final class Reads {
             send(read, lagging);
         }
         answerIfRepaired(read);
+        if (!mayBeHeld(read)) {
+            answerPending(read);
+        }
     }
 
     private void send(ReadOperation read, NodeId replica) {
@@ -181,7 +217,7 @@ final class Reads {
                 return;
             }
         }
-        if (read.holders.size() + read.repairing.size() < read.request.levels().read()) {
+        if (!mayBeHeld(read)) {
             answerPending(read);
         }
     }
@@ -225,7 +261,7 @@ final class Reads {
     }
 
     private void answerIfRepaired(ReadOperation read) {
-        if (!read.isAnswered() && read.holders.size() >= read.request.levels().read()) {
+        if (!read.isAnswered() && isHeld(read, read.holders)) {
             answer(read, read.merged, List.copyOf(read.holders), Repair.NONE_NEEDED);
             repairOthers(read);
             finishRepair(read);
@@ -268,9 +304,8 @@ final class Reads {
      * Whether the repair for the read {@code done} also serves the read {@code next}: R replicas hold a state that
      * includes all that {@code next} found.
      */
-    private static boolean isServedBy(ReadOperation next, ReadOperation done) {
-        return done.holders.size() >= next.request.levels().read()
-                && done.merged.version().covers(next.merged.version());
+    private boolean isServedBy(ReadOperation next, ReadOperation done) {
+        return isHeld(next, done.holders) && done.merged.version().covers(next.merged.version());
     }
 
     void onDeadline(ReadOperation read) {

@@ -47,7 +47,7 @@ final class Requests {
     }
 
     private void onRead(Origin origin, ClientRequest request, int shard, long deadlineMs) {
-        NodeId elsewhere = here.votes() && here.isComplete(shard) ? null : forwards.bestReader(shard);
+        NodeId elsewhere = here.votes() && here.isRead(shard) ? null : forwards.bestReader(shard);
         if (elsewhere != null && origin instanceof Origin.Door) {
             forwards.start(origin, request, shard, deadlineMs, elsewhere);
         } else {

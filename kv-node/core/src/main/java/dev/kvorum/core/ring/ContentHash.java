@@ -9,11 +9,11 @@ import java.security.NoSuchAlgorithmException;
  * The first 64 bits of SHA-256. Unlike {@code hashCode} the result is the same in every process, so nodes can use it to
  * compare what they hold.
  */
-final class ContentHash {
+public final class ContentHash {
 
     private ContentHash() {}
 
-    static long of(WireWriter content) {
+    public static long of(WireWriter content) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             digest.update(content.array(), 0, content.size());

@@ -12,7 +12,9 @@ public enum Feature {
     /** Nodes keep hints for shards of which they are no replica, and buckets may be sloppy. */
     FALLBACKS(4),
     /** Replicas remove deleted and expired keys. */
-    REMOVAL(4);
+    REMOVAL(4),
+    /** Replicas move between nodes, and shards are split. */
+    RING_CHANGES(5);
 
     private final int level;
 

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class Ring {
 
     private static final int FORM = 1;
+    /** The binary form of a ring whose shards were split. Other rings keep form 1, and so their hashes. */
+    private static final int SPLIT_FORM = 2;
 
     private final String clusterId;
     private final long epoch;
@@ -32,19 +34,22 @@ public final class Ring {
     private final List<RingNode> nodes;
     private final Map<NodeId, RingNode> nodesById;
     private final List<ShardEntry> entries;
-    private final int slotShift;
+    private final ShardLayout layout;
     private final long hash;
 
-    private Ring(String clusterId, long epoch, int factor, List<RingNode> nodes, List<ShardEntry> entries) {
+    /** The shards of a ring, and how often their number has doubled since the cluster was founded. */
+    public record Shards(List<ShardEntry> entries, int splits) {}
+
+    private Ring(String clusterId, long epoch, int factor, List<RingNode> nodes, Shards shards) {
         this.clusterId = clusterId;
         this.epoch = epoch;
         this.factor = factor;
         this.nodes = nodes.stream().sorted(RingNode.ORDER).toList();
         this.nodesById = new HashMap<>();
-        this.entries = List.copyOf(entries);
+        this.entries = List.copyOf(shards.entries);
         this.nodes.forEach(node -> nodesById.put(node.id(), node));
         requireConsistent();
-        this.slotShift = Integer.numberOfTrailingZeros(Slots.COUNT / entries.size());
+        this.layout = new ShardLayout(entries.size(), shards.splits);
         WireWriter content = new WireWriter();
         write(content);
         this.hash = ContentHash.of(content);
@@ -69,7 +74,7 @@ public final class Ring {
         for (int shard = 0; shard < replicaSets.size(); shard++) {
             entries.add(new ShardEntry(shard, 1, replicaSets.get(shard)));
         }
-        return new Ring(clusterId, 1, factor, nodes, entries);
+        return at(clusterId, 1, factor, nodes, entries);
     }
 
     /**
@@ -80,7 +85,15 @@ public final class Ring {
      * @throws IllegalArgumentException when the table is not consistent
      */
     public static Ring at(String clusterId, long epoch, int factor, List<RingNode> nodes, List<ShardEntry> entries) {
-        return new Ring(clusterId, epoch, factor, nodes, entries);
+        return at(clusterId, epoch, factor, nodes, new Shards(entries, 0));
+    }
+
+    public static Ring at(String clusterId, long epoch, int factor, List<RingNode> nodes, Shards shards) {
+        return new Ring(clusterId, epoch, factor, nodes, shards);
+    }
+
+    public ShardLayout layout() {
+        return layout;
     }
 
     public String clusterId() {
@@ -113,7 +126,7 @@ public final class Ring {
 
     /** The shard that holds {@code slot} (0 to 16,383). */
     public int shardOf(int slot) {
-        return slot >>> slotShift;
+        return layout.shardOf(slot);
     }
 
     /** The shard that holds {@code key}. */
@@ -122,12 +135,12 @@ public final class Ring {
     }
 
     public int firstSlot(int shard) {
-        return shard << slotShift;
+        return layout.firstSlot(shard);
     }
 
     /** The last slot that belongs to {@code shard}. */
     public int lastSlot(int shard) {
-        return firstSlot(shard + 1) - 1;
+        return firstSlot(shard) + Slots.COUNT / shards() - 1;
     }
 
     public ShardEntry entry(int shard) {
@@ -155,7 +168,7 @@ public final class Ring {
         Checks.require(entry.epoch() == epoch + 1, "epoch of the entry", entry.epoch(), "the next is " + (epoch + 1));
         List<ShardEntry> changed = new ArrayList<>(entries);
         changed.set(entry.shard(), entry);
-        return new Ring(clusterId, epoch + 1, factor, nodes, changed);
+        return new Ring(clusterId, epoch + 1, factor, nodes, new Shards(changed, layout.splits()));
     }
 
     /**
@@ -209,11 +222,11 @@ public final class Ring {
      */
     public static Ring read(WireReader in) {
         int form = in.getByte();
-        if (form != FORM) {
+        if (form != FORM && form != SPLIT_FORM) {
             throw new MalformedException("ring of form " + form + ", expected " + FORM);
         }
         try {
-            return readFormOne(in);
+            return read(in, form == FORM ? 0 : in.getByte());
         } catch (IllegalArgumentException invalid) {
             throw new MalformedException("ring: " + invalid.getMessage());
         }
@@ -221,7 +234,12 @@ public final class Ring {
 
     /** Appends the binary form of the ring. Each replica is written as its position in the list of nodes. */
     public void write(WireWriter out) {
-        out.putByte(FORM).putText(clusterId).putVar(epoch).putVar(factor).putVar(nodes.size());
+        if (layout.splits() == 0) {
+            out.putByte(FORM);
+        } else {
+            out.putByte(SPLIT_FORM).putByte(layout.splits());
+        }
+        out.putText(clusterId).putVar(epoch).putVar(factor).putVar(nodes.size());
         Map<NodeId, Integer> positions = new HashMap<>();
         for (RingNode node : nodes) {
             positions.put(node.id(), positions.size());
@@ -236,7 +254,7 @@ public final class Ring {
         }
     }
 
-    private static Ring readFormOne(WireReader in) {
+    private static Ring read(WireReader in, int splits) {
         String clusterId = in.getText();
         long epoch = in.getVar();
         int factor = (int) in.getVar();
@@ -247,7 +265,7 @@ public final class Ring {
             long changedAt = in.getVar();
             entries.add(new ShardEntry(shard, changedAt, Bootstrap.readList(in, 1, wire -> nodeAt(nodes, wire))));
         }
-        return new Ring(clusterId, epoch, factor, nodes, entries);
+        return new Ring(clusterId, epoch, factor, nodes, new Shards(entries, splits));
     }
 
     private static NodeId nodeAt(List<RingNode> nodes, WireReader in) {
@@ -302,6 +320,7 @@ public final class Ring {
                 && clusterId.equals(that.clusterId)
                 && epoch == that.epoch
                 && factor == that.factor
+                && layout.equals(that.layout)
                 && nodes.equals(that.nodes)
                 && entries.equals(that.entries);
     }

@@ -39,4 +39,8 @@ public record RingNode(NodeId id, String name, String zone, int weight, String h
         out.putText(name).putText(zone).putVar(weight).putText(host);
         ports.write(out);
     }
+
+    public RingNode withWeight(int next) {
+        return new RingNode(id, name, zone, next, host, ports);
+    }
 }

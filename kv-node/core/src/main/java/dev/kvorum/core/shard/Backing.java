@@ -84,6 +84,24 @@ final class Backing {
         asked.keySet().removeIf(question -> question.asker.equals(node));
     }
 
+    /** A node that has left a replica set is not told when the home changes, so its promise ends. */
+    void forgetDepartedShards() {
+        backed.keySet().removeIf(shard -> !here.entry(shard).isReplica(here.self));
+    }
+
+    /** A home may still be writing to both halves of a shard, so the promise to it holds for both. */
+    void onSplit(int formerShards) {
+        for (int shard = formerShards; shard < here.ring().shards(); shard++) {
+            Backed whole = backed.get(shard % formerShards);
+            if (whole != null && !whole.home.equals(here.self)) {
+                backed.put(shard, whole);
+            }
+            if (stoppedMs.containsKey(shard % formerShards)) {
+                stoppedMs.put(shard, formerStoppedMs(shard % formerShards));
+            }
+        }
+    }
+
     private void leave(int shard) {
         stoppedMs.put(shard, here.nowMs() + Claims.MOST_WAIT_MS);
     }

@@ -101,6 +101,12 @@ public final class Claim {
         return true;
     }
 
+    /** Forgets nodes that have left the replica set. If they return, they do not know whom they backed. */
+    void keepOnly(List<NodeId> replicas) {
+        backers.retainAll(replicas);
+        askedMs.keySet().retainAll(replicas);
+    }
+
     /** The replicas that were asked to accept this node as the home. */
     List<NodeId> asked() {
         return List.copyOf(askedMs.keySet());

@@ -244,14 +244,22 @@ public final class Claims {
 
     /** Called when other nodes have become reachable or unreachable, or the replicas of a shard have changed. */
     public void onChanged() {
+        backing.forgetDepartedShards();
         for (int shard = lane.number(); shard < here.ring().shards(); shard += lane.lanes()) {
             Claim claim = here.homes.claim(shard);
             if (claim != null) {
+                claim.keepOnly(here.entry(shard).replicas());
                 reopen(claim);
                 stopWithoutMajority(claim);
             }
         }
         goOn();
+    }
+
+    /** Called when shards were split. Homes claim each half anew, and are backed for both until then. */
+    public void onSplit(int formerShards) {
+        here.homes.endAllTenures();
+        backing.onSplit(formerShards);
     }
 
     private void stopWithoutMajority(Claim claim) {

@@ -2,6 +2,7 @@ package dev.kvorum.core.shard;
 
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.ring.NodeId;
+import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -23,12 +24,18 @@ public final class Homes {
         this.lane = lane;
     }
 
-    /** Forgets all homes if the new ring has a different number of shards. */
+    /** Makes room for the shards of the first ring, or for those that a split has added. */
     void resize(int shards) {
-        if (homes.length != shards) {
-            homes = new @Nullable NodeId[shards];
-            takeOvers = new long[shards];
-            claims = new @Nullable Claim[shards];
+        int former = claims.length;
+        if (former < shards) {
+            homes = Arrays.copyOf(homes, shards);
+            takeOvers = Arrays.copyOf(takeOvers, shards);
+            claims = Arrays.copyOf(claims, shards);
+            for (int shard = former; former > 0 && shard < shards; shard++) {
+                // Counting from 0 would make keys pass for read that were last read before an earlier take-over.
+                takeOvers[shard] = takeOvers[shard % former];
+                claims[shard] = claims[shard % former];
+            }
         }
     }
 

@@ -1,12 +1,17 @@
 package dev.kvorum.core.shard;
 
+import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.ring.ShardLayout;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
 
 /**
  * Keeps each shard's horizon: the time before which deleted and expired keys may have been removed. Without its
@@ -17,6 +22,7 @@ import java.util.Arrays;
 public final class Horizons {
     private long[] horizonsMs = new long[0];
     private long[] announcedMs = new long[0];
+    private final BitSet known = new BitSet();
 
     /** The time before which the shard's tombstones may be gone, in milliseconds since 1970; 0 if none was removed. */
     public long ms(int shard) {
@@ -40,10 +46,24 @@ public final class Horizons {
     /** Raises the shard's horizon in memory. Returns the record that the caller must write to the disk. */
     public Note raise(int shard, long horizonMs) {
         announce(shard, horizonMs);
+        known.set(shard);
         horizonsMs[shard] = Math.max(horizonsMs[shard], horizonMs);
         return new Note(
                 new WireWriter().putByte(Note.HORIZON).putShort(shard).toBytes(),
                 new WireWriter().putLong(horizonsMs[shard]).toBytes());
+    }
+
+    /** Gives shards that were split off the horizons of their parents. Returns the records to write to the disk. */
+    List<Note> inherit(ShardLayout layout, Lane lane) {
+        List<Note> notes = new ArrayList<>(0);
+        for (int shard = layout.founded(); shard < layout.shards(); shard++) {
+            if (lane.owns(shard) && !known.get(shard)) {
+                int parent = ShardLayout.parentOf(shard);
+                notes.add(raise(shard, ms(parent)));
+                announce(shard, announcedMs[parent]);
+            }
+        }
+        return notes;
     }
 
     /** Loads a horizon that an earlier process wrote to the disk. */

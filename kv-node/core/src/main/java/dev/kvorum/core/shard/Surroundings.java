@@ -1,6 +1,7 @@
 package dev.kvorum.core.shard;
 
 import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.Pace;
 import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.lane.ReplicationEffect;
@@ -215,6 +216,11 @@ public final class Surroundings implements ShardOutlook {
         return table().isOwn(shard);
     }
 
+    /** Whether reads of the shard go to this node. The source of a move stays complete for a while after they stop. */
+    public boolean isRead(int shard) {
+        return table().isRead(shard);
+    }
+
     public boolean mayCoordinate(int shard) {
         return isComplete(shard);
     }
@@ -271,6 +277,10 @@ public final class Surroundings implements ShardOutlook {
         Table former = table;
         table = next;
         homes.resize(next.ring().shards());
+        List<Note> inherited = horizons.inherit(next.ring().layout(), lane);
+        if (!inherited.isEmpty()) {
+            emit(new ReplicationEffect.WriteNotes(nextId(), inherited));
+        }
         if (former != null) {
             // Between the two rings there may have been others that this node never saw, with other homes.
             next.changedSince(former).forEach(homes::takeOverAgain);
@@ -329,7 +339,7 @@ public final class Surroundings implements ShardOutlook {
 
     @Override
     public int liveReplicas(int shard) {
-        return table == null ? 0 : live(table.row(shard).complete());
+        return table == null ? 0 : live(table.row(shard).voters());
     }
 
     public int live(List<NodeId> nodes) {
@@ -364,7 +374,7 @@ public final class Surroundings implements ShardOutlook {
         }
         for (int shard = lane.number(); shard < table.ring().shards(); shard += lane.lanes()) {
             Row row = table.row(shard);
-            homes.become(shard, firstOf(row.complete()));
+            homes.become(shard, firstOf(row.voters()));
         }
     }
 
@@ -381,6 +391,7 @@ public final class Surroundings implements ShardOutlook {
     }
 
     public Achieved achieved(List<NodeId> nodes, Durability durability, ShardEntry entry, Achieved.Repair repair) {
-        return new Achieved(nodes.size(), table().zones(nodes), durability, entry.epoch(), repair);
+        int replicas = nodes.size() - table().row(entry.shard()).surplus(nodes);
+        return new Achieved(replicas, table().zones(nodes), durability, entry.epoch(), repair);
     }
 }

@@ -9,6 +9,7 @@ import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.Row;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +27,7 @@ public final class Table {
     private final List<Row> rows;
     private final SortedSet<Integer> unsettled;
     private final boolean[] own;
+    private final BitSet read = new BitSet();
     private final List<Integer> lacking = new ArrayList<>(0);
     private final int weakestWrite;
     private final EnumSet<Feature> features;
@@ -42,6 +44,7 @@ public final class Table {
         this.own = new boolean[ring.shards()];
         for (Row row : rows) {
             own[row.shard()] = row.isComplete(self);
+            read.set(row.shard(), row.voters().contains(self));
             if (!row.isComplete(self) && row.entry().isReplica(self)) {
                 lacking.add(row.shard());
             }
@@ -91,6 +94,10 @@ public final class Table {
         return own[shard];
     }
 
+    boolean isRead(int shard) {
+        return read.get(shard);
+    }
+
     /** The shards of which this node is a replica that lacks data. */
     public List<Integer> lacking() {
         return lacking;
@@ -125,7 +132,7 @@ public final class Table {
      */
     public int copySources(int shard) {
         Row row = row(shard);
-        int others = own[shard] ? row.mostOthersToRead() : row.complete().size();
+        int others = own[shard] ? row.mostOthersToRead() : row.voters().size();
         return Math.min(others, row.toSeeAll(weakestWrite));
     }
 
@@ -160,7 +167,7 @@ public final class Table {
     public List<Integer> changedSince(Table former) {
         List<Integer> changed = new ArrayList<>();
         for (int shard = 0; shard < ring.shards(); shard++) {
-            if (!row(shard).equals(former.row(shard))) {
+            if (!former.hasShard(shard) || !row(shard).equals(former.row(shard))) {
                 changed.add(shard);
             }
         }

@@ -71,7 +71,8 @@ class RowTest {
                 .mapToObj(number -> new NodeId(number, 0, number))
                 .toList();
         List<NodeId> old = all.subList(0, 3);
-        Row moving = new Row(new ShardEntry(0, 2, all), all, Loss.NONE, List.of(old, all.subList(1, 4)));
+        Row moving = new Row(
+                new ShardEntry(0, 2, all), all, Loss.NONE, new Move(all.get(0), all.get(3), Move.Stage.COPYING, 1));
 
         assertThat(moving.isEnoughToWrite(all.subList(1, 3), 2)).isTrue();
         assertThat(moving.isEnoughToTakeOver(all.subList(1, 3)::contains)).isTrue();

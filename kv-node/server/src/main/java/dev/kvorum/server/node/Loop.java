@@ -267,11 +267,12 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
             case ReplicationEffect.Overwritten ignored -> {}
             case ReplicationEffect.Load(long loadId, Key key) -> store().load(loadId, key);
             case ReplicationEffect.WriteNotes write -> store().notes.write(write);
-            case ReplicationEffect.ReadNotes read -> store().notes.read(read);
+            case ReplicationEffect.Drop drop -> store().drop(drop);
+case ReplicationEffect.ReadNotes read -> store().notes.read(read);
             case ReplicationEffect.Scan scan -> store().scan(scan, this::step);
             case ReplicationEffect.ReadHashes read -> step(store().hashes(read));
             case ReplicationEffect.Rehash rehash -> store().rehash(rehash, this::step);
-            case ReplicationEffect.RingBehind behind -> LOG.warn("a peer acts under a newer ring: {}", behind);
+            case ReplicationEffect.RingBehind behind -> LOG.debug("a peer acts under a newer ring: {}", behind);
             case ReplicationEffect.Settled(int lane, long epoch) -> node.onSettled(lane, epoch);
             case ReplicationEffect.Merged() -> node.onMerged();
             case ReplicationEffect.Rebuilt(int shard, long epoch) -> node.onRebuilt(shard, epoch);

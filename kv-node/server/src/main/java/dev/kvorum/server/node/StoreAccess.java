@@ -80,7 +80,9 @@ final class StoreAccess {
         wakeSoon();
     }
 
-    private void wakeSoon() {
+    void drop(ReplicationEffect.Drop drop) { new SlotDeletion(drop, cache, loop).begin(storage); }
+
+private void wakeSoon() {
         if (!waking) {
             waking = true;
             loop.context().runOnContext(turnEnds -> wake());

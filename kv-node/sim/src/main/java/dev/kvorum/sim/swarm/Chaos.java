@@ -51,9 +51,9 @@ public final class Chaos {
         return oracle.newest();
     }
 
-    /** Whether nodes may come back on empty volumes in this run, which makes their replicas incomplete. */
+    /** Whether nodes may come back on empty volumes in this run, or shards may move. */
     public boolean decidesRows() {
-        return settings.faults().contains(Fault.NEW_VOLUME);
+        return settings.faults().contains(Fault.NEW_VOLUME) || settings.faults().contains(Fault.NEW_RING);
     }
 
     /**
@@ -85,7 +85,10 @@ public final class Chaos {
         return oracle.isSettled();
     }
 
-    public void begin() {
+    public boolean changesRing() { return oracle instanceof RowOracle rows && rows.changesRing(); }
+
+public void begin() { if (faults.contains(Fault.NEW_RING)) { Action change = () -> oracle.strike(Fault.NEW_RING, world.nodes().getFirst());
+change.run(); blows.repeat(dice.of(1_000, 3_000, 10_000), change); }
         if (!faults.isEmpty()) {
             blows.repeat(settings.strikeMostMs(), this::strikeSomebody);
         }
@@ -120,7 +123,7 @@ public final class Chaos {
             case FAILED_READS -> failReads(node, dice.of(20, 200, 1_000), dice.between(50, 2_000));
             case WIPE -> wipe(node);
             case CLOCK_JUMP -> node.clock().jump(dice.between(-60_000L, 60_000L));
-            case NEW_ENTRY, NEW_VOLUME, NEW_BUCKET, NEW_LEVELS, ACCEPT_LOSS -> oracle.strike(fault, node);
+            default -> oracle.strike(fault, node);
         }
     }
 

@@ -15,10 +15,10 @@ public final class Draw {
     private Draw() {}
 
     public static RunSettings of(Scenario scenario, WorldSettings.Flaws flaws, Dice dice) {
-        if (scenario == Scenario.COLD || scenario == Scenario.MOVES) {
+        if (scenario == Scenario.COLD || scenario == Scenario.MOVES || scenario == Scenario.SCALE) {
             return oneAtATime(scenario, flaws, dice);
         }
-        if (scenario == Scenario.ROWS || scenario == Scenario.HINTS || scenario == Scenario.REPAIR) {
+        if (EnumSet.of(Scenario.ROWS, Scenario.HINTS, Scenario.REPAIR, Scenario.RING).contains(scenario)) {
             return rows(scenario, flaws, dice);
         }
         WorldSettings world = world(scenario, flaws, dice);
@@ -38,12 +38,11 @@ public final class Draw {
         int factor = dice.of(3, 3, 5);
         int majority = factor / 2 + 1;
         var world = new WorldSettings(
-                dice.between(factor, 9),
+                dice.between(scenario == Scenario.SCALE ? factor + 1 : factor, 9),
                 factor,
                 factor,
                 majority,
-                majority,
-                1 << dice.between(2, 6),
+                majority, 1 << dice.between(2, scenario == Scenario.SCALE ? 3 : 6),
                 lanes(dice),
                 dice.of(1, 2, 4),
                 1 << dice.of(2, 4, 10),
@@ -62,16 +61,16 @@ public final class Draw {
      * acknowledged write, and there is nothing to check.
      */
     private static RunSettings rows(Scenario scenario, WorldSettings.Flaws flaws, Dice dice) {
-        int factor = dice.of(2, 3, 3, 3, 3, 3, 4, 5);
+        int factor = scenario == Scenario.RING && dice.chance(50) ? 1 : dice.of(2, 3, 3, 3, 3, 3, 4, 5);
         int write = dice.chance(700) ? factor / 2 + 1 : dice.between(1, factor);
         int least = factor - write + 1;
         var world = new WorldSettings(
-                dice.between(factor, factor + 3),
+                dice.between(scenario == Scenario.RING ? factor + 1 : factor, factor + 3),
                 dice.between(1, 3),
                 factor,
                 dice.chance(700) ? least : dice.between(least, factor),
                 write,
-                1 << dice.between(1, 5),
+                1 << dice.between(1, scenario == Scenario.RING ? 3 : 5),
                 lanes(dice),
                 dice.of(1, 2, 4),
                 1 << dice.of(2, 4, 10),
@@ -85,7 +84,7 @@ public final class Draw {
     private static RunSettings rows(Scenario scenario, WorldSettings world, Dice dice) {
         EnumSet<Fault> faults = faults(scenario, dice);
         if (scenario != Scenario.HINTS) {
-            faults.add(Fault.NEW_VOLUME);
+            faults.add(scenario == Scenario.RING ? Fault.NEW_RING : Fault.NEW_VOLUME);
         }
 
         return new RunSettings(
@@ -148,8 +147,8 @@ public final class Draw {
 
     private static NetworkSettings network(Scenario scenario, Dice dice) {
         return switch (scenario) {
-            case CALM, CONSENSUS, ADVERSARY, AUTHORITY, CRASH, RESTART, COLD, DISK, CLOCK, MOVES -> SOUND;
-            case PARTITION, PAUSE, FENCING, ROWS, HINTS, REPAIR -> dice.chance(500) ? SOUND : poor(dice);
+            case CALM, CONSENSUS, ADVERSARY, AUTHORITY, CRASH, RESTART, COLD, DISK, CLOCK, MOVES, SCALE -> SOUND;
+            case PARTITION, PAUSE, FENCING, ROWS, HINTS, REPAIR, RING -> dice.chance(500) ? SOUND : poor(dice);
             case SWARM -> dice.chance(300) ? SOUND : poor(dice);
         };
     }
@@ -193,7 +192,7 @@ public final class Draw {
     private static EnumSet<Fault> faults(Scenario scenario, Dice dice) {
         EnumSet<Fault> faults = scenario.faults();
         int leftOutPerMille =
-                scenario == Scenario.SWARM || scenario == Scenario.REPAIR ? dice.of(200, 500, 800) : dice.of(0, 300);
+                scenario == Scenario.SWARM || scenario == Scenario.REPAIR || scenario == Scenario.RING ? dice.of(200, 500, 800) : dice.of(0, 300);
         for (Fault fault : scenario.faults()) {
             if (faults.size() > 1 && dice.chance(leftOutPerMille)) {
                 faults.remove(fault);

@@ -1,5 +1,7 @@
 package dev.kvorum.sim.swarm;
 
+import dev.kvorum.core.ring.Move;
+import java.util.TreeSet;
 import dev.kvorum.core.authority.Answer;
 import dev.kvorum.core.authority.AuthorityState;
 import dev.kvorum.core.authority.Cause;
@@ -38,7 +40,8 @@ final class RowOracle implements Oracle {
     private final Dice dice;
     private final Rules rules = Rules.standard();
     private final List<VolumeStart> volumes = new ArrayList<>();
-    private final List<Node> waiting = new ArrayList<>();
+    private final TreeSet<Integer> following = new TreeSet<>();
+private final List<Node> waiting = new ArrayList<>();
     private final TreeMap<Integer, Long> excusedUs = new TreeMap<>();
     private AuthorityState state = AuthorityState.EMPTY;
     private Decided newest;
@@ -46,6 +49,8 @@ final class RowOracle implements Oracle {
     private int volumesToLose;
     private boolean finishing;
     private long volumeLostUs;
+/** Once the ring changes, nodes follow the decisions within this time, as they follow the log; 0 before. */
+private long mostLagUs;
 
     RowOracle(World world, Dice dice) {
         this.world = world;
@@ -87,16 +92,20 @@ final class RowOracle implements Oracle {
 
     @Override
     public void strike(Fault fault, Node node) {
-        if (fault == Fault.NEW_VOLUME) {
-            loseVolume(node);
-        } else if (fault == Fault.NEW_BUCKET) {
-            declare();
-        } else if (fault == Fault.NEW_LEVELS) {
-            alter();
-        } else {
-            accept();
-        }
-    }
+        switch (fault) { case NEW_VOLUME -> loseVolume(node); case NEW_BUCKET -> declare(); case NEW_LEVELS -> alter(); case NEW_RING -> changeRing(); case SPLIT_SHARDS -> split(); default -> accept(); } }
+
+boolean changesRing() { return state.history().running() != null; }
+
+private void changeRing() {
+mostLagUs = mostLagUs == 0 ? dice.of(2_000, 20_000, 20_000, 200_000) : mostLagUs;
+RingWishes.draw(state, dice).forEach(this::must);
+tell(); }
+
+private void split() {
+int shards = state.shards().size();
+if (shards <= 16 && apply(new Command.SplitShards(2 * shards)) instanceof Answer.Done) {
+new TreeMap<>(excusedUs).forEach((shard, untilUs) -> excusedUs.put(shard + shards, untilUs));
+tell(); } }
 
     /**
      * Takes a node's volume away. This is not done if a shard would have no complete replica then, because there would
@@ -119,8 +128,9 @@ final class RowOracle implements Oracle {
 
     private boolean othersAreComplete(NodeId node) {
         for (ShardState shard : state.shards()) {
-            List<NodeId> complete = new ArrayList<>(shard.entry().replicas());
-            complete.removeAll(shard.incomplete());
+            List<NodeId> complete = new ArrayList<>(shard.row().voters());
+Move move = shard.row().move();
+if (move != null && (move.involves(node) || waiting.stream().map(Node::id).anyMatch(move::involves))) { complete.removeIf(move::involves); }
             waiting.forEach(gone -> complete.remove(gone.id()));
             complete.remove(node);
             if (complete.isEmpty()) {
@@ -197,7 +207,7 @@ final class RowOracle implements Oracle {
     // ---- telling the nodes
 
     private Decided decided() {
-        var told = Rows.of(state.ring(), state);
+        var told = Rows.of(state.epoch() == newest.ring().epoch() ? newest.ring() : state.ring(), state);
         return new Decided(index, told.ring(), told.buckets(), told.rows(), told.unsettled());
     }
 
@@ -205,7 +215,7 @@ final class RowOracle implements Oracle {
         newest = decided();
         Decided decided = newest;
         for (Node node : world.nodes()) {
-            if (finishing || dice.chance(700)) {
+            if (mostLagUs > 0) { follow(node); } else if (finishing || dice.chance(700)) {
                 world.schedule()
                         .after(
                                 dice.between(0L, dice.of(50_000, 3_000_000)),
@@ -214,7 +224,13 @@ final class RowOracle implements Oracle {
         }
     }
 
-    @Override
+    /** Brings the newest decision to a node that is behind, and tries again until the node has it. */
+private void follow(Node node) {
+if (node.decided().number() < newest.number() && following.add(node.index())) {
+long mostUs = finishing || !node.answers() ? 20_000 : mostLagUs;
+world.schedule().after(dice.between(mostUs / 20, mostUs), () -> { following.remove(node.index()); node.rows().adopt(newest); follow(node); }); } }
+
+@Override
     public Decided newest() {
         return newest;
     }
@@ -237,7 +253,7 @@ final class RowOracle implements Oracle {
             boolean wasSettled = isSettled();
             apply(new Command.BarrierPassed(node.id(), volume, passed));
             excuseNoMore();
-            if (isSettled() && !wasSettled) {
+            if ((isSettled() && !wasSettled) || (mostLagUs > 0 && hasNews())) {
                 tell();
             }
         });
@@ -252,7 +268,9 @@ final class RowOracle implements Oracle {
         });
     }
 
-    private void excuseNoMore() {
+    private boolean hasNews() { return !state.unsettled().equals(newest.unsettled()) || !state.rows().equals(newest.rows()); }
+
+private void excuseNoMore() {
         excusedUs.replaceAll((shard, untilUs) ->
                 untilUs == Long.MAX_VALUE && state.shards().get(shard).isSettled()
                         ? world.schedule().nowUs()

@@ -14,6 +14,9 @@ import java.util.Locale;
  * first, nodes are away for a while. The second has lost volumes together with all other faults. Every fourth seed of
  * {@link #SWARM} runs it.
  *
+ * <p>In {@link #RING} shards move between nodes and are split, under all faults. In {@link #SCALE} they do so while
+ * nothing fails, and no request may fail twice.
+ *
  * <p>The last three have faults of their own and simulate no cluster with client data: {@link #CONSENSUS} and {@link
  * #ADVERSARY} simulate one Raft group, {@link #AUTHORITY} the authority of a cluster.
  */
@@ -31,10 +34,7 @@ public enum Scenario {
     ROWS,
     MOVES,
     HINTS,
-    REPAIR,
-    CONSENSUS,
-    ADVERSARY,
-    AUTHORITY;
+    REPAIR, RING, SCALE, CONSENSUS, ADVERSARY, AUTHORITY;
 
     EnumSet<Fault> faults() {
         return switch (this) {
@@ -51,7 +51,9 @@ public enum Scenario {
             case SWARM -> EnumSet.range(Fault.KILL, Fault.NEW_ENTRY);
             case ROWS -> rows();
             case HINTS -> EnumSet.of(Fault.KILL, Fault.PAUSE, Fault.SPLIT, Fault.BREAK_LINK, Fault.SLOW_DISK);
-            case REPAIR -> EnumSet.complementOf(EnumSet.of(Fault.WIPE, Fault.NEW_ENTRY, Fault.STOP));
+            case REPAIR -> EnumSet.complementOf(EnumSet.of(Fault.WIPE, Fault.NEW_ENTRY, Fault.STOP, Fault.NEW_RING, Fault.SPLIT_SHARDS));
+case RING -> EnumSet.complementOf(EnumSet.of(Fault.WIPE, Fault.NEW_ENTRY, Fault.STOP));
+case SCALE -> EnumSet.of(Fault.NEW_RING, Fault.SPLIT_SHARDS);
             case MOVES -> EnumSet.of(Fault.STOP);
         };
     }
@@ -73,7 +75,7 @@ public enum Scenario {
     /** The scenarios with client data, except those with settings of their own. */
     public static List<Scenario> ofData() {
         List<Scenario> all = new ArrayList<>(List.of(values()));
-        all.removeAll(List.of(ROWS, MOVES, HINTS, REPAIR, CONSENSUS, ADVERSARY, AUTHORITY));
+        all.removeAll(List.of(ROWS, MOVES, HINTS, REPAIR, RING, SCALE, CONSENSUS, ADVERSARY, AUTHORITY));
         return all;
     }
 

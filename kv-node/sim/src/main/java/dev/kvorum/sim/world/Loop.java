@@ -39,7 +39,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     private final Lanes lanes;
     private final LaneLoop data;
     private final FrameWriter[] frames;
-    private final long[] homeSinceUs;
+    private long[] homeSinceUs;
     private Decided known;
     private long lastHandedUs;
 
@@ -53,7 +53,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         for (int i = 0; i < frames.length; i++) {
             frames[i] = new FrameWriter();
         }
-        this.homeSinceUs = new long[world.settings().shards()];
+        this.homeSinceUs = new long[node.ring().shards()];
         Arrays.fill(homeSinceUs, world.schedule().nowUs());
         this.known = node.decided();
     }
@@ -142,7 +142,8 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     }
 
     private void becomeHomeOfChanged(Decided decided) {
-        boolean anew = decided.hasWeakerWrites(known);
+        boolean anew = decided.hasWeakerWrites(known) || homeSinceUs.length < decided.ring().shards();
+homeSinceUs = Arrays.copyOf(homeSinceUs, decided.ring().shards());
         for (int shard = 0; shard < homeSinceUs.length; shard++) {
             long epoch = decided.ring().entry(shard).epoch();
             if (anew || epoch != known.ring().entry(shard).epoch()) {
@@ -163,22 +164,22 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             case ReplicationEffect.Load(long loadId, Key key) -> load(loadId, key);
             case ReplicationEffect.Scan scan -> node.later(node.disk().readUs() + 20, () -> scan(scan));
             case ReplicationEffect.WriteNotes write -> node.disk().notes.write(write, this::step);
-            case ReplicationEffect.ReadNotes read -> node.disk().notes.read(read, this::step);
+            case ReplicationEffect.Drop drop -> node.disk().drop(drop, this::step);
+case ReplicationEffect.ReadNotes read -> node.disk().notes.read(read, this::step);
             case ReplicationEffect.ReadHashes read -> readHashes(read);
             case ReplicationEffect.Rehash rehash -> node.later(node.disk().readUs() + 20, () -> rehash(rehash));
             case ReplicationEffect.RingBehind(var ahead, int shard, long epoch) ->
                 node.rows().onRingBehind(world.indexOf(ahead));
             case ReplicationEffect.Settled(int lane, long epoch) -> node.take(new NodeInput.LaneSettled(lane, epoch));
             case ReplicationEffect.Merged() -> node.take(new NodeInput.LaneMerged());
-            case ReplicationEffect.Rebuilt(int shard, long epoch) -> {
-                world.tell(node, () -> "has rebuilt shard " + shard + " at epoch " + epoch);
-                world.witness().onRebuilt(node, shard, epoch);
-            }
+            case ReplicationEffect.Rebuilt(int shard, long epoch) -> onRebuilt(shard, epoch);
             case ReplicationEffect.Trace(Event event, int shard) -> onTrace(event, shard);
         }
     }
 
-    private void onTrace(Event event, int shard) {
+    private void onRebuilt(int shard, long epoch) { world.tell(node, () -> "has copied or deleted shard " + shard + " at epoch " + epoch); world.witness().onRebuilt(node, shard, epoch); }
+
+private void onTrace(Event event, int shard) {
         if (event == Event.TOOK_OVER) {
             homeSinceUs[shard] = world.schedule().nowUs();
         } else if (event == Event.ACTOR_RENEWED) {

@@ -1,0 +1,87 @@
+package dev.kvorum.core.rebalance;
+
+import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
+import dev.kvorum.core.lane.ReplicationInput.OfNotes;
+import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.shard.Settling;
+import dev.kvorum.core.shard.Surroundings;
+import java.util.BitSet;
+import java.util.TreeMap;
+
+/**
+ * Deletes the data of shards that have moved to other nodes, and reports that. Until the report the shard does not move
+ * again and keeps its tombstones. Otherwise it could return to this node, and old values would come back with it.
+ */
+public final class Departures {
+
+    private static final int RETRY_MS = 500;
+
+    private static final class Departure {
+        final long epoch;
+        /** Must end first: it may still store an object, which would then outlive the deletion. */
+        final Settling.Round earlierWork;
+
+        long dropId;
+        long dueMs = Long.MIN_VALUE;
+
+        Departure(long epoch, Settling.Round earlierWork) {
+            this.epoch = epoch;
+            this.earlierWork = earlierWork;
+        }
+    }
+
+    private final Surroundings here;
+    private final Settling settling;
+    private final Lane lane;
+    private final TreeMap<Integer, Departure> departures = new TreeMap<>();
+    /** The slots that this lane has deleted since it last took a new actor id (under which it numbers its writes). */
+    private final BitSet forgotten = new BitSet();
+
+    public Departures(Surroundings here, Settling settling, Lane lane) {
+        this.here = here;
+        this.settling = settling;
+        this.lane = lane;
+    }
+
+    public void onRingChanged() {
+        for (int shard = lane.number(); shard < here.ring().shards(); shard += lane.lanes()) {
+            Row row = here.table().row(shard);
+            Departure known = departures.get(shard);
+            if (!row.isLeftBy(here.self)) {
+                departures.remove(shard);
+            } else if (known == null || known.epoch != row.epoch()) {
+                departures.put(shard, new Departure(row.epoch(), settling.watch(shard)));
+            }
+            if (forgotten.get(here.ring().firstSlot(shard)) && row.entry().isReplica(here.self)) {
+                // A write claims to include all earlier ones of its actor, and some of those may not have come back.
+                here.renewActor();
+                forgotten.clear();
+            }
+        }
+    }
+
+    public void onTick() {
+        departures.forEach((shard, departure) -> {
+            if (here.nowMs() >= departure.dueMs && here.serves() && settling.isOver(departure.earlierWork)) {
+                SlotRange slots = SlotRange.of(here.ring(), shard);
+                forgotten.set(slots.first(), slots.end());
+                departure.dueMs = Long.MAX_VALUE;
+                departure.dropId = here.nextId();
+                here.emit(new ReplicationEffect.Drop(departure.dropId, slots));
+            }
+        });
+    }
+
+    public void onStoreAnswer(OfNotes answer) {
+        departures.forEach((shard, departure) -> {
+            if (departure.dropId == answer.id() && answer instanceof NotesWritten) {
+                here.emit(new ReplicationEffect.Rebuilt(shard, departure.epoch));
+            } else if (departure.dropId == answer.id()) {
+                departure.dueMs = here.nowMs() + RETRY_MS;
+            }
+        });
+    }
+}

@@ -1,0 +1,40 @@
+package dev.kvorum.sim.swarm;
+
+import dev.kvorum.core.authority.ClusterSetting;
+import dev.kvorum.core.authority.Command;
+import java.util.ArrayList;
+import dev.kvorum.sim.world.Dice;
+import dev.kvorum.core.ring.Weights;
+import dev.kvorum.core.ring.RingChange;
+import java.util.Collections;
+import dev.kvorum.core.authority.NodeEntry;
+import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.core.authority.AuthorityState;
+import java.util.List;
+import dev.kvorum.core.authority.RingPlan;
+
+/** Makes up what people ask of the ring: other nodes or weights, a cancellation, other limits for the moves. */
+final class RingWishes {
+
+    private RingWishes() {}
+
+    static List<Command> draw(AuthorityState state, Dice dice) {
+        RingChange running = state.history().running();
+        List<RingNode> usable = new ArrayList<>();
+        state.nodes().values().stream().filter(NodeEntry::isCurrent).forEach(node -> usable.add(node.node()));
+        int factor = state.charter().factor();
+        if (usable.size() < factor) {
+            return List.of();
+        }
+        Collections.shuffle(usable, dice.splitSource());
+        boolean cancels = running != null && usable.size() == state.nodes().size() && dice.chance(250);
+        int most = state.history().changes().isEmpty() ? factor : usable.size();
+        Weights nodes = running != null && cancels
+                ? running.from()
+                : Weights.of(usable.stream().limit(dice.between(factor, most)).map(node -> node.withWeight(dice.of(1, 1, 3))).toList());
+        return List.of(
+                new Command.SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, dice.of(1, 2, 8, 64)),
+                new Command.SetSetting(ClusterSetting.BYTES_PER_SECOND_PER_NODE, dice.of(64 << 10, 50 << 20)),
+                RingPlan.of(state, nodes).command(running == null ? "" : running.id(), 0));
+    }
+}
