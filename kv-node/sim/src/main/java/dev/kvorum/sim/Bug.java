@@ -116,7 +116,12 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
                     CLOCK,
                     FENCING,
                     SWARM,
-                    ROWS, MOVES, REPAIR, HINTS, RING, SCALE -> new SeedRun(seed, scenario, flaws, trail);
+                    ROWS,
+                    MOVES,
+                    REPAIR,
+                    HINTS,
+                    RING,
+                    SCALE -> new SeedRun(seed, scenario, flaws, trail);
         };
     }
 

@@ -1,6 +1,5 @@
 package dev.kvorum.sim;
 
-import dev.kvorum.sim.check.Violation;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.ring.Key;
@@ -9,6 +8,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.check.DotChecker;
+import dev.kvorum.sim.check.Violation;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.load.Clients;
 import dev.kvorum.sim.swarm.Chaos;
@@ -69,17 +69,23 @@ final class Recovery {
         readAll();
         until("nothing is in flight or pending in any machine", this::isQuiet);
         until("all replicas vote, and hold the newest entry of their shard (I12)", this::areCurrent);
-        requireSettledRows(); world.nodes().forEach(this::requireNoLeftovers); if (world.nodes().stream().allMatch(Node::answers)) {
+        requireSettledRows();
+        world.nodes().forEach(this::requireNoLeftovers);
+        if (world.nodes().stream().allMatch(Node::answers)) {
             world.nodes().forEach(node -> node.rows().adopt(chaos.newest()));
             unread.awaitCleanDisks(checker);
         }
     }
 
     private void requireNoLeftovers(Node node) {
-for (Key key : node.disk().contents().keySet()) { if (!chaos.newest().isComplete(shardOf(key), node.id())) {
-throw new Violation("ring: " + node + " keeps " + key + " of a shard that has moved away"); } } }
+        for (Key key : node.disk().contents().keySet()) {
+            if (!chaos.newest().isComplete(shardOf(key), node.id())) {
+                throw new Violation("ring: " + node + " keeps " + key + " of a shard that has moved away");
+            }
+        }
+    }
 
-private void readAll() {
+    private void readAll() {
         List<Key> keys = clients.keys();
         for (int i = 0; i < keys.size(); i++) {
             if (isReadable(keys.get(i))) {
@@ -101,7 +107,8 @@ private void readAll() {
     }
 
     private boolean areComplete() {
-        return chaos.newest().rows().stream().allMatch(row -> row.incomplete().isEmpty() && row.loss() == Loss.NONE) && !chaos.changesRing();
+        return chaos.newest().rows().stream().allMatch(row -> row.incomplete().isEmpty() && row.loss() == Loss.NONE)
+                && !chaos.changesRing();
     }
 
     private int shardOf(Key key) {

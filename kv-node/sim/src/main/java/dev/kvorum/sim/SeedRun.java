@@ -1,7 +1,5 @@
 package dev.kvorum.sim;
 
-import dev.kvorum.sim.world.Healing;
-import dev.kvorum.sim.swarm.Fault;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.HandOver;
 import dev.kvorum.core.request.ClientReply;
@@ -12,9 +10,11 @@ import dev.kvorum.sim.course.Course;
 import dev.kvorum.sim.load.Clients;
 import dev.kvorum.sim.swarm.Chaos;
 import dev.kvorum.sim.swarm.Draw;
+import dev.kvorum.sim.swarm.Fault;
 import dev.kvorum.sim.swarm.RunSettings;
 import dev.kvorum.sim.swarm.Scenario;
 import dev.kvorum.sim.world.Decided;
+import dev.kvorum.sim.world.Healing;
 import dev.kvorum.sim.world.Luck;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.Trail;
@@ -47,8 +47,10 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         nothingFails = scenario == Scenario.MOVES || scenario == Scenario.SCALE;
         boolean rebuilds = scenario == Scenario.SWARM && seed % 4 == 2;
         settings = Draw.of(rebuilds ? Scenario.REPAIR : scenario, flaws, luck.settings());
-        Healing healing = settings.faults().contains(Fault.NEW_RING) ? Healing.all(luck.settings()) : Bug.healing(flaws, luck.settings());
-world = new World(settings.world(), healing, luck, trail, this);
+        Healing healing = settings.faults().contains(Fault.NEW_RING)
+                ? Healing.all(luck.settings())
+                : Bug.healing(flaws, luck.settings());
+        world = new World(settings.world(), healing, luck, trail, this);
         checker = new DotChecker(settings.world().factor(), this);
         clients = new Clients(world, settings.load(), luck.load(), checker, seed);
         chaos = new Chaos(world, settings, luck.chaos());
@@ -106,7 +108,7 @@ world = new World(settings.world(), healing, luck, trail, this);
 
     @Override
     public long horizonMs(Key key) {
-        
+
         return world.nodes().stream()
                 .mapToLong(node -> node.disk().horizons().ms(node.ring().shardOf(key.slot())))
                 .max()

@@ -106,8 +106,10 @@ final class Inspection {
             return unsound(StoreFiles.ROCKSDB, "belongs to another volume");
         }
         Optional<Damage> foreign = LoggedBatches.firstForeign(files, last.volumeId());
-if (foreign.isPresent()) { return new Finding.Unsound(foreign.get()); }
-if (last.number() < required) {
+        if (foreign.isPresent()) {
+            return new Finding.Unsound(foreign.get());
+        }
+        if (last.number() < required) {
             return new Finding.Unsound(whereTheLogEnds(last.number(), required));
         }
         if (flushed < required && LoggedBatches.first(files, last.volumeId()) > flushed + 1) {

@@ -29,7 +29,7 @@ final class LoggedBatches implements LogScan.Visitor {
     private long first;
     private long last;
     private long missing;
-private boolean hasForeign;
+    private boolean hasForeign;
 
     private LoggedBatches(String volumeId) {
         this.volumeId = volumeId;
@@ -51,16 +51,21 @@ private boolean hasForeign;
     }
 
     /**
- * The first log that holds a batch of another volume. RocksDB replays such a log if it has the size and the sequence
- * numbers of the right one.
- */
-static Optional<Damage> firstForeign(StoreFiles files, String volumeId) throws IOException {
-LoggedBatches batches = new LoggedBatches(volumeId);
-for (Path log : files.logs()) { LogScan.read(log, batches);
-if (batches.hasForeign) { return Optional.of(new Damage(files.name(log), "belongs to another volume")); } }
-return Optional.empty(); }
+     * The first log that holds a batch of another volume. RocksDB replays such a log if it has the size and the sequence
+     * numbers of the right one.
+     */
+    static Optional<Damage> firstForeign(StoreFiles files, String volumeId) throws IOException {
+        LoggedBatches batches = new LoggedBatches(volumeId);
+        for (Path log : files.logs()) {
+            LogScan.read(log, batches);
+            if (batches.hasForeign) {
+                return Optional.of(new Damage(files.name(log), "belongs to another volume"));
+            }
+        }
+        return Optional.empty();
+    }
 
-/** The number of the oldest batch in the logs; 0 if they hold none. */
+    /** The number of the oldest batch in the logs; 0 if they hold none. */
     static long first(StoreFiles files, String volumeId) throws IOException {
         LoggedBatches batches = new LoggedBatches(volumeId);
         for (Path log : files.logs()) {
@@ -98,13 +103,20 @@ return Optional.empty(); }
         }
         byte[] mark = new byte[BatchMark.BYTES];
         end.get(end.position() - BatchMark.BYTES, mark);
-        return BatchMark.read(mark); }
+        return BatchMark.read(mark);
+    }
 
-private boolean endsWithMark() {
-byte[] before = {1, RocksStore.COMMIT_KEY[0], BatchMark.BYTES};
-return end.slice(end.position() - BatchMark.BYTES - before.length, before.length).equals(ByteBuffer.wrap(before)); }
+    private boolean endsWithMark() {
+        byte[] before = {1, RocksStore.COMMIT_KEY[0], BatchMark.BYTES};
+        return end.slice(end.position() - BatchMark.BYTES - before.length, before.length)
+                .equals(ByteBuffer.wrap(before));
+    }
 
-    private void follow(BatchMark mark) { if (!mark.volumeId().equals(volumeId)) { hasForeign = true; return; }
+    private void follow(BatchMark mark) {
+        if (!mark.volumeId().equals(volumeId)) {
+            hasForeign = true;
+            return;
+        }
         if (missing == 0 && last > 0 && mark.number() > last + 1) {
             missing = last + 1;
         }

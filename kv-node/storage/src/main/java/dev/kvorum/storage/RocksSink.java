@@ -63,7 +63,7 @@ final class RocksSink implements CommitSink, AutoCloseable {
                     tree.add(StoredKey.slot(key), hashChange);
                 }
                 case Change.DeleteSlots(int first, int end) -> deleteSlots(first, end);
-case Change.Delete(Family family, byte[] key) -> batch.delete(store.family(family), key);
+                case Change.Delete(Family family, byte[] key) -> batch.delete(store.family(family), key);
                 case Change.DeleteRange(Family family, byte[] from, byte[] to) ->
                     batch.deleteRange(store.family(family), from, to);
                 case Change.Together(List<Change> changes) -> addAll(changes);
@@ -74,10 +74,11 @@ case Change.Delete(Family family, byte[] key) -> batch.delete(store.family(famil
     }
 
     private void deleteSlots(int first, int end) throws RocksDBException {
-batch.deleteRange(store.family(Family.DATA), StoredKey.firstOf(first), StoredKey.firstOf(end));
-tree.reset(first, end); }
+        batch.deleteRange(store.family(Family.DATA), StoredKey.firstOf(first), StoredKey.firstOf(end));
+        tree.reset(first, end);
+    }
 
-private void addAll(List<Change> changes) throws IOException {
+    private void addAll(List<Change> changes) throws IOException {
         for (Change change : changes) {
             add(change);
         }

@@ -84,12 +84,15 @@ final class StoredTree {
     }
 
     /** Adds the changes that make the hashes of these slots 0, after those that the batch has so far. */
-synchronized void reset(int first, int end) {
-HashTree batch = new HashTree();
-TreeRecords.apply(new WireReader(changes.array(), 0, changes.size()), batch);
-for (int slot = first; slot < end; slot++) { add(slot, tree.leaf(slot) ^ batch.leaf(slot)); } }
+    synchronized void reset(int first, int end) {
+        HashTree batch = new HashTree();
+        TreeRecords.apply(new WireReader(changes.array(), 0, changes.size()), batch);
+        for (int slot = first; slot < end; slot++) {
+            add(slot, tree.leaf(slot) ^ batch.leaf(slot));
+        }
+    }
 
-/** Ends the batch, and returns what it must contain about the tree. */
+    /** Ends the batch, and returns what it must contain about the tree. */
     synchronized Change seal(long batch) {
         isSealed = true;
         if (owesCheckpoint || batch % TreeRecords.JOURNAL_BATCHES == 0) {

@@ -1,16 +1,17 @@
 package dev.kvorum.storage;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.StandardCopyOption;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.storage.commit.Change;
+import dev.kvorum.storage.commit.Family;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import dev.kvorum.storage.commit.Family;
-import dev.kvorum.storage.commit.Change;
 
 /**
  * RocksDB tells its logs apart by number, size and sequence numbers. All of these are equal on two volumes that have
@@ -34,14 +35,17 @@ class ForeignLogIT {
             Volume tried = Volume.ofRunningKernel(copy);
             Files.copy(foreign.get(place), logs(tried).get(place), StandardCopyOption.REPLACE_EXISTING);
 
-            assertThat(NodeStorage.open(tried.config().with(TINY))).as("log %d", place).isInstanceOf(Recovery.Amnesia.class);
+            assertThat(NodeStorage.open(tried.config().with(TINY)))
+                    .as("log %d", place)
+                    .isInstanceOf(Recovery.Amnesia.class);
         }
     }
 
     /** Each flush of the data begins a new log. The old ones stay, because the other families were not flushed. */
     private Volume filled(String name) throws IOException {
         Volume volume = new Volume(directory.resolve(name));
-        try (NodeStorage storage = Volume.storage(NodeStorage.open(volume.config().with(TINY)))) {
+        try (NodeStorage storage =
+                Volume.storage(NodeStorage.open(volume.config().with(TINY)))) {
             for (int number = 0; number < 3; number++) {
                 Volume.apply(storage, new Change.Put(Family.DATA, Volume.key(number), new byte[3 << 19]));
             }
@@ -51,7 +55,9 @@ class ForeignLogIT {
 
     private static List<Path> logs(Volume volume) throws IOException {
         try (Stream<Path> files = Files.list(volume.dataDir().resolve(StoreFiles.ROCKSDB))) {
-            return files.filter(file -> file.toString().endsWith(".log")).sorted().toList();
+            return files.filter(file -> file.toString().endsWith(".log"))
+                    .sorted()
+                    .toList();
         }
     }
 }

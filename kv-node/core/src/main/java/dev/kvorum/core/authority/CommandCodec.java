@@ -68,8 +68,7 @@ final class CommandCodec {
             case OpenSession(String operator) -> out.putByte(OPEN_SESSION).putText(operator);
             case DeclareBucket(BucketSettings settings) -> settings.write(out.putByte(DECLARE_BUCKET));
             case AlterBucket(BucketSettings settings) -> settings.write(out.putByte(ALTER_BUCKET));
-            case SetSetting(ClusterSetting setting, long value) ->
-                out.putByte(SET_SETTING).putEnum(setting).putVar(value);
+            case SetSetting set -> write(set, out);
             case RaiseFeatureLevel(int level) ->
                 out.putByte(RAISE_FEATURE_LEVEL).putVar(level);
             case ChooseVoters choice -> write(choice.voters(), write(choice.from(), out.putByte(CHOOSE_VOTERS)));
@@ -78,6 +77,10 @@ final class CommandCodec {
             case ChangeRing change -> write(change, out);
             case SplitShards(int shards) -> out.putByte(SPLIT_SHARDS).putVar(shards);
         }
+    }
+
+    private static void write(SetSetting set, WireWriter out) {
+        out.putByte(SET_SETTING).putEnum(set.setting()).putVar(set.value());
     }
 
     private static void write(ChangeRing change, WireWriter out) {

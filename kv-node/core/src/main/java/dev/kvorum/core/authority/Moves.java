@@ -13,8 +13,8 @@ import java.util.TreeMap;
  * Carries out the running ring change. After each command, every shard takes the next step towards its target if it
  * can. That depends only on the replicated state, so a change goes on after any crash, under any leader.
  *
- * <p>Each stage of a move begins with a new epoch of the shard and a barrier: the next one waits until all replicas have
- * finished what they began before. So no two replicas are ever more than one stage apart.
+ * <p>Each stage of a move begins with a new epoch of the shard and a barrier: the next one waits until all replicas
+ * have finished what they began before. So no two replicas are ever more than one stage apart.
  */
 final class Moves {
 

@@ -22,7 +22,9 @@ import java.util.TreeSet;
  */
 public record ShardState(Row row, SortedSet<NodeId> awaited) {
 
-    /** Added to the stored number of the loss if a move follows. Shards without a move keep the form of older builds. */
+    /**
+     * Added to the stored number of the loss if a move follows. Shards without a move keep the form of older builds.
+     */
     private static final int MOVING = 64;
 
     private static final List<Loss> LOSSES = List.of(Loss.values());

@@ -58,8 +58,8 @@ public sealed interface ReplicationEffect {
     record WriteNotes(long id, List<Note> notes) implements ReplicationEffect {}
 
     /**
-     * Delete all objects of these slots and reset their hashes, in one synced write, even if the disk is full. It must take
-     * effect before any later {@link Store}. Answered like {@link WriteNotes}.
+     * Delete all objects of these slots and reset their hashes, in one synced write, even if the disk is full. It must
+     * take effect before any later {@link Store}. Answered like {@link WriteNotes}.
      */
     record Drop(long id, SlotRange slots) implements ReplicationEffect {}
 

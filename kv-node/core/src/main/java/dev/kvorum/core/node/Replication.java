@@ -237,24 +237,25 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     }
 
     private void onRingChanged(RingChanged change) {
-        Table former = here.hasRing() ? here.table() : null;
-        if (former != null && change.ring().epoch() < former.ring().epoch()) {
-            return;
+        if (!here.hasRing() || change.ring().epoch() >= here.ring().epoch()) {
+            adopt(new Table(here.self, change));
         }
-        Table table = new Table(here.self, change);
+    }
+
+    private void adopt(Table table) {
+        Table former = here.hasRing() ? here.table() : null;
         List<Integer> changed = former == null ? List.of() : table.changedSince(former);
         here.becomeTable(table);
         links.onRingChanged();
         hints.onRingChanged();
 
-        boolean isSplit =
-                former != null && former.ring().shards() < table.ring().shards();
-        if (isSplit) {
+        if (former != null && former.ring().shards() < table.ring().shards()) {
             claims.onSplit(former.ring().shards());
+            pulls.startOver();
         }
         claims.onChanged();
         changed.forEach(this::onEntryChanged);
-        if (isSplit || (former != null && table.hasWeakerWrites(former))) {
+        if (former != null && table.hasWeakerWrites(former)) {
             pulls.startOver();
         }
         settling.begin(changed);

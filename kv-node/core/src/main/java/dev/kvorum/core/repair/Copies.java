@@ -166,8 +166,8 @@ final class Copies {
     }
 
     /**
-     * The replica whose place this node takes; null if the shard is not moving here, or that replica has lost its data. A
-     * copy of it alone leaves every write on as many replicas as before.
+     * The replica whose place this node takes; null if the shard is not moving here, or that replica has lost its data.
+     * A copy of it alone leaves every write on as many replicas as before.
      */
     private @Nullable NodeId predecessor(int shard) {
         Row row = here.table().row(shard);

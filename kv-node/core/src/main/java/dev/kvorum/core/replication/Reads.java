@@ -103,8 +103,8 @@ final class Reads {
     }
 
     /**
-     * Whether R replicas hold what the client is shown. While a replica moves, that must be so in the old and the new set.
-     * Otherwise a later read, of the other set, could show an older value.
+     * Whether R replicas hold what the client is shown. While a replica moves, that must be so in the old and the new
+     * set. Otherwise a later read, of the other set, could show an older value.
      */
     private boolean isHeld(ReadOperation read, List<NodeId> holders) {
         return here.table().row(read.shard).count(holders)

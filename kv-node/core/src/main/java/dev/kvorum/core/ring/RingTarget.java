@@ -37,8 +37,8 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table) {
     }
 
     /**
-     * The moves of which any one may come next for this shard. Replicas that have lost their data go first. Of the rest,
-     * only those moves are offered that keep the shard in the most zones.
+     * The moves of which any one may come next for this shard. Replicas that have lost their data go first. Of the
+     * rest, only those moves are offered that keep the shard in the most zones.
      */
     public List<Move> nextMoves(Row row, Function<NodeId, String> zones, long bytesPerSecond) {
         List<NodeId> wanted = table.get(row.shard());

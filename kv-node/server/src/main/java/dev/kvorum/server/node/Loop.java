@@ -268,7 +268,7 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
             case ReplicationEffect.Load(long loadId, Key key) -> store().load(loadId, key);
             case ReplicationEffect.WriteNotes write -> store().notes.write(write);
             case ReplicationEffect.Drop drop -> store().drop(drop);
-case ReplicationEffect.ReadNotes read -> store().notes.read(read);
+            case ReplicationEffect.ReadNotes read -> store().notes.read(read);
             case ReplicationEffect.Scan scan -> store().scan(scan, this::step);
             case ReplicationEffect.ReadHashes read -> step(store().hashes(read));
             case ReplicationEffect.Rehash rehash -> store().rehash(rehash, this::step);

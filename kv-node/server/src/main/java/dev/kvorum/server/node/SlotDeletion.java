@@ -1,16 +1,16 @@
 package dev.kvorum.server.node;
 
-import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.core.lane.ReplicationEffect;
-import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
-import dev.kvorum.storage.commit.CommitListener;
-import dev.kvorum.core.lane.ReplicationInput.OfNotes;
-import dev.kvorum.storage.cache.ObjectCache;
-import dev.kvorum.storage.NodeStorage;
-import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.core.lane.ReplicationInput.NotesFailed;
+import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
+import dev.kvorum.core.lane.ReplicationInput.OfNotes;
+import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.cache.ObjectCache;
 import dev.kvorum.storage.commit.Change;
+import dev.kvorum.storage.commit.CommitListener;
 import dev.kvorum.storage.commit.Durability;
+import dev.kvorum.storage.commit.Submitted;
+import dev.kvorum.storage.commit.WriteOp;
 
 /** Deletes the objects of a shard that has moved away, from the store and from the cache of its event loop. */
 final class SlotDeletion implements CommitListener {
@@ -27,7 +27,8 @@ final class SlotDeletion implements CommitListener {
 
     /** Works on a full disk too, because that may be why the shard was moved. */
     void begin(NodeStorage storage) {
-        Change change = new Change.DeleteSlots(drop.slots().first(), drop.slots().end());
+        Change change =
+                new Change.DeleteSlots(drop.slots().first(), drop.slots().end());
         if (storage.submitAnyway(new WriteOp(change, Durability.FSYNC, drop.id(), this)) != Submitted.ACCEPTED) {
             end(new NotesFailed(drop.id()));
         }

@@ -80,9 +80,11 @@ final class StoreAccess {
         wakeSoon();
     }
 
-    void drop(ReplicationEffect.Drop drop) { new SlotDeletion(drop, cache, loop).begin(storage); }
+    void drop(ReplicationEffect.Drop drop) {
+        new SlotDeletion(drop, cache, loop).begin(storage);
+    }
 
-private void wakeSoon() {
+    private void wakeSoon() {
         if (!waking) {
             waking = true;
             loop.context().runOnContext(turnEnds -> wake());

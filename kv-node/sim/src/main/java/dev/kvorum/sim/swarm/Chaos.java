@@ -85,10 +85,16 @@ public final class Chaos {
         return oracle.isSettled();
     }
 
-    public boolean changesRing() { return oracle instanceof RowOracle rows && rows.changesRing(); }
+    public boolean changesRing() {
+        return oracle instanceof RowOracle rows && rows.changesRing();
+    }
 
-public void begin() { if (faults.contains(Fault.NEW_RING)) { Action change = () -> oracle.strike(Fault.NEW_RING, world.nodes().getFirst());
-change.run(); blows.repeat(dice.of(1_000, 3_000, 10_000), change); }
+    public void begin() {
+        if (faults.contains(Fault.NEW_RING)) {
+            Action change = () -> oracle.strike(Fault.NEW_RING, world.nodes().getFirst());
+            change.run();
+            blows.repeat(dice.of(1_000, 3_000, 10_000), change);
+        }
         if (!faults.isEmpty()) {
             blows.repeat(settings.strikeMostMs(), this::strikeSomebody);
         }

@@ -18,7 +18,8 @@ public final class Draw {
         if (scenario == Scenario.COLD || scenario == Scenario.MOVES || scenario == Scenario.SCALE) {
             return oneAtATime(scenario, flaws, dice);
         }
-        if (EnumSet.of(Scenario.ROWS, Scenario.HINTS, Scenario.REPAIR, Scenario.RING).contains(scenario)) {
+        if (EnumSet.of(Scenario.ROWS, Scenario.HINTS, Scenario.REPAIR, Scenario.RING)
+                .contains(scenario)) {
             return rows(scenario, flaws, dice);
         }
         WorldSettings world = world(scenario, flaws, dice);
@@ -42,7 +43,8 @@ public final class Draw {
                 factor,
                 factor,
                 majority,
-                majority, 1 << dice.between(2, scenario == Scenario.SCALE ? 3 : 6),
+                majority,
+                1 << dice.between(2, scenario == Scenario.SCALE ? 3 : 6),
                 lanes(dice),
                 dice.of(1, 2, 4),
                 1 << dice.of(2, 4, 10),
@@ -191,8 +193,9 @@ public final class Draw {
      */
     private static EnumSet<Fault> faults(Scenario scenario, Dice dice) {
         EnumSet<Fault> faults = scenario.faults();
-        int leftOutPerMille =
-                scenario == Scenario.SWARM || scenario == Scenario.REPAIR || scenario == Scenario.RING ? dice.of(200, 500, 800) : dice.of(0, 300);
+        int leftOutPerMille = scenario == Scenario.SWARM || scenario == Scenario.REPAIR || scenario == Scenario.RING
+                ? dice.of(200, 500, 800)
+                : dice.of(0, 300);
         for (Fault fault : scenario.faults()) {
             if (faults.size() > 1 && dice.chance(leftOutPerMille)) {
                 faults.remove(fault);

@@ -58,7 +58,8 @@ public enum Fault {
      * Not a fault: a process finishes its requests, stops, and is started again. This happens to one node at a time.
      */
     STOP,
-/** Not a fault: the shards move to other nodes. A change that is running is cancelled or redirected. */
-NEW_RING,
-/** Not a fault: the number of shards doubles. */
-SPLIT_SHARDS }
+    /** Not a fault: the shards move to other nodes. A change that is running is cancelled or redirected. */
+    NEW_RING,
+    /** Not a fault: the number of shards doubles. */
+    SPLIT_SHARDS
+}

@@ -1,17 +1,17 @@
 package dev.kvorum.sim.swarm;
 
+import dev.kvorum.core.authority.AuthorityState;
 import dev.kvorum.core.authority.ClusterSetting;
 import dev.kvorum.core.authority.Command;
-import java.util.ArrayList;
-import dev.kvorum.sim.world.Dice;
-import dev.kvorum.core.ring.Weights;
-import dev.kvorum.core.ring.RingChange;
-import java.util.Collections;
 import dev.kvorum.core.authority.NodeEntry;
-import dev.kvorum.core.ring.RingNode;
-import dev.kvorum.core.authority.AuthorityState;
-import java.util.List;
 import dev.kvorum.core.authority.RingPlan;
+import dev.kvorum.core.ring.RingChange;
+import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.core.ring.Weights;
+import dev.kvorum.sim.world.Dice;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 
 /** Makes up what people ask of the ring: other nodes or weights, a cancellation, other limits for the moves. */
 final class RingWishes {
@@ -31,7 +31,10 @@ final class RingWishes {
         int most = state.history().changes().isEmpty() ? factor : usable.size();
         Weights nodes = running != null && cancels
                 ? running.from()
-                : Weights.of(usable.stream().limit(dice.between(factor, most)).map(node -> node.withWeight(dice.of(1, 1, 3))).toList());
+                : Weights.of(usable.stream()
+                        .limit(dice.between(factor, most))
+                        .map(node -> node.withWeight(dice.of(1, 1, 3)))
+                        .toList());
         return List.of(
                 new Command.SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, dice.of(1, 2, 8, 64)),
                 new Command.SetSetting(ClusterSetting.BYTES_PER_SECOND_PER_NODE, dice.of(64 << 10, 50 << 20)),

@@ -1,7 +1,5 @@
 package dev.kvorum.sim.swarm;
 
-import dev.kvorum.core.ring.Move;
-import java.util.TreeSet;
 import dev.kvorum.core.authority.Answer;
 import dev.kvorum.core.authority.AuthorityState;
 import dev.kvorum.core.authority.Cause;
@@ -19,6 +17,7 @@ import dev.kvorum.core.node.Rows;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.Loss;
+import dev.kvorum.core.ring.Move;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.sim.world.Decided;
 import dev.kvorum.sim.world.Dice;
@@ -28,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Decides by the real rules of the authority, but without a Raft group: each command takes effect at once. It replaces
@@ -41,7 +41,7 @@ final class RowOracle implements Oracle {
     private final Rules rules = Rules.standard();
     private final List<VolumeStart> volumes = new ArrayList<>();
     private final TreeSet<Integer> following = new TreeSet<>();
-private final List<Node> waiting = new ArrayList<>();
+    private final List<Node> waiting = new ArrayList<>();
     private final TreeMap<Integer, Long> excusedUs = new TreeMap<>();
     private AuthorityState state = AuthorityState.EMPTY;
     private Decided newest;
@@ -49,8 +49,8 @@ private final List<Node> waiting = new ArrayList<>();
     private int volumesToLose;
     private boolean finishing;
     private long volumeLostUs;
-/** Once the ring changes, nodes follow the decisions within this time, as they follow the log; 0 before. */
-private long mostLagUs;
+    /** Once the ring changes, nodes follow the decisions within this time, as they follow the log; 0 before. */
+    private long mostLagUs;
 
     RowOracle(World world, Dice dice) {
         this.world = world;
@@ -92,20 +92,33 @@ private long mostLagUs;
 
     @Override
     public void strike(Fault fault, Node node) {
-        switch (fault) { case NEW_VOLUME -> loseVolume(node); case NEW_BUCKET -> declare(); case NEW_LEVELS -> alter(); case NEW_RING -> changeRing(); case SPLIT_SHARDS -> split(); default -> accept(); } }
+        switch (fault) {
+            case NEW_VOLUME -> loseVolume(node);
+            case NEW_BUCKET -> declare();
+            case NEW_LEVELS -> alter();
+            case NEW_RING -> changeRing();
+            case SPLIT_SHARDS -> split();
+            default -> accept();
+        }
+    }
 
-boolean changesRing() { return state.history().running() != null; }
+    boolean changesRing() {
+        return state.history().running() != null;
+    }
 
-private void changeRing() {
-mostLagUs = mostLagUs == 0 ? dice.of(2_000, 20_000, 20_000, 200_000) : mostLagUs;
-RingWishes.draw(state, dice).forEach(this::must);
-tell(); }
+    private void changeRing() {
+        mostLagUs = mostLagUs == 0 ? dice.of(2_000, 20_000, 20_000, 200_000) : mostLagUs;
+        RingWishes.draw(state, dice).forEach(this::must);
+        tell();
+    }
 
-private void split() {
-int shards = state.shards().size();
-if (shards <= 16 && apply(new Command.SplitShards(2 * shards)) instanceof Answer.Done) {
-new TreeMap<>(excusedUs).forEach((shard, untilUs) -> excusedUs.put(shard + shards, untilUs));
-tell(); } }
+    private void split() {
+        int shards = state.shards().size();
+        if (shards <= 16 && apply(new Command.SplitShards(2 * shards)) instanceof Answer.Done) {
+            new TreeMap<>(excusedUs).forEach((shard, untilUs) -> excusedUs.put(shard + shards, untilUs));
+            tell();
+        }
+    }
 
     /**
      * Takes a node's volume away. This is not done if a shard would have no complete replica then, because there would
@@ -129,8 +142,11 @@ tell(); } }
     private boolean othersAreComplete(NodeId node) {
         for (ShardState shard : state.shards()) {
             List<NodeId> complete = new ArrayList<>(shard.row().voters());
-Move move = shard.row().move();
-if (move != null && (move.involves(node) || waiting.stream().map(Node::id).anyMatch(move::involves))) { complete.removeIf(move::involves); }
+            Move move = shard.row().move();
+            if (move != null
+                    && (move.involves(node) || waiting.stream().map(Node::id).anyMatch(move::involves))) {
+                complete.removeIf(move::involves);
+            }
             waiting.forEach(gone -> complete.remove(gone.id()));
             complete.remove(node);
             if (complete.isEmpty()) {
@@ -215,7 +231,9 @@ if (move != null && (move.involves(node) || waiting.stream().map(Node::id).anyMa
         newest = decided();
         Decided decided = newest;
         for (Node node : world.nodes()) {
-            if (mostLagUs > 0) { follow(node); } else if (finishing || dice.chance(700)) {
+            if (mostLagUs > 0) {
+                follow(node);
+            } else if (finishing || dice.chance(700)) {
                 world.schedule()
                         .after(
                                 dice.between(0L, dice.of(50_000, 3_000_000)),
@@ -225,12 +243,18 @@ if (move != null && (move.involves(node) || waiting.stream().map(Node::id).anyMa
     }
 
     /** Brings the newest decision to a node that is behind, and tries again until the node has it. */
-private void follow(Node node) {
-if (node.decided().number() < newest.number() && following.add(node.index())) {
-long mostUs = finishing || !node.answers() ? 20_000 : mostLagUs;
-world.schedule().after(dice.between(mostUs / 20, mostUs), () -> { following.remove(node.index()); node.rows().adopt(newest); follow(node); }); } }
+    private void follow(Node node) {
+        if (node.decided().number() < newest.number() && following.add(node.index())) {
+            long mostUs = finishing || !node.answers() ? 20_000 : mostLagUs;
+            world.schedule().after(dice.between(mostUs / 20, mostUs), () -> {
+                following.remove(node.index());
+                node.rows().adopt(newest);
+                follow(node);
+            });
+        }
+    }
 
-@Override
+    @Override
     public Decided newest() {
         return newest;
     }
@@ -268,9 +292,11 @@ world.schedule().after(dice.between(mostUs / 20, mostUs), () -> { following.remo
         });
     }
 
-    private boolean hasNews() { return !state.unsettled().equals(newest.unsettled()) || !state.rows().equals(newest.rows()); }
+    private boolean hasNews() {
+        return !state.unsettled().equals(newest.unsettled()) || !state.rows().equals(newest.rows());
+    }
 
-private void excuseNoMore() {
+    private void excuseNoMore() {
         excusedUs.replaceAll((shard, untilUs) ->
                 untilUs == Long.MAX_VALUE && state.shards().get(shard).isSettled()
                         ? world.schedule().nowUs()

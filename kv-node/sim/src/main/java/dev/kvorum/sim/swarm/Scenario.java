@@ -34,7 +34,12 @@ public enum Scenario {
     ROWS,
     MOVES,
     HINTS,
-    REPAIR, RING, SCALE, CONSENSUS, ADVERSARY, AUTHORITY;
+    REPAIR,
+    RING,
+    SCALE,
+    CONSENSUS,
+    ADVERSARY,
+    AUTHORITY;
 
     EnumSet<Fault> faults() {
         return switch (this) {
@@ -51,9 +56,11 @@ public enum Scenario {
             case SWARM -> EnumSet.range(Fault.KILL, Fault.NEW_ENTRY);
             case ROWS -> rows();
             case HINTS -> EnumSet.of(Fault.KILL, Fault.PAUSE, Fault.SPLIT, Fault.BREAK_LINK, Fault.SLOW_DISK);
-            case REPAIR -> EnumSet.complementOf(EnumSet.of(Fault.WIPE, Fault.NEW_ENTRY, Fault.STOP, Fault.NEW_RING, Fault.SPLIT_SHARDS));
-case RING -> EnumSet.complementOf(EnumSet.of(Fault.WIPE, Fault.NEW_ENTRY, Fault.STOP));
-case SCALE -> EnumSet.of(Fault.NEW_RING, Fault.SPLIT_SHARDS);
+            case REPAIR ->
+                EnumSet.complementOf(
+                        EnumSet.of(Fault.WIPE, Fault.NEW_ENTRY, Fault.STOP, Fault.NEW_RING, Fault.SPLIT_SHARDS));
+            case RING -> EnumSet.complementOf(EnumSet.of(Fault.WIPE, Fault.NEW_ENTRY, Fault.STOP));
+            case SCALE -> EnumSet.of(Fault.NEW_RING, Fault.SPLIT_SHARDS);
             case MOVES -> EnumSet.of(Fault.STOP);
         };
     }

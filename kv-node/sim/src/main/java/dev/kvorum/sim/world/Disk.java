@@ -1,11 +1,10 @@
 package dev.kvorum.sim.world;
 
-import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
-import java.util.function.Consumer;
-import dev.kvorum.core.lane.ReplicationInput.OfNotes;
-import dev.kvorum.core.lane.ReplicationInput.NotesFailed;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput.NotesFailed;
+import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
+import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.shard.Horizons;
@@ -16,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -194,15 +194,25 @@ public final class Disk {
     }
 
     /** Deletes the objects of some slots. That is durable with the next sync, and may fail like a read. */
-void drop(ReplicationEffect.Drop drop, Consumer<OfNotes> out) {
-if (ailments.broken || failsRead()) { node.later(50, () -> out.accept(new NotesFailed(drop.id()))); return; }
-for (Key key : List.copyOf(visible.objects.keySet())) { if (drop.slots().contains(key.slot())) {
-visible.objects.remove(key);
-unsynced.add(new Write(node.loop(0), drop.id(), key, KvObject.ABSENT.encode(), Durability.FSYNC, 0)); } }
-visible.rehash(drop.slots());
-node.later(syncUs(), () -> { sync(); out.accept(new NotesWritten(drop.id())); }); }
+    void drop(ReplicationEffect.Drop drop, Consumer<OfNotes> out) {
+        if (ailments.broken || failsRead()) {
+            node.later(50, () -> out.accept(new NotesFailed(drop.id())));
+            return;
+        }
+        for (Key key : List.copyOf(visible.objects.keySet())) {
+            if (drop.slots().contains(key.slot())) {
+                visible.objects.remove(key);
+                unsynced.add(new Write(node.loop(0), drop.id(), key, KvObject.ABSENT.encode(), Durability.FSYNC, 0));
+            }
+        }
+        visible.rehash(drop.slots());
+        node.later(syncUs(), () -> {
+            sync();
+            out.accept(new NotesWritten(drop.id()));
+        });
+    }
 
-private void commit() {
+    private void commit() {
         List<Write> batch = new ArrayList<>(queue);
         queue.clear();
         if (batch.isEmpty()) {

@@ -142,8 +142,9 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     }
 
     private void becomeHomeOfChanged(Decided decided) {
-        boolean anew = decided.hasWeakerWrites(known) || homeSinceUs.length < decided.ring().shards();
-homeSinceUs = Arrays.copyOf(homeSinceUs, decided.ring().shards());
+        boolean anew = decided.hasWeakerWrites(known)
+                || homeSinceUs.length < decided.ring().shards();
+        homeSinceUs = Arrays.copyOf(homeSinceUs, decided.ring().shards());
         for (int shard = 0; shard < homeSinceUs.length; shard++) {
             long epoch = decided.ring().entry(shard).epoch();
             if (anew || epoch != known.ring().entry(shard).epoch()) {
@@ -165,7 +166,7 @@ homeSinceUs = Arrays.copyOf(homeSinceUs, decided.ring().shards());
             case ReplicationEffect.Scan scan -> node.later(node.disk().readUs() + 20, () -> scan(scan));
             case ReplicationEffect.WriteNotes write -> node.disk().notes.write(write, this::step);
             case ReplicationEffect.Drop drop -> node.disk().drop(drop, this::step);
-case ReplicationEffect.ReadNotes read -> node.disk().notes.read(read, this::step);
+            case ReplicationEffect.ReadNotes read -> node.disk().notes.read(read, this::step);
             case ReplicationEffect.ReadHashes read -> readHashes(read);
             case ReplicationEffect.Rehash rehash -> node.later(node.disk().readUs() + 20, () -> rehash(rehash));
             case ReplicationEffect.RingBehind(var ahead, int shard, long epoch) ->
@@ -177,9 +178,12 @@ case ReplicationEffect.ReadNotes read -> node.disk().notes.read(read, this::step
         }
     }
 
-    private void onRebuilt(int shard, long epoch) { world.tell(node, () -> "has copied or deleted shard " + shard + " at epoch " + epoch); world.witness().onRebuilt(node, shard, epoch); }
+    private void onRebuilt(int shard, long epoch) {
+        world.tell(node, () -> "has copied or deleted shard " + shard + " at epoch " + epoch);
+        world.witness().onRebuilt(node, shard, epoch);
+    }
 
-private void onTrace(Event event, int shard) {
+    private void onTrace(Event event, int shard) {
         if (event == Event.TOOK_OVER) {
             homeSinceUs[shard] = world.schedule().nowUs();
         } else if (event == Event.ACTOR_RENEWED) {

@@ -40,9 +40,9 @@ public final class ObjectCache {
     private final int[] writes = new int[COUNTERS];
     private final int largestBytes;
     /** For each slot, the position before which its records are void. Empty until {@link #forgetSlots}. */
-private long[] validFrom = new long[0];
+    private long[] validFrom = new long[0];
 
-private long hits;
+    private long hits;
     private long misses;
 
     /**
@@ -106,20 +106,27 @@ private long hits;
 
     /** Empties the cache. What reads under way return will not be cached. */
     public void clear() {
-        Arrays.fill(words, 0); Arrays.fill(validFrom, 0); voidTickets(); }
+        Arrays.fill(words, 0);
+        Arrays.fill(validFrom, 0);
+        voidTickets();
+    }
 
-/** Forgets the keys whose first two bytes, their slot, are in this range. Takes no longer in a large cache. */
-public void forgetSlots(int first, int end) {
-validFrom = Arrays.copyOf(validFrom, Math.max(end, validFrom.length));
-Arrays.fill(validFrom, first, end, log.end());
-voidTickets(); }
+    /** Forgets the keys whose first two bytes, their slot, are in this range. Takes no longer in a large cache. */
+    public void forgetSlots(int first, int end) {
+        validFrom = Arrays.copyOf(validFrom, Math.max(end, validFrom.length));
+        Arrays.fill(validFrom, first, end, log.end());
+        voidTickets();
+    }
 
-private boolean isForgotten(long position, byte[] key) {
-if (validFrom.length == 0) { return false; }
-int slot = (key[0] & 0xFF) << Byte.SIZE | (key[1] & 0xFF);
-return slot < validFrom.length && position < validFrom[slot]; }
+    private boolean isForgotten(long position, byte[] key) {
+        if (validFrom.length == 0) {
+            return false;
+        }
+        int slot = (key[0] & 0xFF) << Byte.SIZE | (key[1] & 0xFF);
+        return slot < validFrom.length && position < validFrom[slot];
+    }
 
-private void voidTickets() {
+    private void voidTickets() {
         for (int i = 0; i < COUNTERS; i++) {
             writes[i]++;
         }
@@ -167,7 +174,10 @@ private void voidTickets() {
         long tag = hash & ~POSITION_MASK;
         for (int at = first; at < first + WAYS; at++) {
             long word = words[at];
-            if (word != 0 && (word & ~POSITION_MASK) == tag && log.holds(word & POSITION_MASK, key) && !isForgotten(word & POSITION_MASK, key)) {
+            if (word != 0
+                    && (word & ~POSITION_MASK) == tag
+                    && log.holds(word & POSITION_MASK, key)
+                    && !isForgotten(word & POSITION_MASK, key)) {
                 return at;
             }
         }

@@ -37,9 +37,14 @@ public sealed interface Change {
     }
 
     /** Removes all objects of these slots, and resets their hashes. */
-record DeleteSlots(int first, int end) implements Change { @Override public int sizeBytes() { return 2 * Short.BYTES; } }
+    record DeleteSlots(int first, int end) implements Change {
+        @Override
+        public int sizeBytes() {
+            return 2 * Short.BYTES;
+        }
+    }
 
-/** Removes {@code key}; no error when it is absent. */
+    /** Removes {@code key}; no error when it is absent. */
     record Delete(Family family, byte[] key) implements Change {
         @Override
         public int sizeBytes() {
