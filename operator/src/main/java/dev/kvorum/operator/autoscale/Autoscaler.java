@@ -1,0 +1,162 @@
+package dev.kvorum.operator.autoscale;
+
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Decides the size of one cluster from its samples. The same samples and times always give the same decisions.
+ *
+ * <p>It learns from later samples whether a decision was followed, so it works alike in the modes Recommend and Auto.
+ * A new instance removes no node until it has seen a whole look-back. Not safe for use by several threads.
+ */
+public final class Autoscaler {
+
+    /** Nodes are added when the forecast exceeds this part of a target. */
+    private static final double GROW_AT = 0.95;
+
+    /** A new size is filled to this part of the targets at most. The gap to GROW_AT keeps noise from undoing it. */
+    private static final double FILL_TO = 0.9;
+
+    /** Below this part of the targets, slow answers are not attributed to load. */
+    private static final double BUSY = 0.5;
+
+    private record Choice(int replicas, Cause cause) {}
+
+    private final LoadWindow window = new LoadWindow();
+    private final Demand ops = window.demand(Signal.OPS);
+    private final Resizes resizes = new Resizes();
+    private final Relief relief = new Relief();
+    private Choice last = new Choice(0, Cause.SAMPLES_MISSING);
+    private int replicas;
+    private long sampledAtMs = Long.MIN_VALUE;
+    private long slowAtMs = Long.MIN_VALUE;
+
+    /**
+     * Adds a sample to the window and decides. Call it every {@link Policy#sampleEveryMs}, also if no node answered.
+     * A sample that is not newer than the one before adds no load figures.
+     *
+     * @param nowMs on the clock of the samples
+     */
+    public Decision decide(long nowMs, Sample sample, Policy policy) {
+        follow(sample);
+        if (sample.atMs() > sampledAtMs) {
+            sampledAtMs = sample.atMs();
+            window.add(sample, policy, resizes.leadMs());
+            learn(nowMs, policy);
+        }
+        last = choose(nowMs, sample.activity(), policy);
+        return new Decision(last.replicas(), last.cause(), window.inputs(policy, resizes.leadMs()));
+    }
+
+    private void follow(Sample sample) {
+        if (sample.replicas() > replicas) {
+            relief.onGrowth(last.cause(), ops.level(), replicas);
+        } else if (sample.replicas() < replicas) {
+            relief.onCpuRelieved();
+        }
+        replicas = sample.replicas();
+        resizes.add(sample);
+    }
+
+    private void learn(long nowMs, Policy policy) {
+        if (isSlowUnderLoad(policy)) {
+            slowAtMs = nowMs;
+        } else if (window.staysFast(policy)) {
+            relief.onFastAnswers(FILL_TO * ops.level() / replicas);
+        }
+        boolean cpuFits = policy.nodesFor(Signal.CPU, window.demand(Signal.CPU).peak()) <= GROW_AT * replicas;
+        if (cpuFits && resizes.sameSizeForMs(nowMs) > 2 * ClientCpu.COST_SPAN_MS) {
+            relief.onCpuRelieved();
+        }
+    }
+
+    private Choice choose(long nowMs, Activity activity, Policy policy) {
+        if (activity == Activity.REPAIRING) {
+            return hold(Cause.REPAIRING);
+        }
+        boolean fresh = window.isFresh(nowMs, policy);
+        if (activity == Activity.RESIZING) {
+            return forDemand(policy)
+                    .filter(choice -> fresh && !resizes.isRedirected() && choice.replicas() > replicas)
+                    .orElse(hold(Cause.RESIZING));
+        }
+        return fresh ? chooseAtRest(nowMs, policy) : hold(Cause.SAMPLES_MISSING);
+    }
+
+    private Choice chooseAtRest(long nowMs, Policy policy) {
+        if (replicas < policy.min() || replicas > policy.max()) {
+            return new Choice(Math.clamp(replicas, policy.min(), policy.max()), Cause.OUTSIDE_LIMITS);
+        }
+        if (!policy.hasTarget()) {
+            return hold(Cause.NO_TARGET);
+        }
+        return forDemand(policy)
+                .or(() -> forHotShard(policy))
+                .or(() -> forLatency(policy))
+                .or(() -> forLowLoad(nowMs, policy))
+                .orElse(hold(Cause.STEADY));
+    }
+
+    private Optional<Choice> forDemand(Policy policy) {
+        // A wish that was not followed ends at a lower load than it began, or noise would keep changing the status.
+        boolean wanting = last.replicas() > replicas || last.cause() == Cause.AT_MAXIMUM;
+        double limit = (wanting ? FILL_TO : GROW_AT) * replicas;
+        return Stream.of(Signal.values())
+                .filter(signal -> policy.nodesFor(signal, window.demand(signal).lastingForecast(policy)) > limit)
+                .map(signal -> growFor(signal, policy))
+                .max(Comparator.comparingInt(Choice::replicas));
+    }
+
+    private Choice growFor(Signal signal, Policy policy) {
+        if (signal == Signal.CPU && !relief.mayGrowForCpu(ops.level())) {
+            return hold(Cause.NO_RELIEF);
+        }
+        double nodes = policy.nodesFor(signal, window.demand(signal).forecast());
+        return growTo(nodes / FILL_TO, signal.cause(), policy);
+    }
+
+    private Optional<Choice> forHotShard(Policy policy) {
+        double busyNodes = window.busyNodes(Demand::latest, policy);
+        double hotNodes = busyNodes * (1 - window.skew().divisible());
+        boolean hurts = hotNodes > 1 || busyNodes > GROW_AT * replicas || isSlowUnderLoad(policy);
+        return window.skew().isHot() && hurts ? Optional.of(hold(Cause.HOT_SHARD)) : Optional.empty();
+    }
+
+    private Optional<Choice> forLatency(Policy policy) {
+        if (!isSlowUnderLoad(policy)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                relief.mayGrowForLatency(ops.level() / replicas)
+                        ? growTo(replicas + 1, Cause.LATENCY_HIGH, policy)
+                        : hold(Cause.NO_RELIEF));
+    }
+
+    private Optional<Choice> forLowLoad(long nowMs, Policy policy) {
+        long lookBackMs = policy.lookBackMs();
+        if (!ops.coversLookBack(policy) || resizes.sameSizeForMs(nowMs) < lookBackMs || slowAtMs > nowMs - lookBackMs) {
+            return Optional.empty();
+        }
+        double nodes = window.nodesFor(demand -> Math.max(demand.peak(), demand.forecast()), policy);
+        if (policy.spec().targets().p99Milliseconds() != null) {
+            nodes = Math.max(nodes, Math.max(window.busyNodes(Demand::peak, policy), relief.slowNodes(ops.peak())));
+        }
+        int fewer = Math.max(policy.wholeRounds(nodes / FILL_TO), policy.smallestAfter(replicas));
+        return fewer < replicas ? Optional.of(new Choice(fewer, Cause.LOAD_LOW)) : Optional.empty();
+    }
+
+    private boolean isSlowUnderLoad(Policy policy) {
+        return window.staysSlow(policy)
+                && window.busyNodes(demand -> demand.lastingForecast(policy), policy) > BUSY * replicas;
+    }
+
+    private Choice growTo(double nodes, Cause cause, Policy policy) {
+        int more = Math.clamp(policy.wholeRounds(nodes), policy.min(), policy.max());
+        return more > replicas ? new Choice(more, cause) : hold(Cause.AT_MAXIMUM);
+    }
+
+    private Choice hold(Cause cause) {
+        return new Choice(replicas, cause);
+    }
+}

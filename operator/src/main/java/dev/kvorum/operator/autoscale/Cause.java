@@ -1,0 +1,42 @@
+package dev.kvorum.operator.autoscale;
+
+/** Why the autoscaler wants a size. */
+public enum Cause {
+    OPS_HIGH("OpsHigh", "requests reach opsPerNode"),
+    CPU_HIGH("CpuHigh", "client work reaches cpuUtilization"),
+    STORAGE_HIGH("StorageHigh", "data reaches storageUtilization"),
+    LATENCY_HIGH("LatencyHigh", "busy nodes exceed p99Milliseconds"),
+    LOAD_LOW("LoadLow", "fewer nodes would have held the peak of the look-back"),
+    OUTSIDE_LIMITS("OutsideLimits", "the size is outside minReplicas and maxReplicas"),
+    STEADY("Steady", "no lasting demand for another size"),
+    RESIZING("Resizing", "a change of size is under way"),
+    REPAIRING("Repairing", "nodes restart or rebuild their data"),
+    SAMPLES_MISSING("SamplesMissing", "waiting for three fresh samples of every node"),
+    NO_TARGET("NoTarget", "set one of spec.autoscaling.targets"),
+    HOT_SHARD("HotShard", "more nodes do not help one hot shard; spread its keys"),
+    AT_MAXIMUM("AtMaximum", "the load needs more nodes; raise maxReplicas"),
+    NO_RELIEF("NoRelief", "added nodes did not help; check disks, requests.cpu and the targets");
+
+    private final String word;
+    private final String explanation;
+
+    Cause(String word, String explanation) {
+        this.word = word;
+        this.explanation = explanation;
+    }
+
+    /** The name in the status, in events and in metrics. */
+    public String word() {
+        return word;
+    }
+
+    /** What it means, without figures. */
+    public String explanation() {
+        return explanation;
+    }
+
+    /** Whether a person must act, because the autoscaler cannot. */
+    public boolean needsAttention() {
+        return this == HOT_SHARD || this == AT_MAXIMUM || this == NO_RELIEF || this == NO_TARGET;
+    }
+}

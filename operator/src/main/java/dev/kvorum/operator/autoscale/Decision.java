@@ -1,0 +1,15 @@
+package dev.kvorum.operator.autoscale;
+
+/** The size that the autoscaler wants, and why. To hold, it names the size of the last sample. */
+public record Decision(int replicas, Cause reason, Inputs inputs) {
+
+    /** The reason with its figures, short enough for the status. */
+    public String message() {
+        return reason.word() + ": " + reason.explanation() + " (" + inputs.inWords() + ")";
+    }
+
+    /** Whether size and reason are the same. The figures differ with every sample, and are not worth a write. */
+    public boolean agreesWith(Decision other) {
+        return replicas == other.replicas && reason == other.reason;
+    }
+}
