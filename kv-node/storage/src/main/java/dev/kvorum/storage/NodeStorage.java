@@ -110,12 +110,17 @@ public final class NodeStorage implements AutoCloseable {
      * @throws IOException when it may or may not be durable
      */
     public void becomeNode(NodeId nodeId) throws IOException {
+        arriveAnew();
+        changeFiles(() -> open.volume().become(nodeId));
+    }
+
+    /** Makes {@link #arrival} an {@link Arrival.Anew} until {@link #settled}. Blocks until that is durable. */
+    public void arriveAnew() throws IOException {
         if (arrival instanceof Arrival.Kept) {
             byte[] unknown = ArrivalRecord.anew(Optional.empty());
             commitBlocking("the arrival of the volume", new Change.Put(Family.META, RocksStore.ARRIVAL_KEY, unknown));
             arrival = new Arrival.Anew(Optional.empty());
         }
-        changeFiles(() -> open.volume().become(nodeId));
     }
 
     /**

@@ -49,6 +49,18 @@ final class Opening {
         return locked(lock -> renew(lock, verdict));
     }
 
+    /** Replaces the store of this owner by the empty store of a new node. */
+    Recovery openAsNewNode(Identity retired) throws IOException {
+        return locked(lock -> {
+            if (!readOwners().told(config.name()).equals(Optional.of(retired))) {
+                return new Recovery.Refused("the data directory " + files.dataDir() + " has changed; start again");
+            }
+            Identity identity = Identity.mint(config.name());
+            new Renewal(files, making, passage).replaceBy(making.make(identity, Optional.empty()));
+            return openMade(lock, identity);
+        });
+    }
+
     @FunctionalInterface
     private interface Work {
         Recovery with(DirectoryLock lock) throws IOException, RocksDBException;

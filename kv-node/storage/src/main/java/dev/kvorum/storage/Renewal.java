@@ -44,7 +44,10 @@ final class Renewal {
         passage.passed(Passage.Step.FORMER_START_COUNTED);
         Identity identity =
                 told.map(owner -> Identity.mint(name, owner.nodeId())).orElseGet(() -> Identity.mint(name));
-        StoreFiles made = making.make(identity, Optional.of(ArrivalRecord.anew(former)));
+        replaceBy(making.make(identity, Optional.of(ArrivalRecord.anew(former))));
+    }
+
+    void replaceBy(StoreFiles made) throws IOException {
         DurableFiles.move(made.store(), files.successor());
         passage.passed(Passage.Step.SUCCESSOR_READY);
         DurableFiles.deleteTree(files.former());

@@ -1,5 +1,6 @@
 package dev.kvorum.storage;
 
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.commit.Family;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -14,11 +15,13 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.Options;
+import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
 import org.rocksdb.Status;
 import org.rocksdb.Status.Code;
@@ -220,6 +223,17 @@ final class RocksStore implements AutoCloseable {
     /** Reads every block of every table file and compares its checksum. */
     void verifyChecksums() throws RocksDBException {
         database.verifyChecksum();
+    }
+
+    long sizeBytes(SlotRange slots) {
+        try (Slice from = new Slice(StoredKey.firstOf(slots.first()));
+                Slice to = new Slice(StoredKey.firstOf(slots.end()))) {
+            return database.getApproximateSizes(
+                            family(Family.DATA),
+                            List.of(new Range(from, to)),
+                            SizeApproximationFlag.INCLUDE_FILES,
+                            SizeApproximationFlag.INCLUDE_MEMTABLES)[0];
+        }
     }
 
     long blockCacheUsageBytes() {

@@ -1,5 +1,6 @@
 package dev.kvorum.storage;
 
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.commit.Gate;
 import dev.kvorum.storage.files.DurableFiles;
 import java.io.IOException;
@@ -123,6 +124,30 @@ public final class Upkeep {
             boolean existed = DurableFiles.exists(former);
             DurableFiles.deleteTree(former);
             return existed;
+        } finally {
+            gate.exit();
+        }
+    }
+
+    /** Gives the volume the newest format, so that older releases refuse it. Durable on return. */
+    public void raiseFormat() throws IOException {
+        if (!gate.enter()) {
+            throw new IOException("the storage is closed");
+        }
+        try {
+            open.volume().raiseFormat();
+        } finally {
+            gate.exit();
+        }
+    }
+
+    /** About how many bytes these slots take in tables and memtables; 0 once the storage is closed. */
+    public long sizeBytes(SlotRange slots) {
+        if (!gate.enter()) {
+            return 0;
+        }
+        try {
+            return open.store().sizeBytes(slots);
         } finally {
             gate.exit();
         }

@@ -69,6 +69,12 @@ final class VolumeFiles implements AutoCloseable {
         }
     }
 
+    synchronized void raiseFormat() throws IOException {
+        if (IdentityFile.format(names.identity()) < IdentityFile.FORMAT) {
+            IdentityFile.write(names.identity(), starts.owner(), IdentityFile.FORMAT);
+        }
+    }
+
     /** Records damage. From now on each open returns {@link Recovery.Amnesia}. */
     synchronized void note(Damage damage) throws IOException {
         DamageNote.write(names, damage);

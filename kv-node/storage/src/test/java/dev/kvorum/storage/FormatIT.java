@@ -29,7 +29,7 @@ class FormatIT {
         IdentityFile.write(volume.dataDir().resolve(StoreFiles.IDENTITY), identity, IdentityFile.FORMAT + 1);
         // In another format this file may mean anything.
         Harm.EMPTY.to(volume.dataDir().resolve(StoreFiles.COMMIT), volume.directory(), 0);
-        assertRefused("it has format 2, the newest one known here is 1");
+        assertRefused("it has format 3, the newest one known here is 2");
     }
 
     @Test

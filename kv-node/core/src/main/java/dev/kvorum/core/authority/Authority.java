@@ -155,6 +155,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
             case Settled(long epoch) -> report(() -> adoption.settle(epoch));
             case AuthorityInput.Rebuilt(int shard, long epoch) -> report(() -> adoption.rebuild(shard, epoch));
             case MembersChanged(SortedSet<NodeId> now) -> alive = now;
+            case AuthorityInput.Introduced(List<NodeId> nodes) -> contacts.introduce(nodes);
         }
     }
 

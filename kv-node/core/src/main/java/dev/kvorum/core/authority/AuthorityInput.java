@@ -84,4 +84,7 @@ public sealed interface AuthorityInput {
             alive = Collections.unmodifiableSortedSet(new TreeSet<>(alive));
         }
     }
+
+    /** These nodes may be asked for the leader, although this node's state may not name them. */
+    record Introduced(List<NodeId> nodes) implements AuthorityInput {}
 }

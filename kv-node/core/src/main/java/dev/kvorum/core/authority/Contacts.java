@@ -13,6 +13,7 @@ final class Contacts {
 
     private final NodeId self;
     private final @Nullable Bootstrap document;
+    private List<NodeId> introduced = List.of();
     private int next;
 
     Contacts(NodeId self, @Nullable Bootstrap document) {
@@ -20,10 +21,15 @@ final class Contacts {
         this.document = document;
     }
 
+    void introduce(List<NodeId> nodes) {
+        introduced = nodes;
+    }
+
     /** The next node to ask for the leader; null when no other node is known. */
     @Nullable
     NodeId next(AuthorityState state, SortedSet<NodeId> alive) {
         TreeSet<NodeId> known = new TreeSet<>(alive);
+        known.addAll(introduced);
         if (document != null) {
             document.nodes().stream().map(RingNode::id).forEach(known::add);
         }

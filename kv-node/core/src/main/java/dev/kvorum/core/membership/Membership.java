@@ -45,6 +45,7 @@ public final class Membership implements Machine<MembershipInput, MembershipEffe
     private final Companions companions;
     private final Relays relays;
     private final Prober prober;
+    private final Seeds seeds;
     private final Upkeep upkeep;
 
     private long lastTickMs;
@@ -66,9 +67,12 @@ public final class Membership implements Machine<MembershipInput, MembershipEffe
         Sequences sequences = new Sequences(random);
         relays = new Relays(config, roster, courier, sequences);
         prober = new Prober(config, roster, courier, sequences, companions);
-        List<Seed> others =
-                seeds.stream().filter(seed -> !seed.id().equals(own.id)).toList();
-        upkeep = new Upkeep(config, courier, companions, new Seeds(others, roster, random), sequences);
+        this.seeds = new Seeds(others(seeds), roster, random);
+        upkeep = new Upkeep(config, courier, companions, this.seeds, sequences);
+    }
+
+    private List<Seed> others(List<Seed> all) {
+        return all.stream().filter(seed -> !seed.id().equals(own.id)).toList();
     }
 
     /** All members as this node sees them now, itself included. */
@@ -89,6 +93,10 @@ public final class Membership implements Machine<MembershipInput, MembershipEffe
             case ScoreChanged(int score) -> onScoreChanged(score, out);
             case ProfileChanged(Profile profile) -> onProfileChanged(profile, out);
             case Leave() -> onLeave(nowMs, out);
+            case MembershipInput.NodesChanged(var present, var retired) -> {
+                seeds.become(others(present));
+                roster.forget(nowMs, retired, out);
+            }
         }
     }
 

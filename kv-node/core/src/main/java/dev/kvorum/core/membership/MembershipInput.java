@@ -1,5 +1,9 @@
 package dev.kvorum.core.membership;
 
+import dev.kvorum.core.ring.NodeId;
+import java.util.List;
+import java.util.SortedSet;
+
 /** What the shell (the server, or a simulator in tests) passes to {@link Membership}. */
 public sealed interface MembershipInput {
 
@@ -34,4 +38,12 @@ public sealed interface MembershipInput {
      * {@link MembershipEffect.Left}, or for as long as it can wait.
      */
     record Leave() implements MembershipInput {}
+
+    /**
+     * Nodes have joined the cluster or were retired.
+     *
+     * @param seeds all present nodes
+     * @param retired these are forgotten, and whatever others still say about them is ignored
+     */
+    record NodesChanged(List<Seed> seeds, SortedSet<NodeId> retired) implements MembershipInput {}
 }

@@ -6,7 +6,9 @@ import dev.kvorum.core.ring.NodeId;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,7 @@ final class Roster {
     private final NodeId self;
     private final GossipQueue gossip;
     private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
+    private SortedSet<NodeId> retired = new TreeSet<>();
     private int takingPart;
 
     Roster(MembershipConfig config, NodeId self, GossipQueue gossip) {
@@ -115,13 +118,24 @@ final class Roster {
         }
     }
 
+    /** Removes these members for good. */
+    void forget(long nowMs, SortedSet<NodeId> gone, Consumer<? super MembershipEffect> out) {
+        retired = gone;
+        for (NodeId id : gone) {
+            Peer peer = peers.remove(id);
+            if (peer != null) {
+                become(nowMs, peer, MemberState.LEFT, id, out);
+            }
+        }
+    }
+
     private boolean leftLongAgo(long nowMs, Peer peer) {
         return peer.state == MemberState.LEFT
                 && nowMs - peer.sinceMs >= config.upkeep().leftRetentionMs();
     }
 
     private void meet(long nowMs, Rumour rumour, Consumer<? super MembershipEffect> out) {
-        if (rumour.state() == MemberState.LEFT) {
+        if (rumour.state() == MemberState.LEFT || retired.contains(rumour.subject())) {
             return; // otherwise nodes would keep telling each other of members that left long ago
         }
         if (peers.size() >= config.upkeep().maxMembers()) {

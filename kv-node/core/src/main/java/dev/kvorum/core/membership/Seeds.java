@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes of the bootstrap document. This node contacts them to join the cluster, and later to find those again that
+ * The nodes of the ring. This node contacts them to join the cluster, and later to find those again that
  * it holds dead or has never heard of.
  */
 final class Seeds {
@@ -22,6 +22,13 @@ final class Seeds {
         this.roster = roster;
     }
 
+    /** Keeps the order of the seeds that stay. */
+    void become(List<Seed> seeds) {
+        order.retainAll(seeds);
+        order.addAll(seeds.stream().filter(seed -> !order.contains(seed)).toList());
+        next = 0;
+    }
+
     boolean isEmpty() {
         return order.isEmpty();
     }
@@ -30,7 +37,7 @@ final class Seeds {
         return order.size();
     }
 
-    /** The next node of the bootstrap document that this node does not know or holds dead; null when there is none. */
+    /** The next node of the ring that this node does not know or holds dead; null when there is none. */
     @Nullable
     Seed nextMissing() {
         for (int tried = 0; tried < order.size(); tried++) {

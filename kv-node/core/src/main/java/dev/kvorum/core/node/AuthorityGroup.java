@@ -138,6 +138,7 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
             case AuthorityGroupInput.Rebuilt(int shard, long epoch) ->
                 toAuthority.add(new AuthorityInput.Rebuilt(shard, epoch));
             case MembersChanged(var members) -> toAuthority.add(members);
+            case AuthorityGroupInput.Introduced(var nodes) -> toAuthority.add(nodes);
         }
         settle(nowMs);
     }

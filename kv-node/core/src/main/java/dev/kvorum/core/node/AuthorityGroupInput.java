@@ -31,4 +31,7 @@ public sealed interface AuthorityGroupInput {
 
     /** The set of nodes that membership considers alive has changed. */
     record MembersChanged(AuthorityInput.MembersChanged members) implements AuthorityGroupInput {}
+
+    /** This node has heard of other nodes of its cluster. */
+    record Introduced(AuthorityInput.Introduced nodes) implements AuthorityGroupInput {}
 }

@@ -5,9 +5,13 @@ import dev.kvorum.core.authority.AuthorityMessage;
 import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.consensus.ConsensusCodec;
 import dev.kvorum.core.consensus.ConsensusPacket;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A message between the control threads of two nodes, which run membership and authority (the cluster's Raft group).
@@ -30,6 +34,24 @@ public sealed interface ControlMessage {
     /** A message between the authorities of two nodes, such as a command for the leader. */
     record Command(AuthorityMessage message) implements ControlMessage {}
 
+    /** Tells a node that the authority has retired it. It has left the log, so it may never get that entry. */
+    record Retired(NodeId node) implements ControlMessage {}
+
+    /** The nodes of the sender's ring, for a node with an older ring that may not name the leader. */
+    record Neighbours(List<RingNode> nodes) implements ControlMessage {
+        private static Neighbours read(WireReader in) {
+            List<RingNode> nodes = new ArrayList<>();
+            try {
+                for (int left = in.getCount(NodeId.BYTES); left > 0; left--) {
+                    nodes.add(RingNode.read(in));
+                }
+            } catch (IllegalArgumentException invalid) {
+                throw new MalformedException("neighbours: " + invalid.getMessage());
+            }
+            return new Neighbours(nodes);
+        }
+    }
+
     default void write(WireWriter out) {
         out.putByte(VERSION);
         switch (this) {
@@ -37,6 +59,11 @@ public sealed interface ControlMessage {
             case TurnedAway(String why) -> out.putByte(2).putText(why);
             case LogPacket(ConsensusPacket packet) -> out.putByte(3).putBytes(ConsensusCodec.encode(packet));
             case Command(AuthorityMessage message) -> out.putByte(4).putBytes(AuthorityCodec.encode(message));
+            case Retired(NodeId node) -> node.write(out.putByte(5));
+            case Neighbours(List<RingNode> nodes) -> {
+                out.putByte(6).putVar(nodes.size());
+                nodes.forEach(node -> node.write(out));
+            }
         }
     }
 
@@ -56,6 +83,8 @@ public sealed interface ControlMessage {
             case 2 -> new TurnedAway(in.getText());
             case 3 -> new LogPacket(ConsensusCodec.decode(in.getBytes()));
             case 4 -> new Command(AuthorityCodec.decode(in.getBytes()));
+            case 5 -> new Retired(NodeId.read(in));
+            case 6 -> Neighbours.read(in);
             default -> throw new MalformedException("unknown kind of control message " + kind);
         };
         in.end();

@@ -27,7 +27,7 @@ public record ShardLayout(int shards, int splits) {
         return shard - Integer.highestOneBit(shard);
     }
 
-    int shardOf(int slot) {
+    public int shardOf(int slot) {
         int position = slot * shards / Slots.COUNT;
         return (position >> splits) + reversed(position) * founded();
     }

@@ -339,7 +339,9 @@ public final class Surroundings implements ShardOutlook {
 
     @Override
     public int liveReplicas(int shard) {
-        return table == null ? 0 : live(table.row(shard).voters());
+        return table == null || !table.hasShard(shard)
+                ? 0
+                : live(table.row(shard).voters());
     }
 
     public int live(List<NodeId> nodes) {

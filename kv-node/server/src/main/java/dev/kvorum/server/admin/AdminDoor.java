@@ -48,7 +48,8 @@ public final class AdminDoor {
         AdminRequests requests = new AdminRequests(
                 new AdminRequests.Shown(view, () -> node.figures(metrics), documents, stats, metrics),
                 node.control(),
-                new AuthorityRequests(node.authority()),
+                node.authority(),
+                new RingRequests(vertx, node.authority()),
                 config.admin());
         this.server = new WebServer(vertx, config.doors(), RequestMeter.unseen(), requests::handle);
     }

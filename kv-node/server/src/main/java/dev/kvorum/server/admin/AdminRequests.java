@@ -5,6 +5,7 @@ import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.server.config.AdminConfig;
+import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.ClusterControl.Founding;
 import dev.kvorum.server.door.Founded;
@@ -29,7 +30,8 @@ final class AdminRequests {
     private static final String NOTHING_THERE =
             "there is nothing at this path; there are /health/started, /health/live, /health/ready, /metrics, "
                     + "and under /admin/v1 node, members, ring, stats, settings, cluster, drain, recover, "
-                    + "repair, repair/check, transitions, "
+                    + "repair, repair/check, transitions, invitation, join, "
+                    + "ring/plans, ring/changes, ring/changes/ID, ring/settings, ring/split, nodes/ID/retire, "
                     + "operator/sessions, buckets, buckets/NAME, shards/NUMBER/accept-loss and members/ID/lost";
     private static final int DOCUMENT_MOST_BYTES = 1_048_576;
     private static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
@@ -42,6 +44,7 @@ final class AdminRequests {
     private final Metrics metrics;
     private final ClusterControl control;
     private final AuthorityRequests authority;
+    private final RingRequests ring;
     private final RecoveryRequests recovery;
     private final SettingsRequests settings;
     private final RepairRequests repair;
@@ -56,17 +59,19 @@ final class AdminRequests {
             StatsDocument stats,
             Metrics metrics) {}
 
-    AdminRequests(Shown shown, ClusterControl control, AuthorityRequests authority, AdminConfig config) {
+    AdminRequests(
+            Shown shown, ClusterControl control, AuthorityControl authority, RingRequests ring, AdminConfig config) {
         this.node = shown.node();
         this.figures = shown.figures();
         this.documents = shown.documents();
         this.stats = shown.stats();
         this.metrics = shown.metrics();
         this.control = control;
-        this.authority = authority;
+        this.authority = new AuthorityRequests(authority);
+        this.ring = ring;
         this.recovery = new RecoveryRequests(control);
         this.settings = new SettingsRequests(documents, control);
-        this.repair = new RepairRequests(control);
+        this.repair = new RepairRequests(control, authority);
         this.token = new AdminToken(config.adminTokenFile());
         this.stuckLoopMs = config.stuckLoopMs();
     }
@@ -80,7 +85,7 @@ final class AdminRequests {
             token.check(request);
         }
         Query.of(question < 0 ? null : uri.substring(question + 1)).end();
-        if (!isAnswered(request, path) && !authority.handle(request, path)) {
+        if (!isAnswered(request, path) && !authority.handle(request, path) && !ring.handle(request, path)) {
             throw new Refused(Problem.of(404, "path_unknown", NOTHING_THERE));
         }
     }

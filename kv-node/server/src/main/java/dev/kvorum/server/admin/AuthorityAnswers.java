@@ -9,6 +9,7 @@ import dev.kvorum.server.door.AuthorityControl.Decision;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.web.Answers;
+import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpServerRequest;
 
 /** Turns decisions of the authority (the cluster's Raft group) into HTTP answers. */
@@ -40,7 +41,17 @@ final class AuthorityAnswers {
                         RETRY_MS));
     }
 
-    private static byte[] document(long index, Answer answer) {
+    /** Returns the decision if the command was carried out, and else throws {@link Refused}. */
+    static Decision.Answered accepted(Decision decision) {
+        return switch (decision) {
+            case Decision.Answered(var _, Answer.Refused(RefusalCode code, String detail)) ->
+                throw new Refused(problem(code, detail));
+            case Decision.Answered answered -> answered;
+            case Decision.Unanswered(Trouble trouble, Outcome outcome) -> throw new Refused(problem(trouble, outcome));
+        };
+    }
+
+    static byte[] document(long index, Answer answer) {
         JsonText json = new JsonText().beginObject();
         switch (answer) {
             case Answer.Done(long epoch) -> json.field("epoch", epoch);

@@ -63,7 +63,7 @@ final class AuthorityReadings {
         long awaited =
                 state.shards().stream().filter(shard -> !shard.isSettled()).count();
         long incomplete = state.shards().stream()
-                .filter(shard -> !shard.incomplete().isEmpty())
+                .filter(shard -> !RingDocument.lacking(shard).isEmpty())
                 .count();
         long loss = state.shards().stream()
                 .filter(shard -> shard.loss() == Loss.POSSIBLE)

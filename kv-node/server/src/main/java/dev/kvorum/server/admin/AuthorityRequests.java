@@ -70,7 +70,7 @@ final class AuthorityRequests {
         return bucket != null || shard != null || member != null;
     }
 
-    private static @Nullable String named(Pattern pattern, String path) {
+    static @Nullable String named(Pattern pattern, String path) {
         Matcher matcher = pattern.matcher(path);
         return matcher.matches() ? matcher.group(1) : null;
     }
@@ -83,7 +83,7 @@ final class AuthorityRequests {
         return Integer.parseInt(text);
     }
 
-    private static NodeId memberInPath(String text) {
+    static NodeId memberInPath(String text) {
         try {
             return NodeId.parse(text);
         } catch (IllegalArgumentException invalid) {
@@ -113,7 +113,7 @@ final class AuthorityRequests {
                 .onFailure(failure -> AuthorityAnswers.failed(request, failure));
     }
 
-    private static long session(HttpServerRequest request) {
+    static long session(HttpServerRequest request) {
         List<String> sent = request.headers().getAll(SESSION);
         if (sent.isEmpty()) {
             return 0;

@@ -4,6 +4,7 @@ import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
 
 /** Refuses requests whose HTTP method does not fit their path. */
 final class Methods {
@@ -30,6 +31,12 @@ final class Methods {
 
     static HttpServerRequest put(HttpServerRequest request) {
         return request.method().equals(HttpMethod.PUT) ? request : refuse(request, "PUT");
+    }
+
+    static HttpServerRequest oneOf(HttpServerRequest request, String... methods) {
+        return List.of(methods).contains(request.method().name())
+                ? request
+                : refuse(request, String.join(", ", methods));
     }
 
     private static HttpServerRequest refuse(HttpServerRequest request, String instead) {

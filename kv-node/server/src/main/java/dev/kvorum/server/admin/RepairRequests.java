@@ -2,6 +2,7 @@ package dev.kvorum.server.admin;
 
 import dev.kvorum.core.repair.RepairProgress;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.door.RepairControl;
@@ -13,8 +14,10 @@ import io.vertx.core.http.HttpServerRequest;
 final class RepairRequests {
 
     private final ClusterControl control;
+    private final AuthorityControl authority;
 
-    RepairRequests(ClusterControl control) {
+    RepairRequests(ClusterControl control, AuthorityControl authority) {
+        this.authority = authority;
         this.control = control;
     }
 
@@ -38,6 +41,14 @@ final class RepairRequests {
     }
 
     void showTransitions(HttpServerRequest request) {
+        if (authority.authority().state().history().running() == null) {
+            showTransitions(request, 0);
+        } else {
+            authority.shardBytes().otherwise(0L).onSuccess(bytes -> showTransitions(request, bytes));
+        }
+    }
+
+    private void showTransitions(HttpServerRequest request, long shardBytes) {
         RepairProgress.Copying copying = control.repair().progress().copying();
         JsonText json = new JsonText().beginObject().name("copying").beginObject();
         json.field("shardsDone", copying.shardsDone());
@@ -46,6 +57,7 @@ final class RepairRequests {
         json.field("bytes", copying.bytes());
         json.field("bytesPerSecond", copying.bytesPerSecond());
         copying.secondsLeft().ifPresent(seconds -> json.field("secondsLeft", seconds));
-        Answers.json(request, json.endObject().endObject().toBytes());
+        new ChangeDocuments(authority.authority().state()).transitions(shardBytes, json.endObject());
+        Answers.json(request, json.endObject().toBytes());
     }
 }

@@ -2,6 +2,7 @@ package dev.kvorum.server.admin;
 
 import dev.kvorum.core.authority.ShardState;
 import dev.kvorum.core.ring.Loss;
+import dev.kvorum.core.ring.Move;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.ShardEntry;
@@ -39,23 +40,34 @@ final class RingDocument {
         List<ShardState> decided = authority.state().shards();
         json.name("table").beginArray();
         for (ShardEntry entry : ring.entries()) {
-            row(entry, entry.shard() < decided.size() ? decided.get(entry.shard()) : null, json);
+            row(ring, entry, entry.shard() < decided.size() ? decided.get(entry.shard()) : null, json);
         }
         return json.endArray().endObject().toBytes();
     }
 
-    private static void row(ShardEntry entry, @Nullable ShardState decided, JsonText json) {
+    private static void row(Ring ring, ShardEntry entry, @Nullable ShardState decided, JsonText json) {
         json.beginObject();
-        json.field("shard", entry.shard());
+        RingJson.shard(ring, entry.shard(), json);
         json.field("epoch", entry.epoch());
         ids("replicas", entry.replicas(), json);
-        ids("incomplete", decided == null ? List.of() : decided.incomplete(), json);
+        ids("incomplete", decided == null ? List.of() : lacking(decided), json);
         ids("awaited", decided == null ? List.of() : decided.awaited(), json);
+        Move move = decided == null ? null : decided.row().move();
+        if (move != null) {
+            ChangeDocuments.move(move, json.name("move").beginObject()).endObject();
+        }
         Loss loss = decided == null ? Loss.NONE : decided.loss();
         json.field("loss", loss.name().toLowerCase(Locale.ROOT)).endObject();
     }
 
-    private static void ids(String name, Collection<NodeId> nodes, JsonText json) {
+    /** The replicas that have lost data. The target of a move has lost nothing. */
+    static List<NodeId> lacking(ShardState shard) {
+        return shard.incomplete().stream()
+                .filter(node -> !shard.row().isArrivingAt(node))
+                .toList();
+    }
+
+    static void ids(String name, Collection<NodeId> nodes, JsonText json) {
         json.name(name).beginArray();
         nodes.forEach(node -> json.value(node.toString()));
         json.endArray();

@@ -8,6 +8,7 @@ import dev.kvorum.server.metrics.Metrics;
 import dev.kvorum.server.metrics.Recent;
 import dev.kvorum.server.metrics.RequestMeter.Verb;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,7 +41,7 @@ final class StatsDocument {
      */
     void look() {
         Founded founded = node.founded();
-        recent.look(System.nanoTime(), founded == null ? 0 : founded.ring().shards());
+        recent.look(System.nanoTime(), founded == null ? null : founded.ring().layout());
     }
 
     byte[] toBytes() {
@@ -52,6 +53,7 @@ final class StatsDocument {
                 byName.computeIfAbsent(reading.name(), any -> new ArrayList<>()).add(reading));
         JsonText json = new JsonText().beginObject();
         json.field("uptimeMs", (nowNs - startedNs) / 1_000_000);
+        json.name("cpuSeconds").raw(cpuSeconds());
         operations(nowNs, json);
         json.name("bytesPerSecond").beginObject();
         json.field("read", recent.readPerSecond(nowNs));
@@ -63,6 +65,15 @@ final class StatsDocument {
         json.name("readings").beginObject();
         byName.forEach((name, same) -> reading(name, same, json));
         return json.endObject().endObject().toBytes();
+    }
+
+    private static String cpuSeconds() {
+        long ms = ProcessHandle.current()
+                .info()
+                .totalCpuDuration()
+                .orElse(Duration.ZERO)
+                .toMillis();
+        return BigDecimal.valueOf(ms, 3).toPlainString();
     }
 
     private void operations(long nowNs, JsonText json) {

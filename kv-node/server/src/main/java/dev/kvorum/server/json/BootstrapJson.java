@@ -1,11 +1,13 @@
 package dev.kvorum.server.json;
 
+import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** The bootstrap document as JSON. Every field is required, exactly once, and no other is allowed. */
@@ -19,7 +21,10 @@ public final class BootstrapJson {
      * @throws InvalidJson naming the field that is unknown, missing, of the wrong type or out of range
      */
     public static Bootstrap read(byte[] json) {
-        JsonFields fields = JsonFields.of(JsonDocument.tree(json));
+        return document(JsonFields.of(JsonDocument.tree(json)));
+    }
+
+    private static Bootstrap document(JsonFields fields) {
         try {
             Bootstrap document = new Bootstrap(
                     fields.text("clusterId"),
@@ -97,6 +102,25 @@ public final class BootstrapJson {
         json.endArray();
         json.name("buckets");
         RingJson.buckets(document.buckets(), json);
+        return json.endObject().toBytes();
+    }
+
+    /** Reads an invitation; throws {@link InvalidJson} as {@link #read} does. */
+    public static Invitation readInvitation(byte[] json) {
+        return CommandJson.read(
+                json,
+                fields -> new Invitation(
+                        document(fields.object("founding")),
+                        fields.number("generation"),
+                        fields.objects("nodes", BootstrapJson::node)));
+    }
+
+    public static byte[] writeInvitation(Invitation invitation) {
+        JsonText json = new JsonText().beginObject();
+        json.name("founding").raw(new String(write(invitation.document()), StandardCharsets.UTF_8));
+        RingJson.nodes(
+                invitation.nodes(),
+                json.field("generation", invitation.generation()).name("nodes"));
         return json.endObject().toBytes();
     }
 }

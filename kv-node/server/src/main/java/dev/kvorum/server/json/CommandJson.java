@@ -85,7 +85,7 @@ public final class CommandJson {
         return read(json, JsonFields::scalars);
     }
 
-    private static <T> T read(byte[] json, Function<JsonFields, T> reader) {
+    static <T> T read(byte[] json, Function<JsonFields, T> reader) {
         JsonFields fields = JsonFields.of(JsonDocument.tree(json));
         try {
             T read = reader.apply(fields);

@@ -29,6 +29,12 @@ final class JsonFields {
         throw new InvalidJson((path.isEmpty() ? "the body" : path) + " must be an object");
     }
 
+    /** Whether this optional field has a value. A null counts as left out. */
+    boolean has(String name) {
+        left.remove(name, null);
+        return left.containsKey(name);
+    }
+
     String text(String name) {
         if (take(name) instanceof String text) {
             return text;

@@ -20,7 +20,7 @@ public final class RingJson {
         json.name("table").beginArray();
         for (ShardEntry entry : ring.entries()) {
             json.beginObject();
-            json.field("shard", entry.shard());
+            shard(ring, entry.shard(), json);
             json.field("epoch", entry.epoch());
             json.name("replicas").beginArray();
             for (NodeId replica : entry.replicas()) {
@@ -29,6 +29,14 @@ public final class RingJson {
             json.endArray().endObject();
         }
         return json.endArray().endObject().toBytes();
+    }
+
+    /** Appends the number of a shard. After a split it no longer tells the slots, so the first slot is added. */
+    public static void shard(Ring ring, int shard, JsonText json) {
+        json.field("shard", shard);
+        if (ring.layout().splits() > 0) {
+            json.field("firstSlot", ring.firstSlot(shard));
+        }
     }
 
     static void head(Ring ring, JsonText json) {

@@ -1,5 +1,6 @@
 package dev.kvorum.server.metrics;
 
+import dev.kvorum.core.ring.ShardLayout;
 import dev.kvorum.server.door.Reading;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -69,9 +70,9 @@ public final class Metrics implements AutoCloseable {
     }
 
     /** Requests since the start, for each shard. */
-    long[] byShard(int shards) {
-        long[] requests = new long[shards];
-        slotMeters.forEach(meter -> meter.addTo(requests));
+    long[] byShard(ShardLayout layout) {
+        long[] requests = new long[layout.shards()];
+        slotMeters.forEach(meter -> meter.addTo(requests, layout));
         return requests;
     }
 

@@ -1,11 +1,13 @@
 package dev.kvorum.server.metrics;
 
+import dev.kvorum.core.ring.ShardLayout;
 import dev.kvorum.server.metrics.RequestMeter.Verb;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rates and latencies of the last 1, 10 and 60 seconds. They are computed from snapshots of the meters' totals, so that
@@ -26,7 +28,7 @@ public final class Recent {
     public record ShardRate(int shard, long tenthsPerSecond) {}
 
     @SuppressWarnings("ArrayRecordComponent") // nobody compares these records
-    private record ShardTotals(long atNs, long[] requests) {}
+    private record ShardTotals(long atNs, ShardLayout layout, long[] requests) {}
 
     private final Metrics metrics;
     private final Deque<Totals> looks = new ArrayDeque<>();
@@ -41,19 +43,22 @@ public final class Recent {
     /**
      * Takes a snapshot.
      *
-     * @param shards number of shards in the ring; 0 without a ring
+     * @param shards of the ring; null without a ring
      */
-    public void look(long nowNs, int shards) {
-        if (shards > 0 && shardLooks.isEmpty()) {
+    public void look(long nowNs, @Nullable ShardLayout shards) {
+        if (shards != null && shardLooks.removeIf(look -> !look.layout().equals(shards))) {
+            // After a split the former totals are those of other shards.
+            looked = 0;
+        } else if (shards != null && shardLooks.isEmpty()) {
             // The first snapshot has no requests for any shard, because there was no ring before.
-            shardLooks.add(new ShardTotals(looks.getLast().atNs(), new long[shards]));
+            shardLooks.add(new ShardTotals(looks.getLast().atNs(), shards, new long[shards.shards()]));
         }
         looks.add(metrics.totals(nowNs));
         if (looks.size() > LOOKS) {
             looks.remove();
         }
-        if (shards > 0 && looked++ % SHARD_LOOK_EVERY == 0) {
-            shardLooks.add(new ShardTotals(nowNs, metrics.byShard(shards)));
+        if (shards != null && looked++ % SHARD_LOOK_EVERY == 0) {
+            shardLooks.add(new ShardTotals(nowNs, shards, metrics.byShard(shards)));
             if (shardLooks.size() > SHARD_LOOKS) {
                 shardLooks.remove();
             }
@@ -90,7 +95,7 @@ public final class Recent {
         if (before == null) {
             return List.of();
         }
-        long[] now = metrics.byShard(before.requests().length);
+        long[] now = metrics.byShard(before.layout());
         List<ShardRate> rates = new ArrayList<>();
         for (int shard = 0; shard < now.length; shard++) {
             long tenths = tenths(now[shard] - before.requests()[shard], nowNs - before.atNs());

@@ -1,5 +1,6 @@
 package dev.kvorum.server.metrics;
 
+import dev.kvorum.core.ring.ShardLayout;
 import dev.kvorum.core.ring.Slots;
 import java.util.concurrent.atomic.AtomicLongArray;
 
@@ -16,10 +17,9 @@ public final class SlotMeter {
     }
 
     /** Adds the requests of each shard to {@code shards}, which has one element per shard. */
-    void addTo(long[] shards) {
-        int slotsPerShard = Slots.COUNT / shards.length;
+    void addTo(long[] shards, ShardLayout layout) {
         for (int slot = 0; slot < Slots.COUNT; slot++) {
-            shards[slot / slotsPerShard] += requests.getOpaque(slot);
+            shards[layout.shardOf(slot)] += requests.getOpaque(slot);
         }
     }
 }

@@ -76,7 +76,7 @@ final class AuthorityShell implements CommitListener {
     }
 
     /** The authority's machine, its records in the store, and what these contained when the process started. */
-    record Parts(AuthorityGroup group, GroupRecords records, GroupWrites.Found found) {}
+    record Parts(AuthorityGroup group, GroupRecords records, GroupWrites.Found found, VolumeFormat format) {}
 
     private final Vertx vertx;
     private final Context context;
@@ -84,6 +84,7 @@ final class AuthorityShell implements CommitListener {
     private final ControlLinks links;
     private final AuthorityGroup group;
     private final GroupRecords records;
+    private final VolumeFormat format;
     private final Map<Long, Promise<Decision>> waiting = new HashMap<>();
     private final ArrayDeque<AuthorityGroupInput> next = new ArrayDeque<>();
     private final OwnThread thread;
@@ -102,6 +103,7 @@ final class AuthorityShell implements CommitListener {
         this.links = links;
         this.group = parts.group();
         this.records = parts.records();
+        this.format = parts.format();
         this.view = look();
     }
 
@@ -141,6 +143,10 @@ final class AuthorityShell implements CommitListener {
     Future<Decision> decide(long session, Command command) {
         Promise<Decision> decision = Promise.promise();
         context.runOnContext(here -> {
+            if (ended) {
+                decision.fail("it is retired, fenced or stopping");
+                return;
+            }
             long ticket = ++lastTicket;
             waiting.put(ticket, decision);
             step(new AuthorityGroupInput.Submit(new AuthorityInput.Submit(ticket, session, command)));
@@ -205,8 +211,10 @@ final class AuthorityShell implements CommitListener {
         switch (effect) {
             case AuthorityGroupEffect.SendPacket(ConsensusPacket packet) ->
                 links.send(packet.to().node(), new ControlMessage.LogPacket(packet));
-            case AuthorityGroupEffect.Store(long opId, AuthorityGroupWrite write) ->
+            case AuthorityGroupEffect.Store(long opId, AuthorityGroupWrite write) -> {
+                format.before(write, group.authority().state());
                 require(GroupWrites.submit(records, new Order(opId, this), write));
+            }
             case AuthorityGroupEffect.Compact(long through) ->
                 require(records.compact(new Order(NOBODY_WAITS, this), through));
             case AuthorityGroupEffect.Decided(AuthorityEffect decided) -> perform(decided);

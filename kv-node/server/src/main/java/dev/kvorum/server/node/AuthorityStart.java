@@ -58,7 +58,7 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
     static AuthorityStart of(ServerConfig config, NodeStorage store, FoundingDocument.Kept kept) throws IOException {
         long generation = switch (store.getMeta(GENERATION)) {
             case Read.Found(byte[] bytes) -> new WireReader(bytes).getVar();
-            case Read.Absent() -> kept.document().generation();
+            case Read.Absent() -> kept.generation();
             case Read.Damaged(var damage) -> throw new IOException("the generation of the cluster: " + damage);
             case Read.NeedsIo() -> throw new IOException("the generation of the cluster was not read");
             case Read.Closed() -> throw new IOException("the store is closed");
@@ -125,7 +125,8 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
     private boolean isNamedUnderAnotherId() {
         String name = store.identity().name();
         Bootstrap document = kept.document();
-        return document.nodes().stream().noneMatch(node -> node.id().equals(id()))
+        return kept.invitation() == null
+                && document.nodes().stream().noneMatch(node -> node.id().equals(id()))
                 && document.nodes().stream().anyMatch(node -> node.name().equals(name));
     }
 
@@ -164,8 +165,13 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
         SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
         AuthorityGroup group = new AuthorityGroup(
                 new Consensus((int) generation, replica(), ConsensusConfig.standard(), random.split()),
-                new Authority(arrival(), kept.document(), found.state(), AuthorityConfig.standard(), random));
-        return new AuthorityShell.Parts(group, records, found);
+                new Authority(
+                        arrival(),
+                        kept.invitation() == null ? kept.document() : null,
+                        found.state(),
+                        AuthorityConfig.standard(),
+                        random));
+        return new AuthorityShell.Parts(group, records, found, new VolumeFormat(store));
     }
 
     /**

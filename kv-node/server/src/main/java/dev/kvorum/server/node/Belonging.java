@@ -4,6 +4,7 @@ import dev.kvorum.core.authority.AuthorityState;
 import dev.kvorum.core.authority.Command;
 import dev.kvorum.core.consensus.Role;
 import dev.kvorum.core.node.AuthorityGroupInput;
+import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.AuthorityControl;
@@ -15,7 +16,9 @@ import dev.kvorum.storage.NodeStorage;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +41,7 @@ final class Belonging implements AuthorityControl {
     private final ControlLoop control;
     private final EnrolmentShell.Node node;
     private final Fate fate;
+    private final ShardSizes sizes;
     private final AtomicBoolean enrolling = new AtomicBoolean();
     private volatile @Nullable NodeStorage store;
     private volatile @Nullable FoundingDocument document;
@@ -53,6 +57,7 @@ final class Belonging implements AuthorityControl {
         this.control = control;
         this.node = node;
         this.fate = fate;
+        this.sizes = new ShardSizes(vertx, () -> store);
     }
 
     /**
@@ -62,8 +67,9 @@ final class Belonging implements AuthorityControl {
     Future<Boolean> load(NodeStorage opened) {
         FoundingDocument kept = new FoundingDocument(opened);
         store = opened;
-        document = kept;
         return vertx.<FoundingDocument.@Nullable Kept>executeBlocking(kept::load, false)
+                // An invitation that was taken before this point could replace the stored document.
+                .onSuccess(loaded -> document = kept)
                 .compose(accepted -> accepted == null
                         ? Future.succeededFuture(false)
                         : enrol(opened, accepted).map(true));
@@ -102,6 +108,40 @@ final class Belonging implements AuthorityControl {
                 });
     }
 
+    @Override
+    public @Nullable Invitation invitation() {
+        EnrolmentShell begun = enrolment;
+        return begun == null ? null : begun.invitation();
+    }
+
+    @Override
+    public Future<Joining> join(Invitation invitation) {
+        FoundingDocument accepting = document;
+        NodeStorage opened = store;
+        if (accepting == null || opened == null) {
+            return Future.failedFuture(NOT_OPEN);
+        }
+        return Workers.call(vertx, () -> accepting.join(invitation))
+                .compose(answer -> answer instanceof Joining.Accepted
+                        ? enrol(opened, Objects.requireNonNull(accepting.kept()))
+                                .onSuccess(begun -> introduce(invitation))
+                                .map(answer)
+                        : Future.succeededFuture(answer));
+    }
+
+    /** A later invitation helps a node that has been away for so long that it knows none of the present nodes. */
+    private void introduce(Invitation invitation) {
+        EnrolmentShell begun = enrolment;
+        if (begun != null) {
+            context.runOnContext(here -> begun.onNeighbours(invitation.nodes()));
+        }
+    }
+
+    @Override
+    public Future<Long> shardBytes() {
+        return sizes.estimate(authority().state());
+    }
+
     Future<Recovery> recover(String clusterId, long generation) {
         EnrolmentShell begun = enrolment;
         return begun == null
@@ -123,7 +163,9 @@ final class Belonging implements AuthorityControl {
 
     List<Reading> readings() {
         EnrolmentShell begun = enrolment;
-        return begun == null ? List.of() : begun.readings();
+        List<Reading> readings = new ArrayList<>(begun == null ? List.of() : begun.readings());
+        readings.addAll(TransitionReadings.of(authority().state(), sizes));
+        return readings;
     }
 
     /** Steps the authority's machine, if this node belongs to a cluster. Called on the control context. */

@@ -76,6 +76,15 @@ final class ControlLinks {
         @Nullable
         RingNode place(NodeId node);
 
+        /** What to tell the other node besides the greeting; null if there is nothing. */
+        @Nullable
+        ControlMessage newsFor(Greeting other);
+
+        /** An accepted node reports that the authority has retired this node. */
+        void onRetired(NodeId node);
+
+        void onNeighbours(List<RingNode> nodes);
+
         void onPacket(ConsensusPacket packet);
 
         void onMessage(NodeId from, AuthorityMessage message);
@@ -211,6 +220,11 @@ final class ControlLinks {
 
     /** Notes whether the other node's Raft packets are accepted. Returns false if the connection was closed. */
     private boolean judge(ControlLink link, GreetingVerdict verdict) {
+        if (listener.newsFor(link.greeting) instanceof ControlMessage.Retired retired) {
+            link.trust(false);
+            link.send(retired);
+            return true;
+        }
         link.trust(verdict instanceof GreetingVerdict.Welcome || verdict instanceof GreetingVerdict.Behind);
         if (!(verdict instanceof GreetingVerdict.Refused)) {
             refusals.remove(link.peer());
@@ -268,6 +282,14 @@ final class ControlLinks {
                         listener.onMessage(link.peer(), command);
                     }
                 }
+                case ControlMessage.Retired(NodeId node) -> ifTrusted(() -> listener.onRetired(node));
+                case ControlMessage.Neighbours(var nodes) -> ifTrusted(() -> listener.onNeighbours(nodes));
+            }
+        }
+
+        private void ifTrusted(Runnable task) {
+            if (link != null && link.isTrusted()) {
+                task.run();
             }
         }
 
@@ -284,6 +306,9 @@ final class ControlLinks {
             }
             link = opened;
             links.put(opened.peer(), opened);
+            if (listener.newsFor(greeting) instanceof ControlMessage.Neighbours neighbours) {
+                opened.send(neighbours);
+            }
             flush(opened);
         }
 

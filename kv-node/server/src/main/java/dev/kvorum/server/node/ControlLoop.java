@@ -1,5 +1,7 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.core.authority.NodeEntry;
+import dev.kvorum.core.authority.NodeState;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.membership.Contact;
 import dev.kvorum.core.membership.LocalNode;
@@ -12,9 +14,11 @@ import dev.kvorum.core.membership.MembershipInput;
 import dev.kvorum.core.membership.MembershipPacket;
 import dev.kvorum.core.membership.Seed;
 import dev.kvorum.core.membership.Transport;
+import dev.kvorum.core.node.ControlMessage;
 import dev.kvorum.core.node.MemberWatch;
-import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.server.door.Founded;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -27,7 +31,10 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
+import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +66,7 @@ final class ControlLoop {
     private @Nullable NetServer server;
     private volatile MemberView view = MemberView.empty();
     private volatile long begunMs;
+    private Map<NodeId, NodeEntry> nodes = Map.of();
 
     /**
      * @param out passes an input to the replication machines of all loops
@@ -95,12 +103,31 @@ final class ControlLoop {
                 .mapEmpty();
     }
 
-    void begin(MembershipConfig config, LocalNode self, Ring ring) {
+    void begin(MembershipConfig config, LocalNode self, Founded first) {
         begunMs = Clock.nowMs();
         watch = new MemberWatch(self.id());
-        machine =
-                new Membership(config, self, ring.nodes().stream().map(Seed::of).toList(), new SplittableRandom());
+        machine = new Membership(config, self, seeds(first), new SplittableRandom());
+        adopt(first);
         onTick();
+    }
+
+    /** Tells membership which nodes have joined or were retired. */
+    void adopt(Founded next) {
+        if (!nodes.equals(next.state().nodes())) {
+            nodes = next.state().nodes();
+            TreeSet<NodeId> retired = new TreeSet<>(nodes.keySet());
+            retired.removeIf(id -> next.ring().node(id) != null);
+            step(new MembershipInput.NodesChanged(seeds(next), retired));
+        }
+    }
+
+    private static List<Seed> seeds(Founded founded) {
+        return founded.ring().nodes().stream().map(Seed::of).toList();
+    }
+
+    /** Stops probing and answering, because this node is retired. */
+    void fallSilent() {
+        machine = null;
     }
 
     /**
@@ -261,6 +288,17 @@ final class ControlLoop {
             packet = MembershipCodec.decode(bytes);
         } catch (MalformedException malformed) {
             LOG.debug("packet from {} dropped: {}", from, malformed.getMessage());
+            return;
+        }
+        NodeEntry sender = nodes.get(packet.from());
+        if (sender != null && sender.state() == NodeState.RETIRED && enrolment != null) {
+            // It still probes, so it was cut off when it was retired.
+            enrolment
+                    .links()
+                    .call(
+                            sender.node().host(),
+                            sender.node().ports().membership(),
+                            new ControlMessage.Retired(sender.id()));
             return;
         }
         step(new MembershipInput.Received(transport, new Contact(from.hostAddress(), from.port()), packet));

@@ -1,17 +1,22 @@
 package dev.kvorum.server.node;
 
 import dev.kvorum.core.authority.Answer;
+import dev.kvorum.core.authority.AuthorityInput;
 import dev.kvorum.core.authority.AuthorityMessage;
 import dev.kvorum.core.authority.AuthorityState;
 import dev.kvorum.core.authority.Command;
 import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.authority.GreetingVerdict;
+import dev.kvorum.core.authority.NodeEntry;
+import dev.kvorum.core.authority.NodeState;
 import dev.kvorum.core.authority.RefusalCode;
 import dev.kvorum.core.consensus.ConsensusPacket;
 import dev.kvorum.core.node.AuthorityGroupInput;
+import dev.kvorum.core.node.ControlMessage;
 import dev.kvorum.core.node.Enrolment;
 import dev.kvorum.core.node.EnrolmentEffect;
 import dev.kvorum.core.node.EnrolmentInput;
+import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.ring.NodeId;
@@ -56,6 +61,9 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
 
         /** Passes an input to the machine that decides the node's state, for example that the node has to wait. */
         void take(NodeInput input);
+
+        /** The node is retired: it finishes the requests in flight, and stops talking to other nodes. */
+        void retire();
     }
 
     private final Context context;
@@ -66,6 +74,8 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
     private final ControlLinks links;
     private final AuthorityShell shell;
     private final Enrolment machine;
+    private volatile boolean registered;
+    private volatile boolean retired;
 
     EnrolmentShell(Context context, AuthorityStart start, AuthorityShell.Parts parts, Node node, Fate fate) {
         this.context = context;
@@ -86,6 +96,23 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
     void begin(GroupWrites.Found found) {
         node.take(new NodeInput.Waits(State.STARTING, "waits until the authority knows its volume"));
         shell.begin(found);
+        Invitation invitation = start.kept().invitation();
+        if (invitation != null) {
+            onNeighbours(invitation.nodes());
+        }
+    }
+
+    /** Null unless this node is a member. May be called on any thread. */
+    @Nullable
+    Invitation invitation() {
+        AuthorityState state = shell.view().state();
+        List<RingNode> nodes = state.nodes().values().stream()
+                .filter(NodeEntry::isCurrent)
+                .map(NodeEntry::node)
+                .toList();
+        return retired || !state.isCurrent(start.id(), start.volumeId())
+                ? null
+                : new Invitation(start.kept().document(), start.generation(), nodes);
     }
 
     ControlLinks links() {
@@ -138,7 +165,18 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
             case EnrolmentEffect.Forsake(String why) -> fate.forsake(why);
             case EnrolmentEffect.Supersede(long generation) -> fate.supersede(generation);
             case EnrolmentEffect.Rename(NodeId id) -> fate.rename(id);
-            case EnrolmentEffect.Stay() -> LOG.error("this node stays out of the cluster until a person helps");
+            case EnrolmentEffect.Stay() -> stayOut();
+        }
+    }
+
+    /** A process that was started on a retired volume is meant to be a new node, so it makes way for one. */
+    private void stayOut() {
+        if (!retired) {
+            LOG.error("this node stays out of the cluster until a person helps");
+        } else if (registered) {
+            fate.retire();
+        } else {
+            fate.startOver();
         }
     }
 
@@ -159,7 +197,12 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
 
     @Override
     public void adopt(Ring ring, AuthorityState state) {
-        step(new EnrolmentInput.Decided(ring, state));
+        NodeEntry own = state.node(start.id());
+        if (own != null && own.state() == NodeState.RETIRED) {
+            onRetired(start.id());
+        } else {
+            step(new EnrolmentInput.Decided(ring, state));
+        }
     }
 
     @Override
@@ -210,6 +253,7 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
     @Override
     public void onRegistered(Answer.Registered answer) {
         LOG.info("registered: {}", answer);
+        registered = true;
         step(new EnrolmentInput.Registered(answer));
     }
 
@@ -225,7 +269,11 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
 
     @Override
     public void onRefused(RefusalCode code, String detail) {
-        step(new EnrolmentInput.Refused(code, detail));
+        if (code == RefusalCode.NODE_RETIRED) {
+            onRetired(start.id());
+        } else {
+            step(new EnrolmentInput.Refused(code, detail));
+        }
     }
 
     @Override
@@ -268,5 +316,26 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
     @Override
     public void onMessage(NodeId from, AuthorityMessage message) {
         shell.step(new AuthorityGroupInput.MessageReceived(from, message));
+    }
+
+    @Override
+    public @Nullable ControlMessage newsFor(Greeting other) {
+        return introduction.newsFor(other);
+    }
+
+    @Override
+    public void onRetired(NodeId id) {
+        if (id.equals(start.id()) && !machine.hasEnded()) {
+            retired = true;
+            node.retire();
+            step(new EnrolmentInput.Refused(RefusalCode.NODE_RETIRED, "it has left the cluster, and can be stopped"));
+        }
+    }
+
+    @Override
+    public void onNeighbours(List<RingNode> nodes) {
+        introduction.meet(nodes);
+        shell.step(new AuthorityGroupInput.Introduced(
+                new AuthorityInput.Introduced(nodes.stream().map(RingNode::id).toList())));
     }
 }

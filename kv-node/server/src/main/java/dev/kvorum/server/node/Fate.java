@@ -2,6 +2,7 @@ package dev.kvorum.server.node;
 
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.Retirement;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -69,6 +70,16 @@ final class Fate {
      */
     void settle() {
         write(() -> store.get().settled(), () -> {});
+    }
+
+    /** Records that the node is retired, so that the next process starts as a new node. This one goes on. */
+    void retire() {
+        write(() -> Retirement.mark(store.get()), () -> {});
+    }
+
+    /** Records that the node is retired, and ends the process. */
+    void startOver() {
+        endAfter(() -> Retirement.mark(store.get()), "the node is retired; the next start is that of a new one");
     }
 
     /** Ends the process at once, because nothing in it can be trusted. */

@@ -1,15 +1,18 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import dev.kvorum.server.door.AuthorityControl.Joining;
 import dev.kvorum.server.door.ClusterControl.Founding;
 import dev.kvorum.server.door.ClusterControl.Founding.Accepted;
 import dev.kvorum.server.door.ClusterControl.Founding.Conflict;
 import dev.kvorum.server.door.ClusterControl.Founding.ForeignNode;
 import dev.kvorum.server.door.ClusterControl.Founding.Refused;
+import dev.kvorum.server.json.BootstrapJson;
 import dev.kvorum.storage.Arrival;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Read;
@@ -30,6 +33,7 @@ final class FoundingDocument {
 
     private static final String NAME = "founding-document";
 
+    private static final String INVITATION = "invitation";
     private static final int FORM = 1;
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -41,8 +45,14 @@ final class FoundingDocument {
      *
      * @param founder whether the document was written for this very volume. The Raft log of a founder begins with the
      *     voters that the document names; a volume that replaces a lost one joins the log as a new member
+     * @param invitation with which the document came; null if it came alone
      */
-    record Kept(Bootstrap document, boolean founder) {}
+    record Kept(
+            Bootstrap document, boolean founder, @Nullable Invitation invitation) {
+        long generation() {
+            return invitation == null ? document.generation() : invitation.generation();
+        }
+    }
 
     FoundingDocument(NodeStorage storage) {
         this.storage = storage;
@@ -57,13 +67,14 @@ final class FoundingDocument {
     Kept load() {
         lock.lock();
         try {
-            kept = switch (storage.getMeta(NAME)) {
-                case Read.Found(byte[] bytes) -> read(bytes);
-                case Read.Absent() -> null;
-                case Read.Damaged(var damage) -> throw new MalformedException("the bootstrap document: " + damage);
-                case Read.NeedsIo() -> throw new MalformedException("the bootstrap document was not read");
-                case Read.Closed() -> null;
-            };
+            byte[] invited = stored(INVITATION);
+            byte[] document = stored(NAME);
+            if (invited != null) {
+                Invitation invitation = BootstrapJson.readInvitation(invited);
+                kept = new Kept(invitation.document(), false, invitation);
+            } else if (document != null) {
+                kept = read(document);
+            }
             return kept;
         } finally {
             lock.unlock();
@@ -89,7 +100,7 @@ final class FoundingDocument {
                 return new ForeignNode("nodes names neither the id of this node, " + self.nodeId() + ", nor \""
                         + self.name() + "\" in " + zone);
             }
-            Kept accepted = new Kept(document, byId && storage.arrival() instanceof Arrival.Kept);
+            Kept accepted = new Kept(document, byId && storage.arrival() instanceof Arrival.Kept, null);
             storage.putMeta(NAME, write(accepted));
             kept = accepted;
             return new Accepted(Ring.of(document));
@@ -98,6 +109,36 @@ final class FoundingDocument {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Accepts the invitation unless this node belongs to another cluster. If it belongs to this one, nothing changes. */
+    Joining join(Invitation invitation) throws IOException {
+        lock.lock();
+        try {
+            if (kept == null) {
+                Kept invited = new Kept(invitation.document(), false, invitation);
+                // This comes first, so that no later process takes the empty volume for one that holds its shards.
+                storage.arriveAnew();
+                storage.putMeta(INVITATION, BootstrapJson.writeInvitation(invitation));
+                // A build that knows no invitations reads this, if an update is rolled back.
+                storage.putMeta(NAME, write(invited));
+                kept = invited;
+            }
+            return kept.document().equals(invitation.document())
+                    ? new Joining.Accepted()
+                    : new Joining.Conflict(difference(kept.document(), invitation.document()));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private byte @Nullable [] stored(String name) {
+        return switch (storage.getMeta(name)) {
+            case Read.Found(byte[] bytes) -> bytes;
+            case Read.Absent(), Read.Closed() -> null;
+            case Read.Damaged(var damage) -> throw new MalformedException("the bootstrap document: " + damage);
+            case Read.NeedsIo() -> throw new MalformedException("the bootstrap document was not read");
+        };
     }
 
     private static boolean hasPlace(Bootstrap document, String name, String zone) {
@@ -131,7 +172,7 @@ final class FoundingDocument {
         boolean founder = in.getByte() == 1;
         Bootstrap document = Bootstrap.read(in);
         in.end();
-        return new Kept(document, founder);
+        return new Kept(document, founder, null);
     }
 
     private static String difference(Bootstrap held, Bootstrap sent) {

@@ -4,17 +4,21 @@ import dev.kvorum.core.authority.AuthorityState;
 import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.authority.GreetingVerdict;
 import dev.kvorum.core.authority.NodeEntry;
+import dev.kvorum.core.authority.NodeState;
 import dev.kvorum.core.authority.VolumeId;
 import dev.kvorum.core.authority.VolumeStart;
 import dev.kvorum.core.membership.LocalNode;
 import dev.kvorum.core.membership.MembershipConfig;
 import dev.kvorum.core.membership.Profile;
+import dev.kvorum.core.node.ControlMessage;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes this node's greetings to other nodes, and judges theirs. For any thread. */
@@ -25,6 +29,7 @@ final class Introduction implements PeerLinks.Self {
     private final AuthorityStart start;
     private final Consumer<GreetingVerdict> aboutSelf;
     private volatile @Nullable Adopted adopted;
+    private volatile List<RingNode> neighbours = List.of();
 
     /**
      * For each other node, the process whose greeting was accepted last. The same process may greet again on further
@@ -39,7 +44,50 @@ final class Introduction implements PeerLinks.Self {
     }
 
     void adopt(Ring ring, AuthorityState state) {
+        boolean sameNodes = known().nodes().equals(state.nodes());
         adopted = new Adopted(ring, state);
+        if (!sameNodes) {
+            state.nodes().values().forEach(this::forgetGoneVolumes);
+        }
+    }
+
+    private void forgetGoneVolumes(NodeEntry node) {
+        node.former().forEach(volume -> start.store().forgetWitnessed(volume.toString()));
+        if (node.state() == NodeState.RETIRED && node.registered() != null) {
+            start.store().forgetWitnessed(node.registered().volume().toString());
+            welcomed.remove(node.id());
+        }
+    }
+
+    /** Notes the addresses of nodes that the adopted state may not name. */
+    void meet(List<RingNode> nodes) {
+        neighbours = nodes;
+    }
+
+    /** What the sender of this greeting may be unable to learn from the authority's log; null if there is nothing. */
+    @Nullable
+    ControlMessage newsFor(Greeting other) {
+        Adopted now = adopted;
+        if (now == null || !isOfThisGroup(other)) {
+            return null;
+        }
+        if (isRetired(other.node())) {
+            return new ControlMessage.Retired(other.node());
+        }
+        // Before the first ring change only founders lead, and older builds may run that cannot read the message.
+        boolean hasChanged = !now.state().history().changes().isEmpty();
+        return hasChanged && other.epoch() < now.ring().epoch()
+                ? new ControlMessage.Neighbours(now.ring().nodes())
+                : null;
+    }
+
+    private boolean isOfThisGroup(Greeting other) {
+        return other.clusterId().equals(start.clusterId()) && other.generation() == start.generation();
+    }
+
+    private boolean isRetired(NodeId node) {
+        NodeEntry entry = known().node(node);
+        return entry != null && entry.state() == NodeState.RETIRED;
     }
 
     @Override
@@ -115,28 +163,26 @@ final class Introduction implements PeerLinks.Self {
     }
 
     /**
-     * The address of another node, from the adopted state or else from the bootstrap document. Null if it is unknown.
+     * The address of another node, from the adopted state or else from an invitation or the bootstrap document. Null if it is unknown.
      * Also null if the other node is registered at this node's own address, because this node would connect to itself.
      */
     @Nullable
     RingNode place(NodeId node) {
         Adopted now = adopted;
         NodeEntry entry = now == null ? null : now.state().node(node);
-        RingNode place = entry != null ? entry.node() : founding(node);
+        RingNode place = entry != null ? entry.node() : heardOf(node);
         RingNode own = start.place();
         boolean isHere = place != null
                 && place.host().equals(own.host())
                 && place.ports().equals(own.ports());
-        return isHere ? null : place;
+        return isHere || isRetired(node) ? null : place;
     }
 
-    private @Nullable RingNode founding(NodeId node) {
-        for (RingNode named : start.kept().document().nodes()) {
-            if (named.id().equals(node)) {
-                return named;
-            }
-        }
-        return null;
+    private @Nullable RingNode heardOf(NodeId node) {
+        return Stream.concat(neighbours.stream(), start.kept().document().nodes().stream())
+                .filter(named -> named.id().equals(node))
+                .findFirst()
+                .orElse(null);
     }
 
     @Override

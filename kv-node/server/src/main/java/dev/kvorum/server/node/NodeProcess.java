@@ -2,6 +2,7 @@ package dev.kvorum.server.node;
 
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.node.AuthorityGroupInput;
 import dev.kvorum.core.node.Lanes;
 import dev.kvorum.core.node.LoopInput;
@@ -61,6 +62,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private final Belonging belonging;
     private volatile NodeStanding standing;
     private volatile boolean fenced;
+    private boolean retired;
     private volatile @Nullable NodeStorage storage;
     private volatile List<Note> horizons = List.of();
     private volatile @Nullable HomeScan homeScan;
@@ -158,7 +160,8 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private void perform(NodeEffect effect) {
         switch (effect) {
             case NodeEffect.Shows(NodeStanding now) -> show(now);
-            case NodeEffect.TellLanes(var replicas) -> tellLoops(new ReplicationInput.StandingChanged(replicas));
+            case NodeEffect.TellLanes(var replicas) ->
+                tellLoops(new ReplicationInput.StandingChanged(retired ? Standing.DRAINING : replicas));
             case NodeEffect.KeepMerge() -> keepMerge();
             case NodeEffect.Settled(long epoch) -> belonging.tellAuthority(new AuthorityGroupInput.Settled(epoch));
         }
@@ -166,7 +169,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     private void show(NodeStanding now) {
         standing = now;
-        if (now.state() == State.FENCED) {
+        if (now.state() == State.FENCED && !retired) {
             LOG.error("this node is fenced: {}", now.reason());
         } else {
             LOG.info("this node is {}{}", now.state().word(), now.reason() == null ? "" : ": " + now.reason());
@@ -192,7 +195,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         if (machine.isFenced()) {
             return;
         }
-        control.begin(introduction.membershipConfig(), introduction.member(), first.ring());
+        control.begin(introduction.membershipConfig(), introduction.member(), first);
         List<Replication> machines = LaneMachines.of(introduction.id(), lanes, config.repair(), horizons);
         List<Future<Void>> begun = new ArrayList<>();
         for (Loop loop : loops) {
@@ -230,6 +233,14 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
             loop.context().runOnContext(here -> loop.adopt(next));
         }
         onFirstLoop(() -> links.become(next.ring()));
+        control.adopt(next);
+    }
+
+    @Override
+    public void retire() {
+        retired = true;
+        control.fallSilent();
+        onFirstLoop(links::retire);
     }
 
     NodeStorage store() {

@@ -17,7 +17,8 @@ record OtherReplicas(NodeView node, NodeId self, String volumeId) {
                 && knowsVolume(founded)
                 && founded.state().weakestWrite() > 1
                 && ownShards(founded)
-                        .flatMap(shard -> shard.incomplete().stream())
+                        .flatMap(shard -> shard.incomplete().stream()
+                                .filter(replica -> !shard.row().isArrivingAt(replica)))
                         .allMatch(self::equals);
     }
 
@@ -28,7 +29,7 @@ record OtherReplicas(NodeView node, NodeId self, String volumeId) {
                 && holdEverything()
                 && ownShards(founded)
                         .allMatch(shard -> node.liveReplicas(shard.shard())
-                                >= shard.entry().replicas().size());
+                                >= founded.ring().factor());
     }
 
     /**

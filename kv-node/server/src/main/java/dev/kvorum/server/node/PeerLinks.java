@@ -42,6 +42,9 @@ final class PeerLinks {
     private static final int LEAST_PAUSE_MS = 50;
     private static final int MOST_PAUSE_MS = 1_000;
 
+    /** How long a link with a retired node stays open, so that the requests it has forwarded get their answers. */
+    private static final int FAREWELL_MS = 2_000;
+
     /** A link on which nothing arrived for this long is taken for dead: it is closed, and dialled again. */
     static final Duration SILENCE = Duration.ofSeconds(10);
 
@@ -166,7 +169,9 @@ final class PeerLinks {
         greets.become(next);
         for (PeerLink link : List.copyOf(links.values())) {
             String refusal = greets.refusalNow(link);
-            if (refusal != null) {
+            if (next.node(link.peer) == null) {
+                closeSoon(link);
+            } else if (refusal != null) {
                 LOG.warn("link with node {} given up: {}", link.peer, refusal);
                 forget(link);
                 link.close();
@@ -174,6 +179,19 @@ final class PeerLinks {
         }
         dials.keySet().removeIf(node -> next.node(node) == null);
         dialAll(next, greets.self());
+    }
+
+    /** Opens no more links, because this node is retired. */
+    void retire() {
+        closed = true;
+        links.values().forEach(this::closeSoon);
+    }
+
+    private void closeSoon(PeerLink link) {
+        vertx.setTimer(FAREWELL_MS, due -> {
+            forget(link);
+            link.close();
+        });
     }
 
     private void dialAll(Ring ring, NodeId self) {

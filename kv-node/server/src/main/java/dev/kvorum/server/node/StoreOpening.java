@@ -7,6 +7,7 @@ import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.PageLimits;
 import dev.kvorum.storage.Recovery;
+import dev.kvorum.storage.Retirement;
 import dev.kvorum.storage.StorageConfig;
 import dev.kvorum.storage.StoreNotes;
 import io.vertx.core.Future;
@@ -62,10 +63,10 @@ final class StoreOpening {
     private Future<Opened> judge(Recovery recovery) {
         LOG.info("store: {}", recovery.getClass().getSimpleName());
         return switch (recovery) {
-            case Recovery.Fresh(NodeStorage opened) -> withHorizons(opened, Standing.VOTING);
-            case Recovery.Clean(NodeStorage opened) -> withHorizons(opened, Standing.VOTING);
+            case Recovery.Fresh(NodeStorage opened) -> unlessRetired(opened, Standing.VOTING);
+            case Recovery.Clean(NodeStorage opened) -> unlessRetired(opened, Standing.VOTING);
             case Recovery.AfterKernelRestart(NodeStorage opened, long reached, long synced) ->
-                withHorizons(opened, Standing.MERGING);
+                unlessRetired(opened, Standing.MERGING);
             case Recovery.Amnesia amnesia -> {
                 LOG.error(
                         "{}: this volume is not to be believed; it is set aside, and the node comes back on a new one",
@@ -91,6 +92,19 @@ final class StoreOpening {
     private Future<Opened> withHorizons(NodeStorage opened, Standing standing) {
         return Workers.call(vertx, () -> new Opened(opened, standing, horizons(opened)))
                 .recover(failure -> judge(new Recovery.Unavailable(String.valueOf(failure.getMessage()))));
+    }
+
+    private Future<Opened> unlessRetired(NodeStorage opened, Standing standing) {
+        return Workers.call(vertx, () -> Retirement.isMarked(opened)).compose(retired -> {
+            if (!retired) {
+                return withHorizons(opened, standing);
+            }
+            LOG.info(
+                    "node {} was retired; this volume begins again as a new node",
+                    opened.identity().nodeId());
+            return Workers.call(vertx, () -> Retirement.startOver(store, opened))
+                    .compose(this::judge);
+        });
     }
 
     private static List<Note> horizons(NodeStorage opened) throws IOException {

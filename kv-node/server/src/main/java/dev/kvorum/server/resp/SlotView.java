@@ -3,6 +3,7 @@ package dev.kvorum.server.resp;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.core.ring.Slots;
 import dev.kvorum.server.door.Identity;
 import dev.kvorum.server.door.MemberRow;
 import dev.kvorum.server.door.NodeView;
@@ -35,7 +36,8 @@ final class SlotView {
 
     static SlotView of(Ring ring, NodeView node) {
         List<Range> ranges = new ArrayList<>();
-        for (int shard = 0; shard < ring.shards(); shard++) {
+        for (int slot = 0; slot < Slots.COUNT; slot += Slots.COUNT / ring.shards()) {
+            int shard = ring.shardOf(slot);
             RingNode home = ring.node(node.home(shard));
             if (home != null) {
                 addTo(ranges, new Range(ring.firstSlot(shard), ring.lastSlot(shard), home));

@@ -10,6 +10,7 @@ import dev.kvorum.core.authority.Submission;
 import dev.kvorum.core.authority.VolumeId;
 import dev.kvorum.core.authority.VolumeStart;
 import dev.kvorum.core.consensus.Role;
+import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.request.Outcome;
 import io.vertx.core.Future;
 import java.util.List;
@@ -77,5 +78,20 @@ public final class FakeAuthority implements AuthorityControl {
     public void switchOff() {
         isOff = true;
         state = AuthorityState.EMPTY;
+    }
+
+    @Override
+    public @Nullable Invitation invitation() {
+        return isOff ? null : new Invitation(FakeNode.DOCUMENT, 1, FakeNode.DOCUMENT.nodes());
+    }
+
+    @Override
+    public Future<Joining> join(Invitation invitation) {
+        return Future.succeededFuture(new Joining.Accepted());
+    }
+
+    @Override
+    public Future<Long> shardBytes() {
+        return Future.succeededFuture(1_000L);
     }
 }

@@ -9,6 +9,7 @@ import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.ShardLayout;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
@@ -42,7 +43,7 @@ class RecentTest {
     void ratesAreThoseOfTheirOwnWindow() {
         for (int second = 1; second <= 70; second++) {
             read(second > 69 ? 500 : second > 60 ? 100 : 10, 70_000);
-            recent.look(second * SECOND, 0);
+            recent.look(second * SECOND, null);
         }
         long now = 70 * SECOND;
         assertThat(recent.tenthsPerSecond(Verb.GET, 1, now)).isEqualTo(5_000);
@@ -55,7 +56,7 @@ class RecentTest {
     void aYoungProcessTellsTheRateSinceItsStart() {
         read(40, 70_000);
         assertThat(recent.tenthsPerSecond(Verb.GET, 60, 4 * SECOND)).isEqualTo(100);
-        recent.look(4 * SECOND, 0);
+        recent.look(4 * SECOND, null);
         assertThat(recent.tenthsPerSecond(Verb.GET, 60, 8 * SECOND)).isEqualTo(50);
     }
 
@@ -63,7 +64,7 @@ class RecentTest {
     void latenciesForgetWhatIsMoreThanAMinuteAgo() {
         read(1_000, 900_000_000);
         for (int second = 1; second <= 70; second++) {
-            recent.look(second * SECOND, 0);
+            recent.look(second * SECOND, null);
         }
         read(98, 70_000);
         read(2, 3_000_000);
@@ -90,13 +91,13 @@ class RecentTest {
                 slots.asked(shard * 1_024 + i);
             }
         }
-        recent.look(SECOND, 16);
+        recent.look(SECOND, new ShardLayout(16, 0));
         List<Recent.ShardRate> top = recent.topShards(2 * SECOND);
         assertThat(top).hasSize(10);
         assertThat(top.getFirst()).isEqualTo(new Recent.ShardRate(11, 60));
         assertThat(top.getLast()).isEqualTo(new Recent.ShardRate(2, 15));
         for (int second = 1; second <= 100; second++) {
-            recent.look((2 + second) * SECOND, 16);
+            recent.look((2 + second) * SECOND, new ShardLayout(16, 0));
         }
         assertThat(recent.topShards(102 * SECOND)).isEmpty();
     }

@@ -69,6 +69,11 @@ final class LoopbackNodes implements AutoCloseable {
         }
     }
 
+    /** Starts one more node, which belongs to no cluster. */
+    void add() throws Exception {
+        servers.add(start(servers.size()));
+    }
+
     String host(int node) {
         return "127.66." + network + "." + (node + 1);
     }

@@ -12,8 +12,11 @@ import java.util.Optional;
  */
 public final class IdentityFile {
 
-    /** The format that this release reads and writes. */
-    public static final int FORMAT = 1;
+    /** The newest format that this release knows. Its records of the authority may hold ring changes. */
+    public static final int FORMAT = 2;
+
+    /** The format of a new volume, which stays until the cluster uses features that need a later one. */
+    private static final int FIRST = 1;
 
     /** What a volume of the first release has in place of a number. It counts as format 1. */
     private static final int NONE = 0;
@@ -22,8 +25,9 @@ public final class IdentityFile {
 
     private IdentityFile() {}
 
+    /** Writes the identity, and keeps the format that the file has. */
     public static void write(Path file, Identity identity) throws IOException {
-        write(file, identity, FORMAT);
+        write(file, identity, format(file));
     }
 
     /** Writes the file as a release with this format would. */
@@ -41,19 +45,19 @@ public final class IdentityFile {
     }
 
     /**
-     * The format of the volume. If the file is missing or damaged, the format of this release is returned, because
+     * The format of the volume. If the file is missing or damaged, the first format is returned, because
      * {@link #read} reports such a file.
      */
     public static int format(Path file) throws IOException {
         return DurableFiles.read(file)
                 .flatMap(bytes -> Sector.open(ByteBuffer.wrap(bytes), MAGIC))
                 .map(IdentityFile::readFormat)
-                .orElse(FORMAT);
+                .orElse(FIRST);
     }
 
     private static int readFormat(ByteBuffer sector) {
         Identity.read(sector);
         int format = sector.getInt();
-        return format == NONE ? FORMAT : format;
+        return format == NONE ? FIRST : format;
     }
 }

@@ -1,0 +1,79 @@
+package dev.kvorum.server.admin;
+
+import dev.kvorum.core.authority.AuthorityState;
+import dev.kvorum.core.authority.ClusterSetting;
+import dev.kvorum.core.authority.NodeEntry;
+import dev.kvorum.core.authority.ShardState;
+import dev.kvorum.core.ring.Move;
+import dev.kvorum.core.ring.RingChange;
+import dev.kvorum.core.ring.Weights;
+import dev.kvorum.server.json.JsonText;
+
+/** The running ring change and the former ones as JSON. */
+record ChangeDocuments(AuthorityState state) {
+
+    byte[] history() {
+        JsonText json = new JsonText().beginObject().name("changes").beginArray();
+        state.history()
+                .changes()
+                .forEach(change -> change(change, json.beginObject()).endObject());
+        return json.endArray().endObject().toBytes();
+    }
+
+    /** Appends the fields of {@code /admin/v1/transitions} that are about the whole cluster. */
+    void transitions(long shardBytes, JsonText json) {
+        nodes(state.owners(), json.field("epoch", state.epoch()).name("owners"));
+        json.name("settings").beginObject();
+        for (ClusterSetting setting : ClusterSetting.values()) {
+            json.field(setting.word(), state.setting(setting));
+        }
+        running(shardBytes, json.endObject().name("change"));
+        json.name("moves").beginArray();
+        for (ShardState shard : state.shards()) {
+            Move move = shard.row().move();
+            if (move != null) {
+                move(move, json.beginObject().field("shard", shard.shard()));
+                RingDocument.ids("awaited", shard.awaited(), json);
+                json.endObject();
+            }
+        }
+        json.endArray();
+    }
+
+    static JsonText move(Move move, JsonText json) {
+        return json.field("from", move.source().toString())
+                .field("to", move.target().toString())
+                .field("stage", move.stage().word());
+    }
+
+    private void running(long shardBytes, JsonText json) {
+        RingChange running = state.history().running();
+        if (running == null) {
+            json.raw("null");
+            return;
+        }
+        int left = state.history().target().movesFrom(state.rows());
+        change(running, json.beginObject()).field("movesLeft", left).field("bytesLeft", left * shardBytes);
+        json.field("secondsLeft", MoveTimes.left(state, running, left, shardBytes))
+                .endObject();
+    }
+
+    private JsonText change(RingChange change, JsonText json) {
+        json.field("id", change.id()).field("state", change.state().word()).field("askedAtMs", change.askedAtMs());
+        nodes(change.to(), json.name("nodes"));
+        return json.field("moves", change.moves());
+    }
+
+    /** A node that was retired long ago may have no entry any more, and so no name. */
+    private void nodes(Weights nodes, JsonText json) {
+        json.beginArray();
+        nodes.byNode().forEach((id, weight) -> {
+            NodeEntry entry = state.node(id);
+            json.beginObject().field("id", id.toString());
+            json.field("name", entry == null ? null : entry.node().name());
+            json.field("zone", entry == null ? null : entry.node().zone());
+            json.field("weight", weight).endObject();
+        });
+        json.endArray();
+    }
+}

@@ -1,0 +1,184 @@
+package dev.kvorum.server.admin;
+
+import dev.kvorum.core.authority.Answer;
+import dev.kvorum.core.authority.Command;
+import dev.kvorum.core.authority.CommandId;
+import dev.kvorum.core.authority.NodeEntry;
+import dev.kvorum.core.authority.RefusalCode;
+import dev.kvorum.core.authority.RingPlan;
+import dev.kvorum.core.authority.Rules;
+import dev.kvorum.core.authority.Seat;
+import dev.kvorum.core.authority.Submission;
+import dev.kvorum.core.authority.VolumeId;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.RingChange;
+import dev.kvorum.core.ring.Weights;
+import dev.kvorum.server.door.AuthorityControl;
+import dev.kvorum.server.door.AuthorityControl.Decision;
+import dev.kvorum.server.door.AuthorityView;
+import dev.kvorum.server.json.JsonText;
+import dev.kvorum.server.json.Problem;
+import dev.kvorum.server.json.RingChangeJson;
+import dev.kvorum.server.web.Refused;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
+/** Takes one request that changes the ring through the authority (the cluster's Raft group). The futures give the JSON of the answer, or fail with {@link Refused}, or with {@link IllegalArgumentException} for a bad target. */
+record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
+    private static final int LOOK_MS = 10;
+    private static final int MOST_LOOKS = 300;
+
+    /** Changes nothing. Once this node has applied it, the node knows all that was decided before the request. */
+    private static final Command NOTHING = new Command.RaiseFeatureLevel(0);
+
+    Future<byte[]> change(RingChangeJson.Target target) {
+        return decide(NOTHING)
+                .compose(
+                        now -> changeTo(now, TargetNodes.of(now.state(), target).ofMembers(), target.supersedes()));
+    }
+
+    Future<byte[]> cancel(String id) {
+        return decide(NOTHING).compose(now -> {
+            RingChange change = now.state().history().changes().reversed().stream()
+                    .filter(each -> each.id().equals(id))
+                    .findFirst()
+                    .orElseThrow(() -> new Refused(Problem.of(
+                            404, "change_unknown", "there is no such change; GET /admin/v1/ring/changes lists them")));
+            if (change.state() == RingChange.State.CANCELLED) {
+                return Future.succeededFuture(changed(now, change.from(), id));
+            }
+            if (change.state() != RingChange.State.RUNNING) {
+                throw stale("change " + id + " is " + change.state().word());
+            }
+            if (change.from().equals(change.to())) {
+                throw stale("change " + id + " leads back to the former nodes already");
+            }
+            return changeTo(now, change.from(), id);
+        });
+    }
+
+    Future<byte[]> split(int shards) {
+        return decide(NOTHING)
+                .compose(now -> shards == now.state().shards().size()
+                        ? Future.succeededFuture(now)
+                        : raiseAndDecide(now, new Command.SplitShards(shards)))
+                .map(RingOrder::done);
+    }
+
+    /** Checks all settings first, so that a wrong one changes none. */
+    Future<byte[]> set(List<Command> settings) {
+        Future<AuthorityView> last = decide(NOTHING).compose(now -> rehearse(now, settings));
+        for (Command setting : settings) {
+            last = last.compose(before -> decide(setting));
+        }
+        return last.map(RingOrder::done);
+    }
+
+    Future<byte[]> retire(NodeId node, Optional<VolumeId> volume) {
+        return decide(NOTHING)
+                .compose(now -> {
+                    NodeEntry entry = now.state().node(node);
+                    VolumeId known = entry == null || entry.registered() == null
+                            ? Seat.FOUNDING
+                            : entry.registered().volume();
+                    // The answer does not wait for this node's state: if it retires itself, it may never apply the
+                    // entry.
+                    return submit(new Command.Retire(node, volume.orElse(known)));
+                })
+                .map(answered -> AuthorityAnswers.document(answered.index(), answered.answer()));
+    }
+
+    private Future<byte[]> changeTo(AuthorityView now, Weights nodes, String supersedes) {
+        return onWorker(() -> RingPlan.of(now.state(), nodes)).compose(plan -> {
+            boolean isThere = now.state().owners().equals(nodes)
+                    && (now.state().history().running() != null || plan.steps().isEmpty());
+            Future<AuthorityView> begun = isThere
+                    ? Future.succeededFuture(now)
+                    : raiseAndDecide(now, plan.command(supersedes, System.currentTimeMillis()));
+            return begun.map(after -> changed(after, nodes, plan.id()));
+        });
+    }
+
+    /** Raising the feature level ends the time in which an update can be rolled back, so a bad request must not do it. */
+    private Future<AuthorityView> raiseAndDecide(AuthorityView now, Command command) {
+        if (now.state().features().contains(Feature.RING_CHANGES)) {
+            return decide(command);
+        }
+        return rehearse(now, List.of(command))
+                .compose(fits -> decide(new Command.RaiseFeatureLevel(Feature.RING_CHANGES.level())))
+                .compose(raised -> decide(command));
+    }
+
+    /** Fails if the authority would refuse one of these commands in this state. */
+    private Future<AuthorityView> rehearse(AuthorityView now, List<Command> commands) {
+        return onWorker(() -> {
+            for (Command command : commands) {
+                Submission entry = new Submission(new CommandId(0, 0), now.applied(), 0, command);
+                Answer answer = Rules.standard()
+                        .apply(now.state(), now.applied() + 1, entry)
+                        .answer();
+                AuthorityAnswers.accepted(new Decision.Answered(0, answer));
+            }
+            return now;
+        });
+    }
+
+    <T> Future<T> onWorker(Callable<T> task) {
+        return vertx.executeBlocking(task, false).map(Objects::requireNonNull);
+    }
+
+    private Future<Decision.Answered> submit(Command command) {
+        return authority.decide(session, command).map(AuthorityAnswers::accepted);
+    }
+
+    /** Completes when this node has applied the command, so that its next answers show the result. */
+    private Future<AuthorityView> decide(Command command) {
+        return submit(command).compose(answered -> applied(answered.index(), MOST_LOOKS));
+    }
+
+    private Future<AuthorityView> applied(long index, int looks) {
+        AuthorityView now = authority.authority();
+        if (now.applied() >= index) {
+            return Future.succeededFuture(now);
+        }
+        if (looks == 0) {
+            throw new Refused(new Problem(
+                    503,
+                    ErrorCode.TIMEOUT.word(),
+                    "this node lags behind the authority; ask another",
+                    Outcome.UNKNOWN,
+                    0));
+        }
+        return vertx.timer(LOOK_MS).compose(later -> applied(index, looks - 1));
+    }
+
+    private static Refused stale(String why) {
+        return new Refused(Problem.of(409, RefusalCode.STALE.word(), why + "; ask for a new change instead"));
+    }
+
+    /** Names the latest change to these nodes, which an earlier request may have begun. */
+    private static byte[] changed(AuthorityView now, Weights nodes, String otherwise) {
+        String id = now.state().history().changes().reversed().stream()
+                .filter(change -> change.to().equals(nodes))
+                .map(RingChange::id)
+                .findFirst()
+                .orElse(otherwise);
+        JsonText json = new JsonText().beginObject().field("id", id);
+        return json.field("epoch", now.state().epoch())
+                .field("index", now.applied())
+                .endObject()
+                .toBytes();
+    }
+
+    private static byte[] done(AuthorityView now) {
+        return AuthorityAnswers.document(
+                now.applied(), new Answer.Done(now.state().epoch()));
+    }
+}

@@ -1,0 +1,124 @@
+package dev.kvorum.server.admin;
+
+import dev.kvorum.core.authority.AuthorityState;
+import dev.kvorum.core.authority.RefusalCode;
+import dev.kvorum.core.node.Invitation;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.door.AuthorityControl;
+import dev.kvorum.server.json.BootstrapJson;
+import dev.kvorum.server.json.InvalidJson;
+import dev.kvorum.server.json.JsonText;
+import dev.kvorum.server.json.Problem;
+import dev.kvorum.server.json.RingChangeJson;
+import dev.kvorum.server.web.Answers;
+import dev.kvorum.server.web.BodyReader;
+import dev.kvorum.server.web.Refused;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The admin requests with which a cluster grows and shrinks. */
+record RingRequests(Vertx vertx, AuthorityControl authority) {
+    private static final Logger LOG = LoggerFactory.getLogger(RingRequests.class);
+    private static final int BODY_MOST_BYTES = 2 << 20;
+    private static final Pattern CHANGE = Pattern.compile("/admin/v1/ring/changes/([^/]*)");
+    private static final Pattern RETIRE = Pattern.compile("/admin/v1/nodes/([^/]*)/retire");
+    private static final String NO_MEMBER = "it is no member of a cluster";
+
+    /** Answers a request, or throws {@link Refused}. Returns false if the path is none of these. */
+    boolean handle(HttpServerRequest request, String path) {
+        switch (path) {
+            case "/admin/v1/invitation" -> answer(Methods.gotten(request), invitation());
+            case "/admin/v1/join" -> order(Methods.posted(request), (order, body) -> join(body));
+            case "/admin/v1/ring/plans" -> order(Methods.posted(request), this::plan);
+            case "/admin/v1/ring/changes" -> changes(Methods.oneOf(request, "GET", "HEAD", "POST"));
+            case "/admin/v1/ring/split" ->
+                order(Methods.posted(request), (order, body) -> order.split(RingChangeJson.shards(body)));
+            case "/admin/v1/ring/settings" ->
+                order(Methods.oneOf(request, "PATCH"), (order, body) -> order.set(RingChangeJson.settings(body)));
+            default -> {
+                return handleNamed(request, path);
+            }
+        }
+        return true;
+    }
+
+    private boolean handleNamed(HttpServerRequest request, String path) {
+        String change = AuthorityRequests.named(CHANGE, path);
+        String node = AuthorityRequests.named(RETIRE, path);
+        if (change != null) {
+            order(Methods.oneOf(request, "DELETE"), (order, body) -> order.cancel(change));
+        } else if (node != null) {
+            NodeId id = AuthorityRequests.memberInPath(node);
+            order(Methods.posted(request), (order, body) -> order.retire(id, RingChangeJson.volume(body)));
+        }
+        return change != null || node != null;
+    }
+
+    private Future<byte[]> invitation() {
+        Invitation invitation = authority.invitation();
+        return invitation == null
+                ? Future.failedFuture(NO_MEMBER)
+                : Future.succeededFuture(BootstrapJson.writeInvitation(invitation));
+    }
+
+    private Future<byte[]> join(byte[] body) {
+        Invitation invitation = BootstrapJson.readInvitation(body);
+        return authority.join(invitation).map(joining -> {
+            if (joining instanceof AuthorityControl.Joining.Conflict(String detail)) {
+                throw new Refused(Problem.of(409, RefusalCode.CLUSTER_CONFLICT.word(), detail));
+            }
+            return new JsonText()
+                    .beginObject()
+                    .field("clusterId", invitation.document().clusterId())
+                    .endObject()
+                    .toBytes();
+        });
+    }
+
+    private Future<byte[]> plan(RingOrder order, byte[] body) {
+        RingChangeJson.Target target = RingChangeJson.target(body);
+        AuthorityState state = authority.authority().state();
+        if (!state.isFounded()) {
+            return Future.failedFuture(NO_MEMBER);
+        }
+        return authority
+                .shardBytes()
+                .compose(bytes -> order.onWorker(() -> PlanDocument.of(TargetNodes.of(state, target), bytes)));
+    }
+
+    private void changes(HttpServerRequest request) {
+        if (request.method().equals(HttpMethod.POST)) {
+            order(request, (order, body) -> order.change(RingChangeJson.target(body)));
+        } else {
+            Answers.json(request, new ChangeDocuments(authority.authority().state()).history());
+        }
+    }
+
+    private void order(HttpServerRequest request, BiFunction<RingOrder, byte[], Future<byte[]>> work) {
+        RingOrder order = new RingOrder(vertx, authority, AuthorityRequests.session(request));
+        BodyReader.read(
+                request,
+                BODY_MOST_BYTES,
+                body -> answer(request, Future.succeededFuture(body).compose(read -> work.apply(order, read))),
+                refused -> Answers.problem(request, refused.problem()));
+    }
+
+    private static void answer(HttpServerRequest request, Future<byte[]> document) {
+        document.onSuccess(json -> Answers.json(request, json)).onFailure(failure -> {
+            LOG.debug("{} failed", request.path(), failure);
+            switch (failure) {
+                case Refused refused -> Answers.problem(request, refused.problem());
+                case InvalidJson invalid -> Answers.problem(request, Problem.badRequest(invalid.detail()));
+                case IllegalArgumentException wrong ->
+                    Answers.problem(request, Problem.badRequest(String.valueOf(wrong.getMessage())));
+                default -> AuthorityAnswers.failed(request, failure);
+            }
+        });
+    }
+}

@@ -1,0 +1,93 @@
+package dev.kvorum.server.json;
+
+import dev.kvorum.core.authority.ClusterSetting;
+import dev.kvorum.core.authority.Command;
+import dev.kvorum.core.authority.VolumeId;
+import dev.kvorum.core.ring.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the requests that change the ring. Each reader throws {@link InvalidJson} naming the field that is wrong. */
+public final class RingChangeJson {
+    private static final int MOST_NODES = 1_024;
+
+    private RingChangeJson() {}
+
+    /**
+     * The nodes that shall hold the shards.
+     *
+     * @param supersedes the id of the running change that is to be replaced, or empty
+     */
+    public record Target(List<Node> nodes, String supersedes) {}
+
+    /**
+     * A node, named by its id, its name or both.
+     *
+     * @param zone lets a plan include a node that has not joined yet
+     * @param weight null to keep the present one
+     */
+    public record Node(
+            @Nullable NodeId id,
+            @Nullable String name,
+            @Nullable String zone,
+            @Nullable Integer weight) {}
+
+    public static Target target(byte[] json) {
+        Target target = CommandJson.read(
+                json,
+                fields -> new Target(
+                        fields.objects("nodes", RingChangeJson::node),
+                        fields.has("supersedes") ? fields.text("supersedes") : ""));
+        if (target.nodes().size() > MOST_NODES) {
+            throw new InvalidJson("nodes has more than " + MOST_NODES + " entries");
+        }
+        if (!target.supersedes().matches("([0-9a-f]{16})?")) {
+            throw new InvalidJson("supersedes must be the id of a change: 16 hex digits");
+        }
+        return target;
+    }
+
+    private static Node node(JsonFields fields) {
+        Node node = new Node(
+                fields.has("id") ? fields.parsed("id", NodeId::parse) : null,
+                fields.has("name") ? fields.text("name") : null,
+                fields.has("zone") ? fields.text("zone") : null,
+                fields.has("weight") ? fields.integer("weight") : null);
+        fields.end();
+        if (node.id() == null && node.name() == null) {
+            throw new IllegalArgumentException("give its id or its name");
+        }
+        return node;
+    }
+
+    /** Reads {@code {"shards":512}}. */
+    public static int shards(byte[] json) {
+        return CommandJson.read(json, fields -> fields.integer("shards"));
+    }
+
+    /** Reads {@code {"volumeId":"…"}}. The field and the whole body may be left out. */
+    public static Optional<VolumeId> volume(byte[] json) {
+        return json.length == 0
+                ? Optional.empty()
+                : CommandJson.read(
+                        json,
+                        fields -> fields.has("volumeId")
+                                ? Optional.of(fields.parsed("volumeId", VolumeId::parse))
+                                : Optional.empty());
+    }
+
+    /** Reads any of the cluster's settings, as one command for each. */
+    public static List<Command> settings(byte[] json) {
+        return CommandJson.read(json, fields -> {
+            List<Command> commands = new ArrayList<>();
+            for (ClusterSetting setting : ClusterSetting.values()) {
+                if (fields.has(setting.word())) {
+                    commands.add(new Command.SetSetting(setting, fields.number(setting.word())));
+                }
+            }
+            return commands;
+        });
+    }
+}

@@ -1,0 +1,94 @@
+package dev.kvorum.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Changes the ring of loopback nodes through their admin API. */
+final class Administrator implements AutoCloseable {
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final LoopbackNodes nodes;
+
+    Administrator(LoopbackNodes nodes) {
+        this.nodes = nodes;
+    }
+
+    HttpResponse<String> send(int node, String method, String portAndPath, String body) {
+        var request = HttpRequest.newBuilder(URI.create("http://" + nodes.host(node) + portAndPath))
+                .timeout(Duration.ofSeconds(20))
+                .method(method, HttpRequest.BodyPublishers.ofString(body));
+        try {
+            return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** The code of the problem with which a request is answered; "ok" if it succeeds. */
+    String code(int node, String method, String path, String body) {
+        return new JsonObject(send(node, method, ":9600/admin/v1/" + path, body).body()).getString("code", "ok");
+    }
+
+    JsonObject ask(int node, String method, String path, String body) {
+        HttpResponse<String> answer = send(node, method, ":9600/admin/v1/" + path, body);
+        assertThat(answer.statusCode()).as("%s: %s", path, answer.body()).isEqualTo(200);
+        return new JsonObject(answer.body());
+    }
+
+    JsonObject get(int node, String path) {
+        return ask(node, "GET", path, "");
+    }
+
+    String id(int node) {
+        return get(node, "node").getString("id");
+    }
+
+    void invite(int member, int node) {
+        LoopbackNodes.awaitTrue(
+                "the member invites",
+                () -> code(member, "GET", "invitation", "").equals("ok"));
+        ask(node, "POST", "join", get(member, "invitation").encode());
+    }
+
+    static String target(int... numbers) {
+        return Arrays.stream(numbers)
+                .mapToObj(node -> "{\"name\":\"node-" + node + "\"}")
+                .collect(Collectors.joining(",", "{\"nodes\":[", "]}"));
+    }
+
+    String change(int at, int... to) {
+        return ask(at, "POST", "ring/changes", target(to)).getString("id");
+    }
+
+    boolean isStable(int at) {
+        return get(at, "transitions").getValue("change") == null;
+    }
+
+    void retire(int at, String id) {
+        LoopbackNodes.awaitTrue(
+                id + " is retired",
+                () -> code(at, "POST", "nodes/" + id + "/retire", "").equals("ok"));
+    }
+
+    /** One field of each element of a list in a document. */
+    List<String> column(int at, String path, String list, String field) {
+        return get(at, path).getJsonArray(list).stream()
+                .map(each -> ((JsonObject) each).getString(field))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}

@@ -1,0 +1,164 @@
+package dev.kvorum.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.core.ring.Slots;
+import dev.kvorum.storage.Count;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cluster grows, splits its shards and loses all its founders, while a client writes, counts and scans. */
+class RingChangesIT {
+    private static final int KEYS = 400;
+    private static final int COUNTERS = 16;
+
+    private final LoopbackNodes nodes;
+    private final Administrator admin;
+    private int rounds;
+
+    RingChangesIT(@TempDir Path directory) throws Exception {
+        nodes = new LoopbackNodes(directory);
+        admin = new Administrator(nodes);
+    }
+
+    @AfterEach
+    void stop() {
+        admin.close();
+        nodes.close();
+    }
+
+    @Test
+    void noKeyAndNoCountIsLostWhileAllFoundersAreReplaced() throws Exception {
+        nodes.foundAll();
+        assertThat(ask(0, KEYS, key -> List.of("SET", "old-" + key, "v".repeat(1_000))))
+                .containsOnly("+OK");
+        join();
+        grow();
+        split();
+        cancel();
+        admin.change(3, 3, 4, 5);
+        workUntilStable();
+        retireFounders();
+        rejoin();
+        assertThat(ask(0, KEYS, key -> List.of("STRLEN", "old-" + key))).containsOnly(":1000");
+        assertThat(ask(0, rounds, key -> List.of("EXISTS", "new-" + key))).containsOnly(":1");
+        assertThat(admin.column(3, "ring/changes", "changes", "state"))
+                .containsExactly("done", "cancelled", "done", "done", "done");
+    }
+
+    private void join() throws Exception {
+        for (int node = 3; node < 6; node++) {
+            nodes.add();
+            admin.invite(0, node);
+        }
+        nodes.restart(5);
+        admin.invite(1, 4);
+        nodes.awaitLinked();
+        admin.ask(0, "PATCH", "ring/settings", "{\"maxConcurrentMovesPerNode\":32}");
+    }
+
+    private void grow() {
+        JsonObject plan = admin.ask(0, "POST", "ring/plans", Administrator.target(0, 1, 2, 3, 4, 5));
+        assertThat(plan.getInteger("moves")).isEqualTo(96).isEqualTo(plan.getInteger("lowerBound"));
+        assertThat(plan.getInteger("bytes")).isBetween(KEYS * 1_000, KEYS * 2_200);
+        String id = admin.change(3, 0, 1, 2, 3, 4, 5);
+        assertThat(admin.change(1, 0, 1, 2, 3, 4, 5)).isEqualTo(id);
+        workUntilStable();
+        assertThat(admin.change(2, 0, 1, 2, 3, 4, 5)).isEqualTo(id);
+    }
+
+    private void split() throws IOException {
+        admin.ask(3, "POST", "ring/split", "{\"shards\":128}");
+        assertThat(admin.get(3, "ring").getInteger("shards")).isEqualTo(128);
+        List<Integer> firstSlots = Pattern.compile("\\*3\r\n:(\\d+)")
+                .matcher(Redis.call(nodes.host(3), "CLUSTER", "SLOTS"))
+                .results()
+                .map(range -> Integer.valueOf(range.group(1)))
+                .toList();
+        assertThat(firstSlots).startsWith(0).isSorted();
+        work();
+    }
+
+    private void cancel() {
+        admin.ask(3, "PATCH", "ring/settings", "{\"maxConcurrentMovesPerNode\":1}");
+        String id = admin.change(3, 0, 1, 2);
+        assertThat(admin.code(0, "POST", "ring/changes", Administrator.target(3, 4, 5)))
+                .isEqualTo("change_running");
+        assertThat(admin.send(3, "GET", ":9600/metrics", "").body())
+                .containsPattern("transition_moves_remaining [1-9]");
+        work();
+        admin.ask(3, "DELETE", "ring/changes/" + id, "");
+        admin.ask(3, "PATCH", "ring/settings", "{\"maxConcurrentMovesPerNode\":32}");
+        workUntilStable();
+        assertThat(admin.get(3, "transitions").getJsonArray("owners")).hasSize(6);
+        assertThat(admin.code(3, "POST", "nodes/" + admin.id(0) + "/retire", ""))
+                .isEqualTo("node_owns_shards");
+    }
+
+    /** Node 2 is down when it is retired. */
+    private void retireFounders() throws Exception {
+        for (int node = 0; node < 2; node++) {
+            assertThat(nodes.server(node).process().store().count(0, Slots.COUNT))
+                    .isEqualTo(new Count.Counted(0));
+            admin.retire(3, admin.id(node));
+            nodes.awaitState(node, NodeStanding.State.FENCED);
+            assertThat(nodes.http(node, "PUT", "default/keys/late").body()).contains("node_retired", "not_applied");
+        }
+        JsonObject absent = admin.get(2, "node");
+        nodes.stop(2);
+        admin.retire(3, absent.getString("id"));
+        LoopbackNodes.awaitTrue(
+                "three members are left",
+                () -> admin.column(3, "members", "members", "name").size() == 3);
+        assertThat(Redis.call(nodes.host(3), "CLUSTER", "NODES")).doesNotContain(absent.getString("id"));
+        assertThat(nodes.server(3).process().store().witnessed(absent.getString("volumeId")))
+                .isZero();
+        nodes.startAgain(2);
+        nodes.awaitEndAndRestart(2);
+        nodes.awaitState(2, NodeStanding.State.EMPTY);
+    }
+
+    private void rejoin() throws Exception {
+        String former = admin.id(0);
+        nodes.restart(0);
+        nodes.awaitState(0, NodeStanding.State.EMPTY);
+        assertThat(admin.id(0)).isNotEqualTo(former);
+        admin.invite(4, 0);
+        nodes.awaitState(0, NodeStanding.State.READY);
+        admin.change(3, 0, 3, 4, 5);
+        workUntilStable();
+    }
+
+    private void workUntilStable() {
+        LoopbackNodes.awaitTrue("the change is done", () -> {
+            work();
+            return admin.isStable(3);
+        });
+    }
+
+    private void work() {
+        int at = 3 + rounds % 3;
+        assertThat(ask(at, 1, key -> List.of("SET", "new-" + rounds, "v"))).containsOnly("+OK");
+        rounds++;
+        assertThat(ask(at, COUNTERS, key -> List.of("INCR", "count-" + key))).containsOnly(":" + rounds);
+    }
+
+    private List<String> ask(int node, int count, IntFunction<List<String>> command) {
+        try (RedisTalk talk = new RedisTalk(new InetSocketAddress(nodes.host(node), 6379))) {
+            return talk.ask(IntStream.range(0, count).mapToObj(command).toList());
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+}
