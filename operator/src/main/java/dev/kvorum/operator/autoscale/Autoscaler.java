@@ -113,7 +113,11 @@ public final class Autoscaler {
             return hold(Cause.NO_RELIEF);
         }
         double nodes = policy.nodesFor(signal, window.demand(signal).forecast());
-        return growTo(nodes / FILL_TO, signal.cause(), policy);
+        // A recommendation stands while noise moves the forecast around the border between two sizes.
+        boolean stands = last.replicas() > replicas
+                && nodes <= GROW_AT * last.replicas()
+                && nodes / FILL_TO > GROW_AT * (last.replicas() - policy.round());
+        return growTo(stands ? last.replicas() : nodes / FILL_TO, signal.cause(), policy);
     }
 
     private Optional<Choice> forHotShard(Policy policy) {

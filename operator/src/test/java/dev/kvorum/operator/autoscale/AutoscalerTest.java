@@ -168,6 +168,18 @@ class AutoscalerTest {
     }
 
     @Test
+    void recommendationStandsWhileTheLoadWaversAroundABorder() {
+        for (int border : new int[] {2850, 5400}) {
+            Scaled cluster = new Scaled(3, Scaled.OPS, 10, 20);
+            for (int step = 0; step < 100; step++) {
+                cluster.step(border + (step / 10 % 2 == 0 ? 50 : -50));
+                cluster.ignoreDecision(3);
+            }
+            assertThat(cluster.sizes).hasSize(95).containsOnly(border == 2850 ? 6 : 9);
+        }
+    }
+
+    @Test
     void recommendsNoChangeWithoutATarget() {
         Scaled cluster = new Scaled(6, new Targets(null, null, null, null), 10, 20);
         assertThat(cluster.run(100, 0).reason()).isEqualTo(Cause.NO_TARGET);

@@ -65,6 +65,11 @@ final class Scaled {
         return decision;
     }
 
+    void ignoreDecision(int formerReplicas) {
+        replicas = formerReplicas;
+        resizedAtMs = Long.MIN_VALUE;
+    }
+
     Sample sample(double ops) {
         Map<String, NodeLoad> nodes = new TreeMap<>();
         for (int node = 0; node < replicas - missing; node++) {
