@@ -34,7 +34,8 @@ final class DeadFileRule {
         List<Finding> findings = new ArrayList<>();
         findings.addAll(where(tree, file -> LEFTOVER.matcher(file.name()).matches(), "is a leftover"));
         findings.addAll(where(tree, file -> file.text().isBlank() && !mayBeBinary(file), "is empty, or is not text"));
-        findings.addAll(where(tree, page -> isPage(page) && !isLinked(tree, page), "no page links to it"));
+        findings.addAll(
+                where(tree, page -> (isPage(page) || isPicture(page)) && !isLinked(tree, page), "no page links to it"));
         findings.addAll(where(tree, file -> isResource(file) && !isNamed(tree, file), "nothing names it"));
         return findings;
     }
@@ -63,6 +64,10 @@ final class DeadFileRule {
         return file.isMarkdown() && file.path().startsWith("docs/");
     }
 
+    private static boolean isPicture(TreeFile file) {
+        return file.name().endsWith(".png") && file.path().startsWith("docs/");
+    }
+
     private static boolean isLinked(Tree tree, TreeFile page) {
         return tree.markdown()
                 .filter(other -> !other.equals(page))
@@ -77,11 +82,11 @@ final class DeadFileRule {
     }
 
     /**
-     * Whether the file may be binary: a resource of a test, such as an archive or a damaged file. Some other file has
-     * to name it, as it has to name every resource.
+     * Whether the file may be binary: a picture in the docs, or a resource of a test, such as an archive or a damaged
+     * file. Some other file has to name it.
      */
     private static boolean mayBeBinary(TreeFile file) {
-        return isResource(file) && file.isTest();
+        return isPicture(file) || (isResource(file) && file.isTest());
     }
 
     /**

@@ -185,6 +185,14 @@ class RulesTest {
     }
 
     @Test
+    void picturesThatNoPageShowsAreFound() {
+        TreeFile picture = TreeFile.of("docs/plot.png", "");
+        assertThat(DeadFileRule.check(Tree.of(picture))).hasSize(1);
+        assertThat(DeadFileRule.check(Tree.of(picture, TreeFile.of("README.md", "![plot](docs/plot.png)"))))
+                .isEmpty();
+    }
+
+    @Test
     void resourcesThatNothingNamesAreFound() {
         TreeFile resource = TreeFile.of("a/src/test/resources/talk.txt", "ping");
         assertThat(DeadFileRule.check(Tree.of(resource))).hasSize(1);
