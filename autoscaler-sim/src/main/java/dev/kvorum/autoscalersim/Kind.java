@@ -1,0 +1,56 @@
+package dev.kvorum.autoscalersim;
+
+import java.util.Locale;
+import java.util.Random;
+import java.util.function.DoubleUnaryOperator;
+
+/** The shapes of traffic. Loads are given in nodes at their target, and times in hours. */
+enum Kind {
+    STEP,
+    RAMP,
+    DAILY,
+    SPIKES,
+    SQUARE,
+    DISK,
+    HOT_SHARD,
+    MISSING;
+
+    String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether demand grows by less than a round of nodes in the time that adding a round takes. */
+    boolean growsSlowly() {
+        return this == RAMP || this == DAILY || this == DISK || this == MISSING;
+    }
+
+    int hours() {
+        return this == DAILY || this == DISK || this == MISSING ? 24 : 12;
+    }
+
+    /** The load that is spread evenly over the shards, by the hour. */
+    DoubleUnaryOperator load(Random random) {
+        double low = random.nextDouble(1.5, 5);
+        double high = low * random.nextDouble(2, 4.5);
+        return switch (this) {
+            case STEP -> pulses(low, high, 24, random.nextDouble(2, 5));
+            case RAMP -> ramp(low, high, random.nextDouble(2, 4));
+            case DAILY, MISSING -> hour -> low + (high - low) * (1 - Math.cos(hour * Math.PI / 12)) / 2;
+            case SPIKES -> pulses(low, high, random.nextDouble(0.5, 4), random.nextDouble(10, 120) / 3600);
+            case SQUARE -> square(low, high, Math.pow(180, random.nextDouble()) / 30);
+            case DISK, HOT_SHARD -> hour -> low;
+        };
+    }
+
+    private static DoubleUnaryOperator pulses(double low, double high, double period, double length) {
+        return hour -> hour >= 1.5 && (hour - 1.5) % period < length ? high : low;
+    }
+
+    private static DoubleUnaryOperator square(double low, double high, double period) {
+        return pulses(low, high, period, period / 2);
+    }
+
+    private static DoubleUnaryOperator ramp(double low, double high, double length) {
+        return hour -> low + (high - low) * Math.clamp(Math.min(hour - 1, 10 - hour) / length, 0, 1);
+    }
+}

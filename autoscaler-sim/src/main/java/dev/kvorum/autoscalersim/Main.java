@@ -1,0 +1,45 @@
+package dev.kvorum.autoscalersim;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+
+/** The program behind {@code ./kvorum sim autoscaler}. Its exit code is 1 if the totals miss a goal. */
+public final class Main {
+
+    private Main() {}
+
+    public static void main(String[] arguments) {
+        System.setProperty("java.awt.headless", "true");
+        if (List.of(arguments).contains("--help")) {
+            System.out.println(Options.USAGE);
+            return;
+        }
+        try {
+            System.exit(run(Options.parse(arguments)));
+        } catch (IllegalArgumentException e) {
+            System.err.println("kvorum: " + e.getMessage() + "\n" + Options.USAGE);
+            System.exit(2);
+        } catch (IOException e) {
+            System.err.println("kvorum: cannot write the results; name another directory with --out: " + e);
+            System.exit(1);
+        }
+    }
+
+    private static int run(Options options) throws IOException {
+        Files.createDirectories(options.out());
+        Table table = new Table();
+        for (Kind kind : Kind.values()) {
+            for (int seed = options.firstSeed(); seed < options.firstSeed() + options.seeds(); seed++) {
+                Trial trial = Trial.of(new Trace(kind, seed));
+                table.add(trial);
+                Plot.write(trial, options.out().resolve(trial.trace().name() + ".png"));
+            }
+        }
+        Files.write(options.out().resolve("traces.txt"), table.byTrace());
+        table.byKind().forEach(System.out::println);
+        System.out.println("\nA plot of each trace, and traces.txt with its figures, are in " + options.out() + "\n");
+        table.goals().forEach(goal -> System.out.println((goal.met() ? "met     " : "MISSED  ") + goal.words()));
+        return table.goals().stream().allMatch(Table.Goal::met) ? 0 : 1;
+    }
+}

@@ -1,0 +1,90 @@
+package dev.kvorum.autoscalersim;
+
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * How well a cluster followed one trace, or several.
+ *
+ * @param reversals changes within an hour of a change in the other direction
+ * @param flaps all reversals except growth for a demand above that of the whole hour before the shrinking
+ * @param shortTicks at which fewer nodes served than the oracle's
+ * @param outsideTicks at which the size was outside its limits
+ */
+record Score(
+        int changes,
+        int reversals,
+        int flaps,
+        long ticks,
+        long shortTicks,
+        long outsideTicks,
+        double nodeHours,
+        double oracleHours) {
+
+    private record Change(int tick, int direction) {}
+
+    static Score of(Trace trace, Course course, Course oracle) {
+        List<Change> changes = changesOf(course.ordered());
+        int reversals = 0;
+        int flaps = 0;
+        for (int i = 1; i < changes.size(); i++) {
+            Change former = changes.get(i - 1);
+            Change next = changes.get(i);
+            if (next.direction() != former.direction() && next.tick() - former.tick() < Trace.TICKS_PER_HOUR) {
+                reversals++;
+                flaps += next.direction() > 0 && peakBefore(trace, next) > peakBefore(trace, former) ? 0 : 1;
+            }
+        }
+        long tooFew = count(trace, tick -> course.serving()[tick] < oracle.serving()[tick]);
+        long outside = count(trace, tick -> course.serving()[tick] < Trace.MIN || course.paid()[tick] > Trace.MAX);
+        return new Score(
+                changes.size(),
+                reversals,
+                flaps,
+                trace.ticks(),
+                tooFew,
+                outside,
+                course.nodeHours(),
+                oracle.nodeHours());
+    }
+
+    Score plus(Score other) {
+        return new Score(
+                changes + other.changes,
+                reversals + other.reversals,
+                flaps + other.flaps,
+                ticks + other.ticks,
+                shortTicks + other.shortTicks,
+                outsideTicks + other.outsideTicks,
+                nodeHours + other.nodeHours,
+                oracleHours + other.oracleHours);
+    }
+
+    double shortPercent() {
+        return 100.0 * shortTicks / ticks;
+    }
+
+    /** Node-hours as a multiple of the oracle's. */
+    double cost() {
+        return nodeHours / oracleHours;
+    }
+
+    private static List<Change> changesOf(int[] sizes) {
+        return IntStream.range(1, sizes.length)
+                .filter(tick -> sizes[tick] != sizes[tick - 1])
+                .mapToObj(tick -> new Change(tick, Integer.signum(sizes[tick] - sizes[tick - 1])))
+                .toList();
+    }
+
+    private static double peakBefore(Trace trace, Change change) {
+        return IntStream.rangeClosed(Math.max(0, change.tick() - Trace.TICKS_PER_HOUR), change.tick())
+                .mapToDouble(trace::demand)
+                .max()
+                .orElseThrow();
+    }
+
+    private static long count(Trace trace, IntPredicate holds) {
+        return IntStream.range(0, trace.ticks()).filter(holds).count();
+    }
+}

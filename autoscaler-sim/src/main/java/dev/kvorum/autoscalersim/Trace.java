@@ -1,0 +1,111 @@
+package dev.kvorum.autoscalersim;
+
+import dev.kvorum.crds.spec.Autoscaling;
+import dev.kvorum.crds.spec.Autoscaling.Mode;
+import dev.kvorum.crds.spec.Autoscaling.ScaleDown;
+import dev.kvorum.crds.spec.Autoscaling.ScaleUp;
+import dev.kvorum.crds.spec.Autoscaling.Targets;
+import dev.kvorum.operator.autoscale.Policy;
+import java.util.Random;
+import java.util.function.DoubleUnaryOperator;
+
+/** The traffic, data and faults that a cluster meets, without noise. Kind and seed determine all of it. */
+final class Trace {
+
+    static final int TICK_SECONDS = 10;
+    static final int TICKS_PER_HOUR = 3600 / TICK_SECONDS;
+    static final int ROUND = 3;
+    static final int MIN = 3;
+    static final int MAX = 21;
+    static final int CPU_PERCENT = 65;
+    static final int STORAGE_PERCENT = 70;
+
+    /** The traffic at which a node is at its CPU target. */
+    static final int OPS_PER_NODE = (int) (CPU_PERCENT / 100.0 / Cluster.SECONDS_PER_REQUEST);
+
+    private final Kind kind;
+    private final long seed;
+    private final DoubleUnaryOperator load;
+    private final double firstVolumes;
+    private final double addedVolumes;
+    private final int startSeconds;
+    private final int gapTicks;
+    private final long noiseSeed;
+
+    Trace(Kind kind, long seed) {
+        this.kind = kind;
+        this.seed = seed;
+        // The first numbers of neighbouring seeds are nearly equal.
+        Random random = new Random(new Random(seed * 31 + kind.name().hashCode()).nextLong());
+        load = kind.load(random);
+        firstVolumes = random.nextDouble(0.3, 1.5);
+        addedVolumes = kind == Kind.DISK ? random.nextDouble(4, 10) : 0;
+        startSeconds = random.nextInt(30, 180);
+        gapTicks = kind == Kind.MISSING ? random.nextInt(1, 60) : 0;
+        noiseSeed = random.nextLong();
+    }
+
+    Kind kind() {
+        return kind;
+    }
+
+    String name() {
+        return kind.word() + "-" + seed;
+    }
+
+    int ticks() {
+        return kind.hours() * TICKS_PER_HOUR;
+    }
+
+    Random noise() {
+        return new Random(noiseSeed);
+    }
+
+    /** Even seeds have a target for CPU, odd seeds the equivalent target for requests. */
+    boolean targetsCpu() {
+        return seed % 2 == 0;
+    }
+
+    Policy policy() {
+        Targets targets = targetsCpu()
+                ? new Targets(null, CPU_PERCENT, STORAGE_PERCENT, 20)
+                : new Targets(OPS_PER_NODE, null, STORAGE_PERCENT, 20);
+        Autoscaling spec = new Autoscaling(Mode.AUTO, MIN, MAX, targets, new ScaleUp(60), new ScaleDown(3600, 34));
+        return new Policy(spec, ROUND, MIN, 256, 1);
+    }
+
+    double evenOps(int tick) {
+        return OPS_PER_NODE * load.applyAsDouble((double) tick / TICKS_PER_HOUR);
+    }
+
+    double hotOps(int tick) {
+        return kind == Kind.HOT_SHARD && tick >= 3 * TICKS_PER_HOUR && tick < 8 * TICKS_PER_HOUR ? 2 * OPS_PER_NODE : 0;
+    }
+
+    /** All copies of the data, in volumes. */
+    double volumes(int tick) {
+        return firstVolumes + addedVolumes * tick / ticks();
+    }
+
+    /** One node misses a sample every quarter of an hour, and is silent for up to ten minutes every three hours. */
+    boolean lacksSample(int tick) {
+        return gapTicks > 0 && (tick % 91 == 90 || (tick + TICKS_PER_HOUR) % (3 * TICKS_PER_HOUR) < gapTicks);
+    }
+
+    /** How many nodes are exactly at their target. A hot shard does not count, because nodes cannot divide it. */
+    double demand(int tick) {
+        return Math.max(evenOps(tick) / OPS_PER_NODE, 100 * volumes(tick) / STORAGE_PERCENT);
+    }
+
+    /** The time to start new pods, and for each receiving node to copy what it lacks of its share. */
+    int resizeTicks(int tick, int from, int to) {
+        double share = to > from ? 1.0 / to : 1.0 / to - 1.0 / from;
+        double copySeconds = share * volumes(tick) * Cluster.VOLUME_BYTES / Cluster.COPY_BYTES_PER_SECOND;
+        return (int) Math.ceil(((to > from ? startSeconds : 0) + copySeconds) / TICK_SECONDS);
+    }
+
+    /** The smallest allowed size for a demand. */
+    static int sizeFor(double nodes) {
+        return Math.clamp((long) Math.ceil(nodes / ROUND) * ROUND, MIN, MAX);
+    }
+}
