@@ -12,6 +12,7 @@ import dev.kvorum.crds.spec.KVClusterSpec;
 import dev.kvorum.operator.desired.Blueprint;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.Session;
+import dev.kvorum.operator.observe.Advice;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.plan.Planner;
 import dev.kvorum.operator.plan.Site;
@@ -85,7 +86,8 @@ class NetworkPoliciesTest {
                 List.of(),
                 Optional.empty(),
                 new Session.None(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                Advice.NONE);
         var planner = new Planner(new Site("kvorum/kv-node:0.1.0", new Blueprint.Site("kvorum-system", 9600)));
         return planner.objects(seen).stream()
                 .filter(NetworkPolicy.class::isInstance)

@@ -56,7 +56,7 @@ class RolesIT {
             shards: 16
             zones: [{name: zone-a}]
             replication: {factor: 1}
-            storage: {size: 1Gi}
+            storage: {size: 1Gi, whenScaled: Delete}
             """;
 
     private static final String CHANGED = MENDED + "config: {requestTimeoutMs: 1900}\n";
@@ -178,6 +178,11 @@ class RolesIT {
         await().atMost(PATIENCE).until(() -> cluster.pods().size() == 3);
         cluster.ask(MENDED);
         await().atMost(PATIENCE).until(() -> cluster.holds("Ready"));
+        await().atMost(PATIENCE)
+                .until(() -> cluster.objects("persistentvolumeclaims").stream()
+                                .filter(claim -> !Meta.isDeleting(claim))
+                                .count()
+                        == 1);
         List<String> pods = cluster.pods().stream().map(Meta::uid).toList();
         cluster.ask(CHANGED);
         REPAIRED.forEach(resource -> cluster.edit(resource, RolesIT::damage));

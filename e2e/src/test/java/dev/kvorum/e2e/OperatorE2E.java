@@ -117,25 +117,26 @@ class OperatorE2E {
     }
 
     @Test
-    void anotherSizeChangesNothingAndSaysWhy() {
-        anotherSizeIsAnswered();
+    void tooFewZonesChangeNothingAndTheStatusSaysWhy() {
+        tooFewZonesAreRefused();
     }
 
-    private void anotherSizeIsAnswered() {
+    private void tooFewZonesAreRefused() {
         List<Node> before = ground.nodes("demo");
 
-        ground.kubectl("scale", "kvc/demo", "--replicas=6").mustSucceed();
+        ground.kubectl("patch", "kvc/demo", "--type=json", "-p", "[{\"op\":\"remove\",\"path\":\"/spec/zones/2\"}]")
+                .mustSucceed();
         try {
             Awaitility.await()
                     .atMost(REPAIR_LIMIT)
-                    .until(() -> reason("ScalingLimited").equals("RingChangeUnavailable"));
+                    .until(() -> reason("ScalingLimited").equals("TooFewZones"));
             assertThat(ground.nodes("demo")).isEqualTo(before);
         } finally {
-            ground.kubectl("scale", "kvc/demo", "--replicas=3").mustSucceed();
+            ground.apply(ground.example("demo", 3));
         }
         Awaitility.await()
                 .atMost(REPAIR_LIMIT)
-                .until(() -> !reason("ScalingLimited").equals("RingChangeUnavailable"));
+                .until(() -> !reason("ScalingLimited").equals("TooFewZones"));
     }
 
     /** Multi-byte characters must not break the operator's watch. The second change shows that events still arrive. */
@@ -145,7 +146,7 @@ class OperatorE2E {
             ground.kubectl("annotate", "--overwrite", "kvc/demo", "e2e/note=" + word)
                     .mustSucceed();
         }
-        anotherSizeIsAnswered();
+        tooFewZonesAreRefused();
         ground.kubectl("annotate", "kvc/demo", "e2e/note-").mustSucceed();
     }
 

@@ -123,6 +123,11 @@ final class RetryingClient implements AutoCloseable {
         forgetAll();
     }
 
+    /** Sends further requests to these nodes, and keeps all connections. */
+    void follow(List<String> ready) {
+        hosts = List.copyOf(ready);
+    }
+
     private void forgetAll() throws IOException {
         for (ConcurrentLinkedDeque<RespClient> pool : idle.values()) {
             forget(pool);

@@ -8,9 +8,12 @@ import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.NodeReport.State;
+import dev.kvorum.operator.node.RingAdmin;
 import dev.kvorum.operator.node.RingReport;
+import dev.kvorum.operator.node.TransitionReport;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +80,16 @@ final class StandNodes implements NodeAdmin {
     @Override
     public CopyReport copying(Door door) {
         throw new AssertionError("only a node that recovers is asked");
+    }
+
+    @Override
+    public Optional<TransitionReport> transitions(Door door) {
+        return Optional.empty();
+    }
+
+    @Override
+    public RingAdmin resizing() {
+        throw new AssertionError("these nodes cannot change their ring");
     }
 
     @Override

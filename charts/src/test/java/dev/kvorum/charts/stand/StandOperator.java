@@ -11,6 +11,8 @@ import dev.kvorum.operator.lead.Leadership;
 import dev.kvorum.operator.lead.LeaseHealth;
 import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.Sessions;
+import dev.kvorum.operator.observe.Advisor;
+import dev.kvorum.operator.observe.LoadPoller;
 import dev.kvorum.operator.observe.NodePoller;
 import dev.kvorum.operator.observe.Observer;
 import dev.kvorum.operator.plan.Planner;
@@ -44,6 +46,7 @@ public final class StandOperator implements AutoCloseable {
     private final KubernetesClient client;
     private final Leadership leadership;
     private final Operator operator;
+    private final LoadPoller load;
 
     /** @param namespace the only one to watch; empty for all */
     StandOperator(StandSettings settings, String namespace, String url, NodeAdmin nodes) {
@@ -53,6 +56,7 @@ public final class StandOperator implements AutoCloseable {
                 .build();
         leadership = new Leadership(settings, meters, client, exits::incrementAndGet);
         var poller = new NodePoller(nodes, settings);
+        load = new LoadPoller(nodes);
         var loop = loop(settings, poller, nodes);
         operator = new Operator(overrider -> {
             overrider
@@ -63,7 +67,7 @@ public final class StandOperator implements AutoCloseable {
             Wiring.configure(overrider);
         });
         operator.register(
-                new KVClusterReconciler(loop, poller, leadership),
+                new KVClusterReconciler(loop, poller, load, leadership),
                 controller -> configure(controller, settings.resync(), namespace));
     }
 
@@ -86,7 +90,7 @@ public final class StandOperator implements AutoCloseable {
         var sessions = new Sessions();
         var site = new Site(settings.nodeImage(), new Blueprint.Site(settings.namespace(), settings.adminPort()));
         return new ClusterLoop(
-                new Observer(poller, settings, sessions),
+                new Observer(poller, settings, sessions, new Advisor(nodes, settings, load)),
                 new Planner(site),
                 new Actor(api, nodes, settings, sessions, leadership),
                 new Announcer(api, clusters),
@@ -146,6 +150,7 @@ public final class StandOperator implements AutoCloseable {
     public void close() {
         leadership.onStop(new ShutdownEvent());
         operator.stop();
+        load.stop();
         leadership.onStopped(new ShutdownEvent());
         client.close();
     }

@@ -6,9 +6,11 @@ import dev.kvorum.operator.desired.AdminSecret;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeAdminException;
+import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.node.Session;
 import dev.kvorum.operator.node.Sessions;
 import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.Action;
 import dev.kvorum.operator.plan.ConditionType;
 import dev.kvorum.operator.plan.Finding;
@@ -36,7 +38,7 @@ import org.jboss.logging.Logger;
 
 /**
  * Carries out the actions of a plan, in order, while this operator is the leader. It stops at the first action that
- * fails; the next pass (reconciliation) plans again. Only a refused setting or bucket stops nothing else.
+ * fails; the next pass (reconciliation) plans again. A refused setting, bucket or step of scaling stops nothing else.
  */
 @Singleton
 public class Actor {
@@ -87,7 +89,7 @@ public class Actor {
                 failure = Optional.of(new Finding(ConditionType.DEGRADED, Reason.API_REFUSED, why));
                 break;
             } catch (NodeAdminException e) {
-                failure = Optional.of(refused(action, e));
+                failure = e.isUntimely() ? failure : Optional.of(refused(action, seen, e));
                 if (!stopsNothingElse(action, e)) {
                     break;
                 }
@@ -102,7 +104,9 @@ public class Actor {
      */
     private static boolean stopsNothingElse(Action action, NodeAdminException e) {
         return action instanceof Action.ChangeSettings
-                || (action instanceof Action.DeclareBucket
+                || action instanceof Action.Join
+                || action instanceof Action.Drain
+                || ((action instanceof Action.DeclareBucket || action instanceof Action.Order)
                         && e.isRefusal()
                         && !e.isSuperseded()
                         && !e.isSessionUnknown());
@@ -114,16 +118,15 @@ public class Actor {
                 .toList();
     }
 
-    private Finding refused(Action action, NodeAdminException e) {
+    private Finding refused(Action action, Observed seen, NodeAdminException e) {
         String why = name(action) + ": " + e.getMessage();
-        if (action instanceof Action.DeclareBucket declare && e.isSuperseded()) {
-            sessions.superseded(declare.clusterId(), why);
-            LOG.errorf(
-                    "another operator took over cluster %s, so this one leaves it alone: %s", declare.clusterId(), why);
+        if (e.isSuperseded()) {
+            sessions.superseded(clusterId(seen), why);
+            LOG.errorf("another operator took over cluster %s, so this one leaves it alone: %s", clusterId(seen), why);
             return new Finding(ConditionType.DEGRADED, Reason.SESSION_SUPERSEDED, why);
         }
-        if (action instanceof Action.DeclareBucket declare && e.isSessionUnknown()) {
-            sessions.forgotten(declare.clusterId());
+        if (e.isSessionUnknown()) {
+            sessions.forgotten(clusterId(seen));
             return new Finding(ConditionType.PROGRESSING, Reason.AUTHORITY_SILENT, why);
         }
         if (action instanceof Action.ChangeSettings) {
@@ -131,7 +134,7 @@ public class Actor {
                     ? new Finding(ConditionType.DEGRADED, Reason.SETTING_REFUSED, why)
                     : new Finding(ConditionType.PROGRESSING, Reason.SETTINGS_WAIT, why);
         }
-        boolean isFounding = action instanceof Action.Found;
+        boolean isFounding = action instanceof Action.Found || action instanceof Action.Join;
         if (e.isRefusal()) {
             return new Finding(
                     ConditionType.DEGRADED, isFounding ? Reason.FOUNDING_REFUSED : Reason.AUTHORITY_REFUSED, why);
@@ -153,14 +156,27 @@ public class Actor {
                 fence.during(() -> nodes.changeSettings(door(change.address(), seen), change.settings()));
             case Action.OpenSession open -> fence.during(() -> open(open, seen));
             case Action.DeclareBucket declare -> fence.during(() -> declare(declare, door(declare.address(), seen)));
+            case Action.Join join ->
+                fence.during(() -> nodes.resizing().join(door(join.memberAddress(), seen), door(join.address(), seen)));
+            case Action.Drain drain -> fence.during(() -> nodes.resizing().drain(door(drain.address(), seen)));
+            case Action.Order order -> fence.during(() -> order(order.order(), seen));
         }
+    }
+
+    private void order(RingOrder order, Observed seen) {
+        nodes.resizing()
+                .order(door(seen.leader().map(PodSeen::address).orElseThrow(), seen), number(clusterId(seen)), order);
+    }
+
+    private static String clusterId(Observed seen) {
+        return seen.ring().orElseThrow().clusterId();
     }
 
     private void declare(Action.DeclareBucket declare, NodeAdmin.Door door) {
         if (declare.isKnown()) {
-            nodes.alterBucket(door, number(declare), declare.bucket());
+            nodes.alterBucket(door, number(declare.clusterId()), declare.bucket());
         } else {
-            nodes.declareBucket(door, number(declare), declare.bucket());
+            nodes.declareBucket(door, number(declare.clusterId()), declare.bucket());
         }
     }
 
@@ -178,11 +194,11 @@ public class Actor {
      * The number of this operator's session with the cluster. It is looked up only now, because an earlier action of
      * the same plan may have opened the session.
      */
-    private long number(Action.DeclareBucket declare) {
-        return switch (sessions.of(declare.clusterId())) {
+    private long number(String clusterId) {
+        return switch (sessions.of(clusterId)) {
             case Session.Open(long number) -> number;
             case Session.None _, Session.Superseded _ ->
-                throw new IllegalStateException("a plan declares buckets under an open session alone");
+                throw new IllegalStateException("a plan asks the authority under an open session alone");
         };
     }
 
@@ -244,8 +260,20 @@ public class Actor {
             case Action.Found _ -> Optional.of(Reason.FOUNDED);
             case Action.ChangeSettings _ -> Optional.of(Reason.SETTINGS_CHANGED);
             case Action.OpenSession _ -> Optional.empty();
+            case Action.Join _ -> Optional.of(Reason.NODE_INVITED);
+            case Action.Drain _ -> Optional.of(Reason.NODE_DRAINED);
+            case Action.Order order -> Optional.of(reason(order.order()));
             case Action.DeclareBucket declare ->
                 Optional.of(declare.isKnown() ? Reason.BUCKET_ALTERED : Reason.BUCKET_DECLARED);
+        };
+    }
+
+    private static Reason reason(RingOrder order) {
+        return switch (order) {
+            case RingOrder.Change _ -> Reason.RING_CHANGE_BEGUN;
+            case RingOrder.Retire _ -> Reason.NODE_RETIRED;
+            case RingOrder.Split _ -> Reason.SHARDS_SPLIT;
+            case RingOrder.Throttle _ -> Reason.SETTINGS_CHANGED;
         };
     }
 
@@ -267,6 +295,9 @@ public class Actor {
             case Action.Evict(Pod pod) -> name(pod);
             case Action.MarkClaim mark -> mark.mark().getMetadata().getName();
             case Action.Found found -> found.pod();
+            case Action.Join join -> join.pod();
+            case Action.Drain drain -> drain.pod();
+            case Action.Order order -> order.description();
             case Action.ChangeSettings change -> change.pod();
             case Action.OpenSession open -> "by " + open.pod();
             case Action.DeclareBucket declare -> declare.bucket().name();

@@ -3,6 +3,7 @@ package dev.kvorum.operator.act;
 import dev.kvorum.crds.KVCluster;
 import dev.kvorum.crds.status.Condition;
 import dev.kvorum.crds.status.KVClusterStatus;
+import dev.kvorum.operator.autoscale.Cause;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -53,7 +54,38 @@ public class ClusterMeter {
             Tags named = tags.and("condition", type);
             begun.gauges.add(gauge("condition", "Whether a condition is True", named, begun, now -> isTrue(now, type)));
         }
+        addScaling(begun, tags);
         return begun;
+    }
+
+    private void addScaling(Shown begun, Tags tags) {
+        begun.gauges.add(gauge(
+                "remaining.moves",
+                "Moves left of the ring change",
+                tags,
+                begun,
+                now -> now.ring() == null ? 0 : number(now.ring().movesRemaining())));
+        begun.gauges.add(gauge(
+                "autoscaler.nodes",
+                "Nodes that the autoscaler wants",
+                tags,
+                begun,
+                now -> now.autoscaler() == null ? 0 : number(now.autoscaler().targetReplicas())));
+        for (Cause cause : Cause.values()) {
+            begun.gauges.add(gauge(
+                    "autoscaler.reason",
+                    "Whether this is the autoscaler's reason",
+                    tags.and("reason", cause.word()),
+                    begun,
+                    now -> isReason(now, cause)));
+        }
+    }
+
+    private static double isReason(KVClusterStatus status, Cause cause) {
+        return status.autoscaler() != null
+                        && String.valueOf(status.autoscaler().reason()).startsWith(cause.word() + ":")
+                ? 1
+                : 0;
     }
 
     private Meter gauge(String name, String help, Tags tags, Shown shown, ToDoubleFunction<KVClusterStatus> figure) {

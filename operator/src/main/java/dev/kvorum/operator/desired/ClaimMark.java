@@ -20,13 +20,15 @@ public record ClaimMark(
         String claimUid,
         @Nullable String clusterId,
         @Nullable String nodeId,
-        @Nullable String ranAs) {
+        @Nullable String ranAs,
+        boolean isRetired) {
 
     public PersistentVolumeClaim of(ClusterRef cluster, Storage.Policy whenDeleted) {
         var annotations = new TreeMap<String, String>();
         put(annotations, ClusterRef.CLUSTER_ID, clusterId);
         put(annotations, ClusterRef.NODE_ID, nodeId);
         put(annotations, ClusterRef.RAN_AS, ranAs);
+        put(annotations, ClusterRef.RETIRED, isRetired ? "true" : null);
         var mark = new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .withNamespace(cluster.namespace())

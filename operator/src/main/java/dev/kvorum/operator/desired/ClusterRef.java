@@ -38,6 +38,12 @@ public record ClusterRef(String namespace, String name, String uid) {
      */
     public static final String RAN_AS = "kvorum.dev/ran-as";
 
+    /** Annotation of a volume claim: its node has left the cluster, so no pod is to be started for its sake. */
+    public static final String RETIRED = "kvorum.dev/retired";
+
+    /** Annotation of a KVCluster, written by a person: the name of the plan that may be carried out. */
+    public static final String APPROVED_PLAN = "kvorum.dev/approved-plan";
+
     public static ClusterRef of(KVCluster cluster) {
         return new ClusterRef(
                 cluster.getMetadata().getNamespace(),

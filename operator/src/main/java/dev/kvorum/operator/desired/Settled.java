@@ -95,6 +95,10 @@ public record Settled(
         return Serialization.asJson(this);
     }
 
+    public boolean names(String zone) {
+        return zones.stream().anyMatch(known -> known.name().equals(zone));
+    }
+
     /**
      * These settings, but with what stays as it is for nodes that were made from {@code other}. That is their volumes,
      * their zones that the spec no longer names, and the settings that they take without a restart.

@@ -42,7 +42,7 @@ public final class Stamp {
     }
 
     /** A short hash of any content, in hexadecimal digits. Equal content gives the same hash. */
-    static String hash(Object content) {
+    public static String hash(Object content) {
         try {
             byte[] digest =
                     MessageDigest.getInstance("SHA-256").digest(text(content).getBytes(StandardCharsets.UTF_8));

@@ -58,6 +58,15 @@ public record Topology(List<ZoneSize> zones) {
                 .toList());
     }
 
+    /** The smallest topology that has the places of both. */
+    public Topology and(Topology other) {
+        return ofPlaces(Stream.concat(places().stream(), other.places().stream()));
+    }
+
+    public boolean has(Place place) {
+        return place.ordinal() < nodes(place.zone());
+    }
+
     @Override
     public String toString() {
         return zones.stream().map(size -> size.zone() + " " + size.nodes()).collect(Collectors.joining(", "));

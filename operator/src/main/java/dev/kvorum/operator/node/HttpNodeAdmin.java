@@ -3,6 +3,7 @@ package dev.kvorum.operator.node;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import jakarta.inject.Singleton;
 import java.io.IOException;
@@ -13,14 +14,16 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Calls the nodes' admin API with the JDK's HTTP client. */
 @Singleton
-public class HttpNodeAdmin implements NodeAdmin {
+public class HttpNodeAdmin implements NodeAdmin, RingAdmin {
 
     private static final Duration CONNECT = Duration.ofSeconds(1);
     private static final Duration ANSWER = Duration.ofSeconds(3);
+    private static final Duration PLANNING = Duration.ofSeconds(15);
     private static final int MAX_DETAIL = 200;
 
     private final ObjectMapper json = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
@@ -91,6 +94,70 @@ public class HttpNodeAdmin implements NodeAdmin {
     @Override
     public void found(Door door, BootstrapDocument document) {
         send(door, post(door, "/admin/v1/cluster", document).build());
+    }
+
+    @Override
+    public Optional<TransitionReport> transitions(Door door) {
+        try {
+            return Optional.of(get(door, "/admin/v1/transitions", TransitionReport.class))
+                    .filter(report -> !report.owners().isEmpty());
+        } catch (NodeAdminException e) {
+            if (e.isNotFound()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public RingAdmin resizing() {
+        return this;
+    }
+
+    @Override
+    public JsonNode stats(Door door) {
+        return get(door, "/admin/v1/stats", JsonNode.class);
+    }
+
+    @Override
+    public PlanReport plan(Door door, RingOrder.Change change) {
+        String path = "/admin/v1/ring/plans";
+        return read(
+                door,
+                path,
+                send(door, post(door, path, change).timeout(PLANNING).build()),
+                PlanReport.class);
+    }
+
+    @Override
+    public void join(Door member, Door empty) {
+        send(
+                empty,
+                post(empty, "/admin/v1/join", get(member, "/admin/v1/invitation", JsonNode.class))
+                        .build());
+    }
+
+    @Override
+    public void drain(Door door) {
+        send(door, post(door, "/admin/v1/drain", Map.of()).build());
+    }
+
+    @Override
+    public void order(Door door, long session, RingOrder order) {
+        HttpRequest.Builder request = switch (order) {
+            case RingOrder.Change _ ->
+                post(door, "/admin/v1/ring/changes", order).timeout(PLANNING);
+            case RingOrder.Split _ -> post(door, "/admin/v1/ring/split", order);
+            case RingOrder.Retire(String id) -> post(door, "/admin/v1/nodes/" + id + "/retire", Map.of());
+            case RingOrder.Throttle _ ->
+                request(door, "/admin/v1/ring/settings")
+                        .header("Content-Type", "application/json")
+                        .method("PATCH", HttpRequest.BodyPublishers.ofString(write(order)));
+        };
+        send(
+                door,
+                request.header("Kvorum-Operator-Session", Long.toString(session))
+                        .build());
     }
 
     private <T> T get(Door door, String path, Class<T> type) {

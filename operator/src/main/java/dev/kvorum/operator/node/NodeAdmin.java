@@ -2,6 +2,7 @@ package dev.kvorum.operator.node;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,11 @@ public interface NodeAdmin {
     RingReport ring(Door door);
 
     CopyReport copying(Door door);
+
+    /** Empty from a node of a version that cannot change its ring. */
+    Optional<TransitionReport> transitions(Door door);
+
+    RingAdmin resizing();
 
     /**
      * Opens a session with the authority, the Raft group of the node's cluster. From then on the authority refuses

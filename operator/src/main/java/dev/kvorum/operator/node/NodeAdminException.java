@@ -1,5 +1,7 @@
 package dev.kvorum.operator.node;
 
+import java.util.List;
+
 /** A node could not be reached, or it refused a request. The message can be shown in the status of the KVCluster. */
 public final class NodeAdminException extends RuntimeException {
 
@@ -45,5 +47,15 @@ public final class NodeAdminException extends RuntimeException {
      */
     public boolean isRefusal() {
         return status >= 400 && status < 500;
+    }
+
+    boolean isNotFound() {
+        return status == 404;
+    }
+
+    /** Whether the request came too early, or was based on an answer that is out of date. A later pass asks again. */
+    public boolean isUntimely() {
+        return List.of("node_votes", "node_owns_shards", "change_running", "stale")
+                .contains(code);
     }
 }

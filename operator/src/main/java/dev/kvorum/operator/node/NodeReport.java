@@ -1,5 +1,6 @@
 package dev.kvorum.operator.node;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Collections;
@@ -60,6 +61,15 @@ public record NodeReport(
         return state == State.EMPTY;
     }
 
+    /** Whether the node is in the same state as in the other report, whichever ring it holds. */
+    public boolean isLike(NodeReport other) {
+        return state == other.state
+                && isSteady() == other.isSteady()
+                && version.equals(other.version)
+                && buckets.equals(other.buckets)
+                && settings.equals(other.settings);
+    }
+
     /** The state of a node, as the node itself reports it. */
     public enum State {
         @JsonProperty("starting")
@@ -73,6 +83,7 @@ public record NodeReport(
         @JsonProperty("fenced")
         FENCED,
         @JsonProperty("draining")
+        @JsonAlias("retired")
         DRAINING
     }
 }

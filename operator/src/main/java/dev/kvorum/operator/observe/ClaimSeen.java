@@ -26,6 +26,7 @@ public record ClaimSeen(
         @Nullable String clusterId,
         @Nullable String nodeId,
         @Nullable String ranAs,
+        boolean isRetired,
         List<String> owners) {
 
     static ClaimSeen of(PersistentVolumeClaim claim, Place place) {
@@ -38,6 +39,7 @@ public record ClaimSeen(
                 annotations.get(ClusterRef.CLUSTER_ID),
                 annotations.get(ClusterRef.NODE_ID),
                 annotations.get(ClusterRef.RAN_AS),
+                annotations.containsKey(ClusterRef.RETIRED),
                 claim.getMetadata().getOwnerReferences().stream()
                         .map(OwnerReference::getUid)
                         .toList());

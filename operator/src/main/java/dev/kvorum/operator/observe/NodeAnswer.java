@@ -3,12 +3,15 @@ package dev.kvorum.operator.observe;
 import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeReport;
+import dev.kvorum.operator.node.RingReport;
+import dev.kvorum.operator.node.TransitionReport;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last answer of the node in a pod. Only the progress of a copy holds counters. Otherwise two answers differ only
+ * The last answer of the node in a pod. Only the progress of copies holds counters. Otherwise two answers differ only
  * if the node's state changed.
  */
 public sealed interface NodeAnswer {
@@ -24,15 +27,43 @@ public sealed interface NodeAnswer {
 
     /**
      * The node answered. {@code members} is empty while the node belongs to no cluster, and {@code copying} null unless
-     * it copies shards.
+     * it copies shards. {@code transitions} is null from a node that is fenced, or too old to change its ring.
      */
     record Answered(
             NodeReport report,
             List<MemberReport> members,
-            @Nullable CopyReport copying) implements NodeAnswer {
+            @Nullable CopyReport copying,
+            @Nullable TransitionReport transitions,
+            @Nullable RingReport ring)
+            implements NodeAnswer {
 
         public Answered {
             members = List.copyOf(members);
+        }
+
+        /** Whether the node says that it leads the authority (the cluster's Raft group). */
+        public boolean leads() {
+            return members.stream()
+                    .anyMatch(member -> member.leads() && member.id().equals(report.id()));
+        }
+
+        boolean isMoving() {
+            return transitions != null && transitions.change() != null;
+        }
+
+        /** Whether nothing has happened since the former answer, except that the same ring change went on. */
+        boolean continues(Answered former) {
+            return isMoving()
+                    && transitions != null
+                    && former.transitions != null
+                    && transitions.isLike(former.transitions)
+                    && members.equals(former.members)
+                    && Objects.equals(copying, former.copying)
+                    && report.isLike(former.report);
+        }
+
+        Answered with(@Nullable RingReport held) {
+            return new Answered(report, members, copying, transitions, held);
         }
     }
 

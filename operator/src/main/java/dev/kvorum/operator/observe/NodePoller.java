@@ -9,6 +9,8 @@ import dev.kvorum.operator.node.NodeAdmin.Door;
 import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingReport;
+import dev.kvorum.operator.observe.NodeAnswer.Answered;
+import dev.kvorum.operator.observe.NodeWatch.Pace;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -25,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,13 +45,16 @@ public class NodePoller implements NodeWatch {
     /** Progress differs at each poll, and each difference costs a pass and a write of the status. */
     private static final Duration PROGRESS_PAUSE = Duration.ofSeconds(5);
 
+    /** The shortest pause between two polls while shards move, which may take hours. */
+    private static final Duration MOVING_PAUSE = Duration.ofSeconds(1);
+
     private final NodeAdmin admin;
     private final OperatorSettings settings;
     private final InstantSource progressClock;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("ask-node-", 0).factory());
     private final Map<Target, Asked> asked = new ConcurrentHashMap<>();
-    private final Map<String, RingReport> rings = new ConcurrentHashMap<>();
+
     private volatile Consumer<ClusterRef> wake = cluster -> {};
 
     @Inject
@@ -94,11 +100,6 @@ public class NodePoller implements NodeWatch {
         });
     }
 
-    @Override
-    public Optional<RingReport> ring(String hash) {
-        return Optional.ofNullable(rings.get(hash));
-    }
-
     @PreDestroy
     void stop() {
         threads.shutdownNow();
@@ -118,7 +119,8 @@ public class NodePoller implements NodeWatch {
                     node.answer = answer;
                     wake.accept(target.cluster());
                 }
-                Thread.sleep(node.pause);
+                boolean isMoving = answer instanceof Answered answered && answered.isMoving();
+                Thread.sleep(isMoving && node.pause.compareTo(MOVING_PAUSE) < 0 ? MOVING_PAUSE : node.pause);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -132,12 +134,8 @@ public class NodePoller implements NodeWatch {
             NodeReport report = admin.node(door);
             return switch (report.state()) {
                 case STARTING -> new NodeAnswer.Silent(Objects.requireNonNullElse(report.reason(), "is starting"));
-                case EMPTY -> new NodeAnswer.Answered(report, List.of(), null);
-                case RECOVERING, READY, FENCED, DRAINING -> {
-                    learnRing(door, report);
-                    CopyReport copying = report.state() == NodeReport.State.RECOVERING ? copying(door, node) : null;
-                    yield new NodeAnswer.Answered(report, sorted(admin.members(door)), copying);
-                }
+                case EMPTY -> new NodeAnswer.Answered(report, List.of(), null, null, null);
+                case RECOVERING, READY, FENCED, DRAINING -> askMember(door, node, report);
             };
         } catch (NodeAdminException e) {
             return new NodeAnswer.Silent(Objects.requireNonNullElse(e.getMessage(), "does not answer"));
@@ -158,11 +156,37 @@ public class NodePoller implements NodeWatch {
         }
     }
 
-    private void learnRing(Door door, NodeReport report) {
-        String hash = report.ringHash();
-        if (hash != null && !rings.containsKey(hash)) {
-            rings.put(hash, admin.ring(door));
+    /** During a ring change, each poll finds a new epoch. Only the leader's progress is news then, and only seldom. */
+    private Answered askMember(Door door, Asked node, NodeReport report) {
+        var answer = new Answered(
+                report,
+                sorted(admin.members(door)),
+                report.state() == NodeReport.State.RECOVERING ? copying(door, node) : null,
+                report.state() == NodeReport.State.FENCED
+                        ? null
+                        : admin.transitions(door).orElse(null),
+                null);
+        Instant now = progressClock.instant();
+        if (node.answer instanceof Answered former
+                && answer.continues(former)
+                && (!answer.leads() || now.isBefore(node.movesDueAt))) {
+            return former;
         }
+        node.movesDueAt = now.plus(PROGRESS_PAUSE);
+        return report.ringHash() == null
+                ? answer
+                : answer.with(knownRing(report).orElseGet(() -> admin.ring(door)));
+    }
+
+    /** Rings are large, so nodes that hold the same one share a copy. */
+    private Optional<RingReport> knownRing(NodeReport report) {
+        return asked.values().stream()
+                .flatMap(node ->
+                        node.answer instanceof Answered other ? Stream.ofNullable(other.ring()) : Stream.empty())
+                .filter(ring -> ring.clusterId().equals(report.clusterId())
+                        && ring.epoch() == report.epoch()
+                        && ring.hash().equals(report.ringHash()))
+                .findFirst();
     }
 
     private static List<MemberReport> sorted(List<MemberReport> members) {
@@ -175,6 +199,7 @@ public class NodePoller implements NodeWatch {
         volatile NodeAnswer answer = new NodeAnswer.NotAsked();
         volatile Instant watchedAt = Instant.now();
         Instant progressDueAt = Instant.MIN;
+        Instant movesDueAt = Instant.MIN;
         volatile Duration pause = Duration.ofSeconds(1);
     }
 }

@@ -2,9 +2,7 @@ package dev.kvorum.operator.observe;
 
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.NodeAdmin.Door;
-import dev.kvorum.operator.node.RingReport;
 import java.util.Map;
-import java.util.Optional;
 
 /** Gives the last known answers of the nodes at once, without waiting for a node. */
 public interface NodeWatch {
@@ -15,9 +13,6 @@ public interface NodeWatch {
      * @param doors address of each node's admin API, by pod
      */
     Map<String, NodeAnswer> watch(ClusterRef cluster, Map<String, Door> doors, Pace pace);
-
-    /** The ring with this hash; empty if no node has reported it yet. */
-    Optional<RingReport> ring(String hash);
 
     /** How often nodes are polled: often while the KVCluster is Progressing, seldom otherwise. */
     enum Pace {

@@ -10,6 +10,8 @@ import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.Session;
+import dev.kvorum.operator.node.TransitionReport;
+import dev.kvorum.operator.observe.NodeAnswer.Answered;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -18,6 +20,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,7 +54,8 @@ public record Observed(
         List<ClaimSeen> claims,
         Optional<RingReport> ring,
         Session session,
-        SortedMap<String, String> refusals) {
+        SortedMap<String, String> refusals,
+        Advice advice) {
 
     public Observed {
         objects = List.copyOf(objects);
@@ -82,6 +86,31 @@ public record Observed(
         return pods.stream().flatMap(pod -> pod.answer().heard().stream());
     }
 
+    public Stream<Answered> answers() {
+        return pods.stream()
+                .flatMap(pod -> pod.answer() instanceof Answered answered ? Stream.of(answered) : Stream.empty());
+    }
+
+    /** The pod whose node says that it leads the authority. Without its answer, the ring may be out of date. */
+    public Optional<PodSeen> leader() {
+        return pods.stream()
+                .filter(pod -> pod.answer() instanceof Answered answered && answered.leads() && answered.ring() != null)
+                .max(Comparator.comparingLong(
+                        pod -> pod.answer().heard().orElseThrow().epoch()));
+    }
+
+    /** The newest report on ring changes; empty if no node answers that can change its ring. */
+    public Optional<TransitionReport> transitions() {
+        return answers()
+                .sorted(Comparator.comparing(answer -> !answer.leads()))
+                .flatMap(answer -> Stream.ofNullable(answer.transitions()))
+                .reduce((newest, next) -> next.epoch() > newest.epoch() ? next : newest);
+    }
+
+    Observed advised(Advice given) {
+        return new Observed(cluster, generation, spec, status, objects, pods, claims, ring, session, refusals, given);
+    }
+
     Observed withObjects(List<HasMetadata> more) {
         return new Observed(
                 cluster,
@@ -93,11 +122,12 @@ public record Observed(
                 claims,
                 ring,
                 session,
-                refusals);
+                refusals,
+                advice);
     }
 
     Observed explained(SortedMap<String, String> why) {
-        return new Observed(cluster, generation, spec, status, objects, pods, claims, ring, session, why);
+        return new Observed(cluster, generation, spec, status, objects, pods, claims, ring, session, why, advice);
     }
 
     /** Whether this pod is missing because the API server refuses to create it. */
@@ -218,7 +248,7 @@ public record Observed(
 
     /** The same observation, but with another spec for the operator to follow. */
     public Observed goingBy(KVClusterSpec other) {
-        return new Observed(cluster, generation, other, status, objects, pods, claims, ring, session, refusals);
+        return new Observed(cluster, generation, other, status, objects, pods, claims, ring, session, refusals, advice);
     }
 
     /** The settings that nodes took without a restart, as stored in the ConfigMap; null stands for the default. */

@@ -7,6 +7,7 @@ import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.Topology.Place;
 import dev.kvorum.operator.node.NodeAdmin.Door;
 import dev.kvorum.operator.node.NodeReport;
+import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.Session;
 import dev.kvorum.operator.node.Sessions;
@@ -49,9 +50,11 @@ public class Observer {
     private final NodeWatch nodes;
     private final OperatorSettings settings;
     private final Sessions sessions;
+    private final Advisor advisor;
 
     @Inject
-    public Observer(NodeWatch nodes, OperatorSettings settings, Sessions sessions) {
+    public Observer(NodeWatch nodes, OperatorSettings settings, Sessions sessions, Advisor advisor) {
+        this.advisor = advisor;
         this.nodes = nodes;
         this.settings = settings;
         this.sessions = sessions;
@@ -63,7 +66,7 @@ public class Observer {
         OWNED.forEach(type -> view.labelled(type, cluster).forEach(objects::add));
         List<PodSeen> pods = pods(resource, cluster, view, Observed.token(cluster, objects));
         List<ClaimSeen> claims = claims(view, cluster);
-        return new Observed(
+        var seen = new Observed(
                 cluster,
                 resource.getMetadata().getGeneration(),
                 resource.getSpec(),
@@ -73,7 +76,19 @@ public class Observer {
                 claims,
                 ring(pods),
                 session(resource.getStatus(), pods, claims),
-                new TreeMap<>());
+                new TreeMap<>(),
+                Advice.NONE);
+        return advisor.advise(resource, seen);
+    }
+
+    /** Tells the autoscaler the situation after a pass. Without one, the load of the cluster is not sampled. */
+    public void sample(Observed seen, Optional<Situation> situation) {
+        advisor.sample(seen, situation);
+    }
+
+    /** Adds what this ring change would cost. Blocks until the nodes have answered. */
+    public Observed estimate(Observed seen, RingOrder.Change change) {
+        return advisor.estimate(seen, change);
     }
 
     /**
@@ -167,12 +182,11 @@ public class Observer {
         return named.flatMap(Stream::ofNullable).findFirst().map(sessions::of).orElseGet(Session.None::new);
     }
 
-    private Optional<RingReport> ring(List<PodSeen> pods) {
+    private static Optional<RingReport> ring(List<PodSeen> pods) {
         return pods.stream()
-                .flatMap(pod -> pod.answer().heard().stream())
-                .sorted(Comparator.comparingLong(NodeReport::epoch).reversed())
-                .flatMap(report -> Stream.ofNullable(report.ringHash()))
-                .flatMap(hash -> nodes.ring(hash).stream())
-                .findFirst();
+                .flatMap(pod -> pod.answer() instanceof NodeAnswer.Answered answered
+                        ? Stream.ofNullable(answered.ring())
+                        : Stream.empty())
+                .max(Comparator.comparingLong(RingReport::epoch));
     }
 }

@@ -1,6 +1,7 @@
 package dev.kvorum.operator.plan;
 
 import dev.kvorum.operator.node.BootstrapDocument;
+import dev.kvorum.operator.node.RingOrder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -66,4 +67,13 @@ public sealed interface Action {
      */
     record DeclareBucket(String address, String clusterId, BootstrapDocument.Bucket bucket, boolean isKnown)
             implements Action {}
+
+    /** Lets an empty node join the cluster, with an invitation from the member at {@code memberAddress}. */
+    record Join(String pod, String address, String memberAddress) implements Action {}
+
+    /** Makes a node that is to leave unready, so that Services send it no new clients. */
+    record Drain(String pod, String address) implements Action {}
+
+    /** Sends an order to the observed leader of the authority, under this operator's session. */
+    record Order(RingOrder order, String description) implements Action {}
 }

@@ -2,6 +2,7 @@ package dev.kvorum.operator.plan;
 
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.BootstrapDocument.Node;
+import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.observe.Observed;
@@ -34,7 +35,7 @@ final class Adoption {
     }
 
     private static Optional<String> missingVoters(Observed seen, RingReport ring) {
-        List<String> voters = Founding.voters(ring.nodes());
+        List<String> voters = voters(seen, ring);
         List<String> there = seen.reports()
                 .filter(report -> report.clusterId() != null)
                 .map(NodeReport::id)
@@ -51,5 +52,17 @@ final class Adoption {
                         .filter(node -> absent.contains(node.id()))
                         .map(Node::name)
                         .collect(Collectors.joining(", ")));
+    }
+
+    private static List<String> voters(Observed seen, RingReport ring) {
+        return seen.answers()
+                .filter(answer -> ring.equals(answer.ring()))
+                .map(answer -> answer.members().stream()
+                        .filter(MemberReport::votes)
+                        .map(MemberReport::id)
+                        .toList())
+                .filter(voters -> !voters.isEmpty())
+                .findFirst()
+                .orElseGet(() -> Founding.voters(ring.nodes()));
     }
 }

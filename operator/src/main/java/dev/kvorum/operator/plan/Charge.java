@@ -99,7 +99,7 @@ final class Charge {
      * A node that serves and knows the leader of the authority. The operator sends its requests there, and the node
      * forwards them to the leader.
      */
-    private static Optional<PodSeen> door(Observed seen) {
+    static Optional<PodSeen> door(Observed seen) {
         return serving(seen)
                 .filter(pod -> pod.answer() instanceof NodeAnswer.Answered answered
                         && answered.members().stream().anyMatch(MemberReport::leads))

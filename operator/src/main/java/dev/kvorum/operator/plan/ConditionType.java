@@ -10,7 +10,7 @@ public enum ConditionType {
     PROGRESSING("Progressing"),
     /** Something is wrong that does not get better by waiting. */
     DEGRADED("Degraded"),
-    /** All nodes hold the same ring, and no shard is moving between nodes. */
+    /** All nodes hold the same ring, it has the wanted nodes and shards, and no shard is moving. */
     RING_STABLE("RingStable"),
     /** The number or the placement of nodes is not as in the spec. */
     SCALING_LIMITED("ScalingLimited"),

@@ -4,12 +4,8 @@ import dev.kvorum.crds.spec.KVClusterSpec;
 import dev.kvorum.operator.desired.Blueprint;
 import dev.kvorum.operator.desired.ClusterObjects;
 import dev.kvorum.operator.desired.Settled;
-import dev.kvorum.operator.desired.Spread;
 import dev.kvorum.operator.desired.Topology;
-import dev.kvorum.operator.desired.Topology.Place;
-import dev.kvorum.operator.desired.Topology.ZoneSize;
 import dev.kvorum.operator.node.BootstrapDocument;
-import dev.kvorum.operator.node.BootstrapDocument.Node;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
@@ -26,9 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides from what the Kubernetes objects of a KVCluster are made. Once the nodes hold data, their number follows from
- * the ring, which this release cannot change, and a changed pod template reaches one zone after the other.
+ * the ring ({@link Roster}), and a changed pod template reaches one zone after the other.
  *
- * @param wanted the nodes that the spec asks for
  * @param wantedSettled the pod settings that the spec asks for
  * @param objects the desired objects, in the order in which they are needed
  * @param document the bootstrap document, decided now or earlier; empty until all nodes have answered, and for data
@@ -37,7 +32,7 @@ import java.util.stream.Stream;
  */
 record Design(
         Identity identity,
-        Topology wanted,
+        Roster roster,
         Settled wantedSettled,
         Optional<BootstrapDocument> document,
         LiveSettings live,
@@ -47,8 +42,8 @@ record Design(
     static Design of(Observed seen, Site site) {
         KVClusterSpec spec = seen.spec();
         Identity identity = Identity.of(seen);
-        Topology wanted = Spread.of(spec.replicas(), spec.zones());
-        Topology running = running(seen, identity, wanted);
+        var roster = new Roster(seen);
+        Topology running = running(seen, identity, roster);
         Settled wantedSettled = Settled.of(spec, site.nodeImage(), site.users());
         Optional<BootstrapDocument> document = document(seen, identity, running, site);
         LiveSettings live = LiveSettings.of(seen, document);
@@ -63,7 +58,7 @@ record Design(
                 document.map(founding -> text(seen, founding)),
                 live.accepted(),
                 site.site());
-        return new Design(identity, wanted, wantedSettled, document, live, blueprint, ClusterObjects.of(blueprint));
+        return new Design(identity, roster, wantedSettled, document, live, blueprint, ClusterObjects.of(blueprint));
     }
 
     Topology running() {
@@ -142,61 +137,18 @@ record Design(
                 .map(held -> "replication.durability " + held + " → " + asked);
     }
 
-    /**
-     * The nodes that run or are to run, from the first of these sources that exists: bootstrap document, ring, volume
-     * claims, StatefulSets, spec.
-     */
-    private static Topology running(Observed seen, Identity identity, Topology wanted) {
+    /** The nodes that run or are to run. */
+    private static Topology running(Observed seen, Identity identity, Roster roster) {
         return switch (identity) {
             // Keep the document's nodes until all report that they are empty: a silent node may have accepted it.
             case Identity.Fresh _ ->
                 seen.document()
-                        .map(document -> topology(document.nodes()))
+                        .map(document -> Roster.topology(document.nodes()))
                         .filter(founding -> emptyNodes(seen, founding).size() < founding.size())
-                        .orElse(wanted);
-            case Identity.Mixture _ ->
-                Stream.of(claimed(seen), live(seen), Optional.of(wanted))
-                        .flatMap(Optional::stream)
-                        .findFirst()
-                        .orElseThrow();
-            case Identity.Known _ ->
-                Stream.of(
-                                seen.document().map(document -> topology(document.nodes())),
-                                seen.ring().map(ring -> topology(ring.nodes())),
-                                claimed(seen),
-                                live(seen),
-                                Optional.of(wanted))
-                        .flatMap(Optional::stream)
-                        .findFirst()
-                        .orElseThrow();
+                        .orElse(roster.wanted());
+            case Identity.Mixture _ -> roster.found();
+            case Identity.Known _ -> roster.running();
         };
-    }
-
-    private static Topology topology(List<Node> nodes) {
-        return Topology.ofPlaces(nodes.stream().map(node -> {
-            String ordinal = node.name().substring(node.name().lastIndexOf('-') + 1);
-            return new Place(node.zone(), Integer.parseInt(ordinal));
-        }));
-    }
-
-    private static Optional<Topology> claimed(Observed seen) {
-        return some(Topology.ofPlaces(seen.claims().stream()
-                .filter(claim -> claim.clusterId() != null)
-                .map(claim -> claim.place())));
-    }
-
-    private static Optional<Topology> live(Observed seen) {
-        return some(new Topology(seen.statefulSets()
-                .map(set -> new ZoneSize(
-                        set.getMetadata()
-                                .getName()
-                                .substring(seen.cluster().name().length() + 1),
-                        set.getSpec().getReplicas()))
-                .toList()));
-    }
-
-    private static Optional<Topology> some(Topology topology) {
-        return topology.size() == 0 ? Optional.empty() : Optional.of(topology);
     }
 
     /**

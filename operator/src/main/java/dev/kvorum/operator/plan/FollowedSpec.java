@@ -65,7 +65,7 @@ record FollowedSpec(Observed seen, List<String> broken, boolean isHopeless) {
     }
 
     /** A stored spec as JSON. Empty if it cannot be parsed, for example after an edit by hand. */
-    private static Optional<ObjectNode> read(String text) {
+    static Optional<ObjectNode> read(String text) {
         try {
             Serialization.unmarshal(text, KVClusterSpec.class);
             return Optional.of((ObjectNode) Serialization.unmarshal(text, JsonNode.class));

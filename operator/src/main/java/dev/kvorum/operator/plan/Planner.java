@@ -1,14 +1,13 @@
 package dev.kvorum.operator.plan;
 
-import dev.kvorum.operator.desired.ClaimMark;
 import dev.kvorum.operator.desired.Topology;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.NodeReport;
-import dev.kvorum.operator.observe.ClaimSeen;
+import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
+import dev.kvorum.operator.observe.Situation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -33,10 +32,13 @@ public final class Planner {
             Planner::removeObjects,
             Restarts::replaceStuckPods,
             Planner::found,
-            Planner::markClaims,
+            Planner::invite,
+            VolumeClaims::mark,
             Charge::open,
             Charge::declareBuckets,
             LiveSettings::change,
+            Scaling::step,
+            VolumeClaims::release,
             Restarts::restartNodes,
             Planner::awaitNodes);
 
@@ -48,6 +50,9 @@ public final class Planner {
 
     /** Time to the next pass while pods are missing or nodes are being restarted. */
     private static final Duration PODS_PATIENCE = Duration.ofSeconds(5);
+
+    /** Time to the next pass while the ring is not as wanted. An approval or freed disk space causes no event. */
+    private static final Duration RING_PATIENCE = Duration.ofSeconds(5);
 
     private final Site site;
 
@@ -63,6 +68,20 @@ public final class Planner {
         return followed.isHopeless()
                 ? List.of()
                 : Design.of(followed.seen(), site).objects();
+    }
+
+    /** The ring change that is due. Before the pass is planned, the observer asks the nodes what it would cost. */
+    public Optional<RingOrder.Change> dueChange(Observed seen) {
+        FollowedSpec followed = FollowedSpec.of(seen);
+        return followed.isHopeless()
+                ? Optional.empty()
+                : new Scaling(followed.seen(), new Roster(followed.seen())).dueChange();
+    }
+
+    /** What the autoscaler is told after this plan; empty if it is not to run. */
+    public Optional<Situation> situation(Observed seen, Plan plan) {
+        FollowedSpec followed = FollowedSpec.of(seen);
+        return followed.isHopeless() ? Optional.empty() : Sizing.situation(followed.seen(), plan.findings());
     }
 
     public Plan plan(Observed observed, Instant now) {
@@ -93,6 +112,9 @@ public final class Planner {
                 .anyMatch(pod -> seen.pod(pod).isEmpty());
         if (lacksPods) {
             return Optional.of(PODS_PATIENCE);
+        }
+        if (!new Scaling(seen, design.roster()).findings().isEmpty()) {
+            return Optional.of(RING_PATIENCE);
         }
         if (!Remarks.unscheduled(seen).isEmpty()) {
             return Optional.of(Remarks.SCHEDULING_PATIENCE);
@@ -174,7 +196,7 @@ public final class Planner {
 
     /**
      * Deletes objects that the spec no longer wants. There are only two kinds: the disruption budget of a single node,
-     * and the StatefulSet of a zone that left the spec before the nodes held data.
+     * and the StatefulSet of a zone that has left the spec and has no member of the ring any more.
      */
     private static Step removeObjects(Observed seen, Design design) {
         List<HasMetadata> wanted = design.objects();
@@ -222,7 +244,7 @@ public final class Planner {
             return Step.waiting(
                     "found the ring", Reason.FOUNDING, "writes the bootstrap document down before it sends it");
         }
-        return Step.proceed("found the ring", sendTo(seen, document));
+        return Step.proceed("found the ring", sendTo(seen, design, document));
     }
 
     /**
@@ -241,64 +263,49 @@ public final class Planner {
         if (missing.isPresent()) {
             return Step.waiting("found the ring", Reason.VOTERS_MISSING, missing.get());
         }
-        return Step.proceed("found the ring", sendTo(seen, document.get()));
+        return Step.proceed("found the ring", sendTo(seen, design, document.get()));
     }
 
     /**
      * Sends the bootstrap document to empty nodes. In a running cluster, an empty node has lost its volume and has a
-     * new id. It gets the document if the document names its pod. The authority (the cluster's Raft group) then decides
+     * new id. Old nodes cannot invite it, so it gets the document if that names its pod.
+     * The authority (the cluster's Raft group) then decides
      * whether the node may take its former place.
      */
-    private static List<Action> sendTo(Observed seen, BootstrapDocument document) {
-        boolean lives = seen.reports().anyMatch(report -> report.clusterId() != null);
+    private static List<Action> sendTo(Observed seen, Design design, BootstrapDocument document) {
+        boolean isOld = design.roster().hasOldNodes();
         return seen.pods().stream()
                 .filter(pod -> pod.address() != null
                         && pod.answer()
                                 .heard()
                                 .filter(report -> report.isEmpty()
-                                        && (document.names(report.id()) || (lives && document.hasPlaceFor(pod.name()))))
+                                        && (isFounder(design, report) || (isOld && document.hasPlaceFor(pod.name()))))
                                 .isPresent())
                 .<Action>map(pod -> new Action.Found(pod.name(), Objects.requireNonNull(pod.address()), document))
                 .toList();
     }
 
-    private static Step markClaims(Observed seen, Design design) {
+    /** Invites empty nodes that are wanted, and members that have lost their volume. */
+    private static Step invite(Observed seen, Design design) {
+        Roster roster = design.roster();
+        Optional<String> member = roster.inviter().map(PodSeen::address);
+        if (member.isEmpty() || roster.hasOldNodes()) {
+            return Step.done("invite nodes");
+        }
         return Step.proceed(
-                "mark claims",
-                seen.claims().stream()
-                        .flatMap(claim -> mark(seen, claim).stream())
-                        .<Action>map(Action.MarkClaim::new)
+                "invite nodes",
+                seen.pods().stream()
+                        .filter(pod -> pod.answer()
+                                .heard()
+                                .filter(node -> node.isEmpty() && !isFounder(design, node))
+                                .isPresent())
+                        .filter(roster::welcomes)
+                        .map(pod -> new Action.Join(pod.name(), Objects.requireNonNull(pod.address()), member.get()))
                         .toList());
     }
 
-    private static Optional<PersistentVolumeClaim> mark(Observed seen, ClaimSeen claim) {
-        Optional<NodeReport> report = seen.pod(
-                        seen.cluster().pod(claim.place().zone(), claim.place().ordinal()))
-                .flatMap(pod -> pod.answer().heard())
-                .filter(node -> node.clusterId() != null);
-        String clusterId = report.map(NodeReport::clusterId).orElse(claim.clusterId());
-        String nodeId = report.map(NodeReport::id).orElse(claim.nodeId());
-        String ranAs = report.isPresent() ? ranAs(seen, claim).orElse(claim.ranAs()) : claim.ranAs();
-        boolean owned = claim.owners().contains(seen.cluster().uid());
-        boolean mayBeOwned = switch (seen.spec().storage().whenDeleted()) {
-            case DELETE -> true;
-            case RETAIN -> false;
-        };
-        boolean asWished = Objects.equals(clusterId, claim.clusterId())
-                && Objects.equals(nodeId, claim.nodeId())
-                && Objects.equals(ranAs, claim.ranAs())
-                && owned == mayBeOwned;
-        return asWished
-                ? Optional.empty()
-                : Optional.of(new ClaimMark(claim.name(), claim.uid(), clusterId, nodeId, ranAs)
-                        .of(seen.cluster(), seen.spec().storage().whenDeleted()));
-    }
-
-    private static Optional<String> ranAs(Observed seen, ClaimSeen claim) {
-        String zone = claim.place().zone();
-        return seen.pod(seen.cluster().pod(zone, claim.place().ordinal()))
-                .flatMap(seen::madeFrom)
-                .map(settled -> settled.mark(zone));
+    private static boolean isFounder(Design design, NodeReport report) {
+        return design.document().filter(document -> document.names(report.id())).isPresent();
     }
 
     private static Step awaitNodes(Observed seen, Design design) {
@@ -314,16 +321,25 @@ public final class Planner {
         return troubles.isEmpty() ? "" : ". Now: " + troubles;
     }
 
+    /** Like {@link #troubles(Observed, List)}, for the nodes that hold shards or are to get some. */
     static String troubles(Observed seen, Design design) {
-        return troubles(seen, design.running());
+        return troubles(
+                seen,
+                design.running().pods(seen.cluster()).stream()
+                        .filter(design.roster()::isNeeded)
+                        .toList());
     }
 
     /** Which nodes do not serve, and why, as text for the status; empty if all serve. */
-    static String troubles(Observed seen, Topology running) {
-        return running.pods(seen.cluster()).stream()
+    static String troubles(Observed seen, List<String> pods) {
+        return pods.stream()
                 .filter(pod -> seen.pod(pod).filter(PodSeen::ready).isEmpty())
-                .map(pod -> pod + " " + seen.pod(pod).map(PodSeen::trouble).orElseGet(() -> seen.absence(pod)))
+                .map(pod -> trouble(seen, pod))
                 .collect(Collectors.joining("; "));
+    }
+
+    static String trouble(Observed seen, String pod) {
+        return pod + " " + seen.pod(pod).map(PodSeen::trouble).orElseGet(() -> seen.absence(pod));
     }
 
     /**

@@ -44,10 +44,20 @@ public enum Reason {
     API_REFUSED("The API server refused a write; the message has its words."),
     RING_AGREED("All nodes that answer hold the same ring."),
     RINGS_DIFFER("Nodes hold different rings."),
-    AS_ASKED("The nodes are as many and where the spec asks."),
-    RING_CHANGE_UNAVAILABLE("The spec asks for another ring; this release cannot change a ring, so nothing changes."),
+    AS_ASKED("The nodes are as many and where they are wanted, or on their way there."),
+    NODES_JOINING("Shards move once all wanted nodes are members and serve; the message says which do not."),
+    SHARDS_MOVING("A ring change runs, or is about to; status.ring shows what is left."),
+    NODES_LEAVING("Nodes that hold no shards any more are drained and retired; then their pods go."),
+    SHARDS_SPLITTING("The number of shards is being doubled."),
+    AWAITING_APPROVAL("rebalance.approval is Manual; the message has the plan and the command that approves it."),
+    TOO_LITTLE_DISK("The data would not fit on the wanted nodes, so no shard moves."),
+    TOO_FEW_ZONES("With the wanted zones, more copies of a shard would share a zone, so the nodes stay."),
+    TOO_FEW_NODES("Fewer nodes are wanted than the ring keeps copies, so the nodes stay."),
+    UNSCHEDULABLE("A new pod finds no host for 30 s; the message has the scheduler's words."),
+    RING_CHANGE_UNAVAILABLE("The nodes are too old to change their ring, or no ring can change as the spec asks."),
     ZONES_SHARE_A_HOST("Nodes of two zones run on one host, so its loss is that of both."),
-    AUTOSCALER_UNAVAILABLE("This release has no autoscaler; mode Auto acts as Off."),
+    AUTOSCALER_LIMITED("The autoscaler cannot meet its targets, as at maxReplicas; the message has the remedy."),
+    REPLICAS_IGNORED("spec.replicas was changed in mode Auto, where it has no effect."),
     UP_TO_DATE("The nodes were made from this spec."),
     TEMPLATE_CHANGED(
             "The size of volumes changed, or the durability under nodes of an older version; they stay as they are."),
@@ -60,6 +70,12 @@ public enum Reason {
     UPDATED("Objects were brought to what the spec asks."),
     REMOVED("Objects that are no longer wanted were removed."),
     FOUNDED("A node accepted the bootstrap document."),
+    NODE_INVITED("An empty node was invited to join the cluster."),
+    RING_CHANGE_BEGUN("The authority accepted a ring change; the message has its plan."),
+    NODE_DRAINED("A node without shards was made unready, so that it gets no new clients."),
+    NODE_RETIRED("The authority took a node out of the cluster for good."),
+    AUTOSCALER_DECIDED("The autoscaler wants another size, or has another reason; the message has its figures."),
+    SHARDS_SPLIT("The number of shards was doubled."),
     BUCKET_DECLARED("A bucket that was new in the spec was declared to the nodes' authority."),
     BUCKET_ALTERED("A bucket got the settings that the spec asks for, without a restart."),
     SETTINGS_CHANGED("A node took changed settings without a restart."),
@@ -76,7 +92,21 @@ public enum Reason {
     /** Whether this reason means that part of the spec has not taken effect. */
     public boolean isOfTheSpec() {
         return switch (this) {
-            case ROLLING, SETTINGS_WAIT, INVALID_SPEC, RING_CHANGE_UNAVAILABLE, TEMPLATE_CHANGED, BUCKETS_FIXED -> true;
+            case ROLLING, SETTINGS_WAIT, INVALID_SPEC, TEMPLATE_CHANGED, BUCKETS_FIXED -> true;
+            default -> isOfTheRing();
+        };
+    }
+
+    /** Whether this reason means that the ring is changing, or that a wanted change of it is held up. */
+    public boolean isOfTheRing() {
+        return switch (this) {
+            case NODES_JOINING, SHARDS_MOVING, NODES_LEAVING, SHARDS_SPLITTING -> true;
+            case AWAITING_APPROVAL,
+                    TOO_LITTLE_DISK,
+                    TOO_FEW_ZONES,
+                    TOO_FEW_NODES,
+                    UNSCHEDULABLE,
+                    RING_CHANGE_UNAVAILABLE -> true;
             default -> false;
         };
     }

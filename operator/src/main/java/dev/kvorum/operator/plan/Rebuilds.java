@@ -30,22 +30,24 @@ record Rebuilds(Observed seen, Design design) {
     /** Whether every node that does not serve is copying its data. */
     boolean explainAllMissing() {
         return design.running().pods(seen.cluster()).stream()
+                .filter(design.roster()::isNeeded)
                 .allMatch(name -> seen.pod(name)
                         .filter(pod -> pod.ready() || includes(pod))
                         .isPresent());
     }
 
     private boolean includes(PodSeen pod) {
-        return pod.answer()
-                .heard()
-                .filter(report -> switch (report.state()) {
-                    case EMPTY -> hasLostItsVolume(report);
-                    case RECOVERING -> true;
-                    // The pod turns ready only with the kubelet's next probe.
-                    case READY -> !pod.ready() && Served.saidRebuilding(seen.status());
-                    case STARTING, FENCED, DRAINING -> false;
-                })
-                .isPresent();
+        return design.roster().isNeeded(pod.name())
+                && pod.answer()
+                        .heard()
+                        .filter(report -> switch (report.state()) {
+                            case EMPTY -> hasLostItsVolume(report);
+                            case RECOVERING -> true;
+                            // The pod turns ready only with the kubelet's next probe.
+                            case READY -> !pod.ready() && Served.saidRebuilding(seen.status());
+                            case STARTING, FENCED, DRAINING -> false;
+                        })
+                        .isPresent();
     }
 
     /** An empty node whose id the cluster knows may just be waiting for the end of the founding. */

@@ -2,7 +2,6 @@ package dev.kvorum.operator.plan;
 
 import dev.kvorum.crds.spec.Zone;
 import dev.kvorum.operator.desired.Placement;
-import dev.kvorum.operator.desired.Topology;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
@@ -54,7 +53,7 @@ final class Remarks {
         remarks.sayRefused(followed.broken());
         remarks.sayRingChange();
         remarks.sayZonesTogether();
-        remarks.sayAutoscaler();
+        remarks.findings.addAll(Sizing.findings(followed.seen()));
         remarks.sayBuckets();
         remarks.sayTemplate();
         remarks.sayRolling();
@@ -102,7 +101,7 @@ final class Remarks {
 
     private void sayNoLeader() {
         if (Charge.lostLeader(seen)) {
-            String troubles = Planner.troubles(seen, design.running());
+            String troubles = Planner.troubles(seen, design);
             say(
                     ConditionType.DEGRADED,
                     Reason.NO_LEADER,
@@ -113,7 +112,7 @@ final class Remarks {
     }
 
     private void sayNodesDown(Instant now) {
-        String troubles = Planner.troubles(seen, design.running());
+        String troubles = Planner.troubles(seen, design);
         if (!rebuilds.explainAllMissing() && Served.before(seen.status()) && !isRestarting(now)) {
             say(ConditionType.DEGRADED, Reason.NODE_DOWN, troubles);
         }
@@ -159,15 +158,15 @@ final class Remarks {
     }
 
     /**
-     * Reports nodes that cannot start in a cluster that has never served. In a cluster that has served, {@link
-     * #sayNodesDown} reports them.
+     * Reports nodes that cannot start and have never served. {@link #sayNodesDown} reports the others.
      */
     private void sayFailing() {
         String failing = seen.pods().stream()
-                .filter(PodSeen::isBroken)
+                .filter(pod -> pod.isBroken()
+                        && !(Served.before(seen.status()) && design.roster().isNeeded(pod.name())))
                 .map(pod -> pod.name() + " " + pod.trouble())
                 .collect(Collectors.joining("; "));
-        if (!failing.isEmpty() && !Served.before(seen.status())) {
+        if (!failing.isEmpty()) {
             say(ConditionType.DEGRADED, Reason.NODE_FAILS, failing);
         }
     }
@@ -190,6 +189,13 @@ final class Remarks {
                 .map(pod -> Homeless.why(seen.cluster(), zone(pod), pod))
                 .ifPresent(why -> {
                     findings.add(why);
+                    if (unscheduled(seen).stream()
+                            .anyMatch(pod -> !design.roster().isNeeded(pod.name()))) {
+                        say(
+                                ConditionType.SCALING_LIMITED,
+                                Reason.UNSCHEDULABLE,
+                                "no shard moves until all new pods run, or fewer are asked for: " + why.message());
+                    }
                     if (why.reason() == Reason.VOLUME_ELSEWHERE || why.reason() == Reason.VOLUME_MISSING) {
                         say(ConditionType.DEGRADED, why.reason(), why.message());
                     }
@@ -240,40 +246,15 @@ final class Remarks {
     }
 
     private void sayRingChange() {
-        var changes = new ArrayList<String>();
-        Topology wanted = design.wanted();
-        Topology running = design.running();
-        if (!wanted.equals(running)) {
-            changes.add("nodes (" + running + " run, " + wanted + " are asked for)");
-        }
-        seen.ring().ifPresent(ring -> {
-            if (ring.shards() != seen.spec().shards()) {
-                changes.add("shards (" + ring.shards() + " → " + seen.spec().shards() + ")");
-            }
-            if (ring.factor() != seen.spec().replication().factor()) {
-                changes.add("replication.factor (" + ring.factor() + " → "
-                        + seen.spec().replication().factor() + ")");
-            }
-        });
-        if (!changes.isEmpty()) {
-            say(
-                    ConditionType.SCALING_LIMITED,
-                    Reason.RING_CHANGE_UNAVAILABLE,
-                    "this release cannot change a ring; unchanged: " + String.join(", ", changes));
-        }
-    }
-
-    private void sayAutoscaler() {
-        switch (seen.spec().autoscaling().mode()) {
-            case OFF, RECOMMEND -> {
-                // In these modes the number of nodes comes from spec.replicas.
-            }
-            case AUTO ->
-                say(
+        findings.addAll(new Scaling(seen, design.roster()).findings());
+        int asked = seen.spec().replication().factor();
+        seen.ring()
+                .filter(ring -> ring.factor() != asked)
+                .ifPresent(ring -> say(
                         ConditionType.SCALING_LIMITED,
-                        Reason.AUTOSCALER_UNAVAILABLE,
-                        "this release has no autoscaler; spec.autoscaling.mode Auto acts as Off");
-        }
+                        Reason.RING_CHANGE_UNAVAILABLE,
+                        "replication.factor (" + ring.factor() + " → " + asked
+                                + ") cannot change; set it back, or make a new cluster"));
     }
 
     private void sayBuckets() {
@@ -310,6 +291,7 @@ final class Remarks {
 
     private void sayOfPods(ConditionType type, Reason reason, Predicate<NodeReport> which, String what, String remedy) {
         String all = seen.pods().stream()
+                .filter(pod -> !design.roster().isOnItsWayOut(pod))
                 .filter(pod -> pod.answer().heard().filter(which).isPresent())
                 .map(pod -> pod.name() + " " + what + pod.trouble())
                 .collect(Collectors.joining("; "));

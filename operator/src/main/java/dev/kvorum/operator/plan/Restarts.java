@@ -66,6 +66,9 @@ final class Restarts {
     }
 
     private static Optional<String> held(Observed seen, Design design, PodSeen next) {
+        if (next.ready() && design.roster().isMoving()) {
+            return Optional.of("shards are moving");
+        }
         List<String> others = design.running().pods(seen.cluster()).stream()
                 .filter(pod -> !pod.equals(next.name()))
                 .toList();
@@ -104,7 +107,7 @@ final class Restarts {
             return Optional.empty();
         }
         long done = seen.pods().stream()
-                .filter(pod -> pod.ready() && isMadeAsWanted(seen, design, pod))
+                .filter(pod -> pod.ready() && pods.contains(pod.name()) && isMadeAsWanted(seen, design, pod))
                 .count();
         return Optional.of("nodes take a changed template one after the other, " + done + " of " + pods.size()
                 + " serve from it" + (changes.isEmpty() ? "" : "; to come: " + String.join(", ", changes)));
@@ -117,6 +120,7 @@ final class Restarts {
     private static boolean isBeingChanged(Observed seen, Design design) {
         return design.blueprint().settled().entrySet().stream()
                 .anyMatch(zone -> seen.settled(zone.getKey())
+                        .filter(present -> present.names(zone.getKey()))
                         .filter(present -> !present.mark(zone.getKey())
                                 .equals(zone.getValue().mark(zone.getKey())))
                         .isPresent());

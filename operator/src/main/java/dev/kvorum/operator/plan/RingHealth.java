@@ -1,6 +1,7 @@
 package dev.kvorum.operator.plan;
 
 import dev.kvorum.operator.desired.Topology;
+import dev.kvorum.operator.node.BootstrapDocument.Node;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.NodeAnswer;
@@ -8,6 +9,7 @@ import dev.kvorum.operator.observe.Observed;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Health of the nodes and their shards, judged by the nodes' reports and by whether their pods are ready. */
 public final class RingHealth {
@@ -41,7 +43,7 @@ public final class RingHealth {
 
     /** Which nodes do not serve and why, as text for the status; empty if all serve. */
     public Optional<String> notServing() {
-        String troubles = Planner.troubles(seen, running);
+        String troubles = Planner.troubles(seen, running.pods(seen.cluster()));
         return troubles.isEmpty() ? Optional.empty() : Optional.of(troubles);
     }
 
@@ -65,6 +67,16 @@ public final class RingHealth {
         return agrees() ? Optional.empty() : Optional.of(differences());
     }
 
+    /** Whether all nodes serve, apart from those that are joining or leaving. */
+    public boolean doNeededNodesServe() {
+        return Planner.troubles(
+                        seen,
+                        running.pods(seen.cluster()).stream()
+                                .filter(new Roster(seen)::isNeeded)
+                                .toList())
+                .isEmpty();
+    }
+
     /** Whether some node does not answer the operator. The other nodes may still see it alive. */
     public boolean isSilent() {
         return seen.pods().stream()
@@ -74,7 +86,7 @@ public final class RingHealth {
 
     /** Whether all nodes that hold a ring hold the same one. */
     public boolean agrees() {
-        return seen.reports()
+        return reports()
                         .filter(report -> report.ringHash() != null)
                         .map(report -> report.epoch() + " " + report.ringHash())
                         .distinct()
@@ -84,13 +96,13 @@ public final class RingHealth {
 
     /** Which node holds which ring, as text for the status. */
     public String differences() {
-        return seen.reports()
+        return reports()
                 .filter(report -> report.ringHash() != null)
                 .map(report -> report.name() + " holds epoch " + report.epoch() + " " + report.ringHash())
                 .collect(Collectors.joining("; "));
     }
 
-    private static Optional<String> unconfirmed(NodeAnswer.Answered answered) {
+    private Optional<String> unconfirmed(NodeAnswer.Answered answered) {
         NodeReport report = answered.report();
         if (report.state() != NodeReport.State.READY) {
             return Optional.of("is not ready");
@@ -99,10 +111,20 @@ public final class RingHealth {
                 .filter(MemberReport::isAlive)
                 .map(MemberReport::id)
                 .toList();
-        List<String> missing =
-                report.nodes().stream().filter(id -> !alive.contains(id)).toList();
+        List<String> missing = seen.ring().stream()
+                .flatMap(ring -> ring.nodes().stream())
+                .map(Node::id)
+                .filter(id -> !alive.contains(id))
+                .toList();
         return missing.isEmpty()
                 ? Optional.empty()
                 : Optional.of("does not see " + missing.size() + " of its peers alive");
+    }
+
+    /** Leaves out retired nodes, which keep their last ring until their pods are gone. */
+    private Stream<NodeReport> reports() {
+        return seen.pods().stream()
+                .filter(pod -> running.has(pod.place()))
+                .flatMap(pod -> pod.answer().heard().stream());
     }
 }

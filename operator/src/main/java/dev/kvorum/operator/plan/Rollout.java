@@ -162,10 +162,10 @@ final class Rollout {
 
     /**
      * The settings of a zone that is not to take the changed template yet: the new settings if they restart no node,
-     * else its present ones.
+     * else its present ones. A new zone has no nodes to restart.
      */
     private Settled lasting(String zone) {
-        return isWaiting(zone) ? present(zone) : news(zone);
+        return isWaiting(zone) && present(zone).names(zone) ? present(zone) : news(zone);
     }
 
     private Settled asked(String zone) {

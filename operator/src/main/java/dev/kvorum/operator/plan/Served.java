@@ -39,7 +39,7 @@ final class Served {
         return is(status, ConditionType.PROGRESSING, Reason.ROLLING);
     }
 
-    private static boolean is(@Nullable KVClusterStatus status, ConditionType type, Reason reason) {
+    static boolean is(@Nullable KVClusterStatus status, ConditionType type, Reason reason) {
         return Optional.ofNullable(status).stream()
                 .flatMap(last -> last.conditions().stream())
                 .filter(condition -> condition.type().equals(type.word()))

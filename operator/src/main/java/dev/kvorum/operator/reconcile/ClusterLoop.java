@@ -15,6 +15,7 @@ import dev.kvorum.operator.plan.Finding;
 import dev.kvorum.operator.plan.Plan;
 import dev.kvorum.operator.plan.Planner;
 import dev.kvorum.operator.plan.Reason;
+import dev.kvorum.operator.status.AutoscalerReport;
 import dev.kvorum.operator.status.Journal;
 import dev.kvorum.operator.status.StatusReport;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -64,9 +65,10 @@ public final class ClusterLoop {
         } catch (KubernetesClientException e) {
             throw unread(resource, seen, e);
         }
-        Plan plan = planner.plan(seen, clock.instant());
+        Plan plan = planner.plan(estimated(seen), clock.instant());
         Outcome outcome = actor.perform(plan.actions(), seen);
         tell(resource, seen, plan, outcome);
+        observer.sample(seen, planner.situation(seen, plan));
         outcome.failure().ifPresent(failure -> {
             throw new PassFailedException(failure.message());
         });
@@ -84,7 +86,14 @@ public final class ClusterLoop {
         return new PassFailedException(why);
     }
 
-    private void tell(KVCluster resource, Observed seen, Plan plan, Outcome outcome) {
+    private Observed estimated(Observed seen) {
+        return planner.dueChange(seen)
+                .map(change -> observer.estimate(seen, change))
+                .orElse(seen);
+    }
+
+    private void tell(KVCluster resource, Observed seen, Plan plan, Outcome performed) {
+        Outcome outcome = AutoscalerReport.addTo(performed, seen);
         KVClusterStatus status = StatusReport.of(seen, plan, outcome, clock.instant());
         announcer.measure(resource, status);
         if (!status.equals(seen.status())) {

@@ -4,6 +4,7 @@ import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.act.NotLeadingException;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.lead.Leadership;
+import dev.kvorum.operator.observe.LoadPoller;
 import dev.kvorum.operator.observe.NodePoller;
 import dev.kvorum.operator.observe.Observer;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -25,6 +26,7 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
@@ -44,11 +46,13 @@ public class KVClusterReconciler implements Reconciler<KVCluster> {
 
     private final ClusterLoop loop;
     private final NodePoller poller;
+    private final LoadPoller load;
     private final Leadership leadership;
     private final Caches caches = new Caches();
 
     @Inject
-    public KVClusterReconciler(ClusterLoop loop, NodePoller poller, Leadership leadership) {
+    public KVClusterReconciler(ClusterLoop loop, NodePoller poller, LoadPoller load, Leadership leadership) {
+        this.load = load;
         this.loop = loop;
         this.poller = poller;
         this.leadership = leadership;
@@ -72,7 +76,10 @@ public class KVClusterReconciler implements Reconciler<KVCluster> {
     @Override
     public List<EventSource<?, KVCluster>> prepareEventSources(EventSourceContext<KVCluster> context) {
         var answers = new SimpleInboundEventSource<KVCluster>("node-answers");
-        poller.onNews(cluster -> answers.propagateEvent(new ResourceID(cluster.name(), cluster.namespace())));
+        Consumer<ClusterRef> wake =
+                cluster -> answers.propagateEvent(new ResourceID(cluster.name(), cluster.namespace()));
+        poller.onNews(wake);
+        load.start(wake);
         leadership.onLead(() ->
                 context.getPrimaryCache().list().map(ResourceID::fromResource).forEach(answers::propagateEvent));
         List<EventSource<?, KVCluster>> sources = new ArrayList<>();

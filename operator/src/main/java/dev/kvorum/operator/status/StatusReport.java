@@ -1,6 +1,5 @@
 package dev.kvorum.operator.status;
 
-import dev.kvorum.crds.status.AutoscalerStatus;
 import dev.kvorum.crds.status.Endpoints;
 import dev.kvorum.crds.status.KVClusterStatus;
 import dev.kvorum.crds.status.RebuildStatus;
@@ -11,7 +10,8 @@ import dev.kvorum.operator.desired.Doors;
 import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeReport;
-import dev.kvorum.operator.observe.NodeAnswer;
+import dev.kvorum.operator.node.RingReport;
+import dev.kvorum.operator.node.TransitionReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.plan.Action;
 import dev.kvorum.operator.plan.ConditionType;
@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the status of a KVCluster after one pass (reconciliation). */
 public final class StatusReport {
+
+    private static final int MOST_ZONES = 9;
 
     private final Observed seen;
     private final Plan plan;
@@ -66,7 +68,7 @@ public final class StatusReport {
                 selector(),
                 ringStatus(),
                 rebuilds(),
-                autoscaler(),
+                AutoscalerReport.status(seen, now),
                 endpoints(),
                 conditions.all(),
                 Journal.next(seen.status(), conditions.all(), outcome.deeds(), now));
@@ -78,7 +80,7 @@ public final class StatusReport {
         judgeProgress();
         conditions.raise(ConditionType.DEGRADED, allWrong(), Reason.HEALTHY, "nothing is wrong");
         judgeRing();
-        raise(ConditionType.SCALING_LIMITED, Reason.AS_ASKED, "the nodes are as many and where the spec asks");
+        raise(ConditionType.SCALING_LIMITED, Reason.AS_ASKED, "nothing limits the number or the places of the nodes");
         raise(ConditionType.UPDATE_AVAILABLE, Reason.UP_TO_DATE, "the nodes were made from this spec");
         raise(ConditionType.PAUSED, Reason.RUNNING, "the operator acts");
     }
@@ -90,9 +92,10 @@ public final class StatusReport {
     private void judgeReady() {
         Optional<String> missing = ring.notServing();
         Optional<String> doubt = ring.notConfirmed();
-        boolean founded = ring.isFounded();
-        if (!founded) {
+        if (!ring.isFounded()) {
             conditions.add(ConditionType.READY, "False", Reason.NOT_FOUNDED, "the nodes hold no ring yet");
+        } else if (ringChange().isPresent() && ring.doNeededNodesServe()) {
+            conditions.add(ConditionType.READY, "False", Reason.SPEC_WAITS, waiting());
         } else if (missing.isPresent()) {
             conditions.add(ConditionType.READY, "False", Reason.NODES_MISSING, missing.get());
         } else if (doubt.isPresent()) {
@@ -109,6 +112,12 @@ public final class StatusReport {
                             ? "the node serves"
                             : "all " + plan.running().size() + " nodes serve, and all peers see them alive");
         }
+    }
+
+    private Optional<Finding> ringChange() {
+        return findings.stream()
+                .filter(finding -> finding.reason().isOfTheRing())
+                .findFirst();
     }
 
     /** Which parts of the spec have not taken effect, as text for the status; empty if all have. */
@@ -160,6 +169,12 @@ public final class StatusReport {
     private void judgeRing() {
         if (!ring.isFounded()) {
             conditions.add(ConditionType.RING_STABLE, "Unknown", Reason.NOT_FOUNDED, "the nodes hold no ring yet");
+        } else if (ringChange().isPresent()) {
+            Finding change = ringChange().orElseThrow();
+            conditions.add(ConditionType.RING_STABLE, "False", change.reason(), change.message());
+        } else if (seen.ring().isEmpty()) {
+            conditions.add(
+                    ConditionType.RING_STABLE, "Unknown", Reason.NODES_MISSING, "no node says which ring it holds");
         } else if (ring.agrees()) {
             conditions.add(
                     ConditionType.RING_STABLE, "True", Reason.RING_AGREED, "all nodes that answer hold the same ring");
@@ -200,6 +215,9 @@ public final class StatusReport {
                 .isPresent()) {
             return "Updating";
         }
+        if (ringChange().isPresent()) {
+            return "Scaling";
+        }
         return ring.isFounded() ? "Starting" : "Creating";
     }
 
@@ -230,25 +248,29 @@ public final class StatusReport {
      * authority (the cluster's Raft group), stays as in the last status.
      */
     private @Nullable RingStatus ringStatus() {
+        Optional<TransitionReport.Change> change = seen.transitions().map(TransitionReport::change);
         return seen.ring()
-                .map(held -> {
-                    Map<String, Long> zones = held.nodes().stream()
-                            .collect(Collectors.groupingBy(node -> node.zone(), TreeMap::new, Collectors.counting()));
-                    return new RingStatus(
-                            held.epoch(),
-                            held.hash(),
-                            held.shards(),
-                            zones.entrySet().stream()
-                                    .map(zone -> new ZoneNodes(
-                                            zone.getKey(), zone.getValue().intValue()))
-                                    .toList(),
-                            0,
-                            0L,
-                            0L,
-                            names(MemberReport::votes).orElseGet(this::formerVoters),
-                            names(MemberReport::leads).map(List::getFirst).orElseGet(this::formerLeader));
-                })
+                .map(held -> new RingStatus(
+                        held.epoch(),
+                        held.hash(),
+                        held.shards(),
+                        zones(held),
+                        change.map(TransitionReport.Change::movesLeft).orElse(0),
+                        change.map(TransitionReport.Change::bytesLeft).orElse(0L),
+                        change.isEmpty() ? Long.valueOf(0) : change.get().secondsLeft(),
+                        names(MemberReport::votes).orElseGet(this::formerVoters),
+                        names(MemberReport::leads).map(List::getFirst).orElseGet(this::formerLeader)))
                 .orElseGet(this::formerRing);
+    }
+
+    /** While zones are exchanged, the ring can have more of them than the status may list. */
+    private static List<ZoneNodes> zones(RingReport held) {
+        Map<String, Long> zones = held.nodes().stream()
+                .collect(Collectors.groupingBy(node -> node.zone(), TreeMap::new, Collectors.counting()));
+        return zones.entrySet().stream()
+                .limit(MOST_ZONES)
+                .map(zone -> new ZoneNodes(zone.getKey(), zone.getValue().intValue()))
+                .toList();
     }
 
     private @Nullable RingStatus formerRing() {
@@ -267,10 +289,7 @@ public final class StatusReport {
 
     /** Names of the members that match. They come from the first node that knows any members. */
     private Optional<List<String>> names(Predicate<MemberReport> which) {
-        return seen.pods().stream()
-                .map(pod -> pod.answer())
-                .flatMap(
-                        answer -> answer instanceof NodeAnswer.Answered answered ? Stream.of(answered) : Stream.empty())
+        return seen.answers()
                 .map(answered -> answered.members().stream()
                         .filter(which)
                         .map(MemberReport::name)
@@ -296,14 +315,6 @@ public final class StatusReport {
                 copy.bytes(),
                 copy.bytesPerSecond(),
                 copy.secondsLeft());
-    }
-
-    private @Nullable AutoscalerStatus autoscaler() {
-        return switch (seen.spec().autoscaling().mode()) {
-            case OFF, RECOMMEND -> null;
-            case AUTO ->
-                new AutoscalerStatus(plan.running().size(), "this release has no autoscaler; Auto acts as Off", null);
-        };
     }
 
     private Endpoints endpoints() {

@@ -1,5 +1,6 @@
 package dev.kvorum.operator.fake;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.act.Api;
 import dev.kvorum.operator.node.BootstrapDocument;
@@ -7,7 +8,11 @@ import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeReport;
+import dev.kvorum.operator.node.PlanReport;
+import dev.kvorum.operator.node.RingAdmin;
+import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.node.RingReport;
+import dev.kvorum.operator.node.TransitionReport;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Preconditions;
@@ -21,7 +26,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the operator's writes to Kubernetes and to nodes, and makes a chosen one fail. */
-public final class Calls implements Api, NodeAdmin {
+public final class Calls implements Api, NodeAdmin, RingAdmin {
 
     private final Api api;
     private final NodeAdmin nodes;
@@ -146,6 +151,41 @@ public final class Calls implements Api, NodeAdmin {
     @Override
     public RingReport ring(Door door) {
         return nodes.ring(door);
+    }
+
+    @Override
+    public Optional<TransitionReport> transitions(Door door) {
+        return nodes.transitions(door);
+    }
+
+    @Override
+    public RingAdmin resizing() {
+        return this;
+    }
+
+    @Override
+    public JsonNode stats(Door door) {
+        return nodes.resizing().stats(door);
+    }
+
+    @Override
+    public PlanReport plan(Door door, RingOrder.Change change) {
+        return nodes.resizing().plan(door, change);
+    }
+
+    @Override
+    public void join(Door member, Door empty) {
+        call(Kind.NODE, () -> nodes.resizing().join(member, empty));
+    }
+
+    @Override
+    public void drain(Door door) {
+        call(Kind.NODE, () -> nodes.resizing().drain(door));
+    }
+
+    @Override
+    public void order(Door door, long session, RingOrder order) {
+        call(Kind.NODE, () -> nodes.resizing().order(door, session, order));
     }
 
     /** Whether a call goes to the Kubernetes API or to a node. */

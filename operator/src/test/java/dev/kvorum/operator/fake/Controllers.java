@@ -123,6 +123,9 @@ final class Controllers {
         for (int ordinal = 0; ordinal < set.getSpec().getReplicas(); ordinal++) {
             makeMissing(set, name + "-" + ordinal, revision);
         }
+        for (int ordinal = set.getSpec().getReplicas(); api.has(Pod.class, name + "-" + ordinal); ordinal++) {
+            api.delete(Pod.class, name + "-" + ordinal);
+        }
     }
 
     private void makeMissing(StatefulSet set, String pod, String revision) {
@@ -138,6 +141,9 @@ final class Controllers {
             report(set, "FailedCreate", what + " failed error: " + refusal.get());
         } else {
             api.put(pod(set, pod, revision));
+            nodes.restart(api.get(PersistentVolumeClaim.class, "data-" + pod)
+                    .getMetadata()
+                    .getUid());
             report(set, "SuccessfulCreate", what + " successful");
         }
     }

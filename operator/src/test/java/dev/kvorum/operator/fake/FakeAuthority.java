@@ -1,7 +1,9 @@
 package dev.kvorum.operator.fake;
 
+import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.node.NodeAdminException;
+import dev.kvorum.operator.node.RingOrder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,12 +12,24 @@ public final class FakeAuthority {
 
     private final List<Bucket> buckets;
     private final List<String> operators = new ArrayList<>();
+    private final FakeRing ring;
     private boolean isSilent;
     private boolean knowsSloppy = true;
     private boolean isLed = true;
 
-    FakeAuthority(List<Bucket> founding) {
-        this.buckets = new ArrayList<>(founding);
+    FakeAuthority(BootstrapDocument founding) {
+        this.buckets = new ArrayList<>(founding.buckets());
+        this.ring = new FakeRing(founding);
+    }
+
+    public FakeRing ring() {
+        return ring;
+    }
+
+    void order(long session, RingOrder order) {
+        answer();
+        judge(session);
+        ring.order(order);
     }
 
     /** Opens a session, which ends all earlier ones. Tests call this to play a second operator. */

@@ -1,5 +1,6 @@
 package dev.kvorum.operator.fake;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.BootstrapDocument.Bucket;
@@ -10,9 +11,14 @@ import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.NodeReport.State;
+import dev.kvorum.operator.node.PlanReport;
+import dev.kvorum.operator.node.RingAdmin;
+import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.node.RingReport;
+import dev.kvorum.operator.node.TransitionReport;
 import dev.kvorum.operator.observe.NodeAnswer;
 import dev.kvorum.operator.observe.NodeWatch;
+import dev.kvorum.operator.observe.NodeWatch.Pace;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,11 +27,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Fakes the nodes, found by address. Each keeps its state on a volume, which outlives its pod. */
-public final class FakeNodes implements NodeAdmin, NodeWatch {
+public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
 
     private final Map<String, Volume> volumes = new TreeMap<>();
     private final Map<String, String> claimByAddress = new TreeMap<>();
@@ -33,6 +39,8 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
     private final Map<String, FakeAuthority> authorities = new TreeMap<>();
     private boolean isLed = true;
     private int sent;
+    private boolean areOld;
+    private Supplier<JsonNode> stats = () -> FakeStats.withFreeBytes(9L << 30);
     private Pace pace = Pace.SETTLING;
 
     /** A pod starts on the volume of its claim; a claim never seen before has an empty volume with a new id. */
@@ -114,8 +122,8 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
                 volume.state(),
                 volume.fenced,
                 document == null ? null : document.clusterId(),
-                document == null ? 0 : 1,
-                document == null ? null : hash(document),
+                document == null ? 0 : authority(document).ring().epoch(),
+                document == null ? null : authority(document).ring().hash(),
                 "0.1.0",
                 document == null ? 0 : document.shards(),
                 document == null ? 0 : document.factor(),
@@ -138,7 +146,8 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
     private MemberReport member(Door door, String address) {
         Volume volume = volume(address);
         BootstrapDocument document = volume(door.host()).document;
-        List<String> voters = document == null ? List.of() : document.voters();
+        List<String> voters =
+                document == null ? List.of() : authority(document).ring().voters();
         return new MemberReport(
                 volume.id,
                 volume.pod,
@@ -158,8 +167,7 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
 
     @Override
     public RingReport ring(Door door) {
-        reach(door);
-        return ring(Objects.requireNonNull(volume(door.host()).document));
+        return authority(door).ring().report();
     }
 
     @Override
@@ -225,7 +233,7 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
     }
 
     private FakeAuthority authority(BootstrapDocument document) {
-        return authorities.computeIfAbsent(document.clusterId(), id -> new FakeAuthority(document.buckets()));
+        return authorities.computeIfAbsent(document.clusterId(), id -> new FakeAuthority(document));
     }
 
     @Override
@@ -236,45 +244,80 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
         return answers;
     }
 
-    @Override
-    public Optional<RingReport> ring(String hash) {
-        return volumes.values().stream()
-                .flatMap(volume -> Optional.ofNullable(volume.document).stream())
-                .filter(document -> hash(document).equals(hash))
-                .findFirst()
-                .map(FakeNodes::ring);
-    }
-
     private NodeAnswer ask(Door door) {
         try {
             NodeReport report = node(door);
-            return new NodeAnswer.Answered(
-                    report, report.isEmpty() ? List.of() : members(door), volume(door.host()).copying);
+            return report.isEmpty()
+                    ? new NodeAnswer.Answered(report, List.of(), null, null, null)
+                    : new NodeAnswer.Answered(
+                            report,
+                            members(door),
+                            volume(door.host()).copying,
+                            transitions(door).orElse(null),
+                            ring(door));
         } catch (NodeAdminException e) {
             return new NodeAnswer.Silent("does not answer");
         }
     }
 
-    private static String hash(BootstrapDocument document) {
-        return "%016x".formatted(document.hashCode());
+    /** Makes all nodes answer like a version that cannot change its ring. */
+    public void beOld() {
+        areOld = true;
     }
 
-    private static RingReport ring(BootstrapDocument document) {
-        List<String> ids = document.nodes().stream().map(Node::id).toList();
-        return new RingReport(
-                document.clusterId(),
-                1,
-                hash(document),
-                document.shards(),
-                document.factor(),
-                document.nodes(),
-                IntStream.range(0, document.shards())
-                        .mapToObj(shard -> new RingReport.Row(
-                                shard,
-                                IntStream.range(0, document.factor())
-                                        .mapToObj(replica -> ids.get((shard + replica) % ids.size()))
-                                        .toList()))
-                        .toList());
+    public void report(Supplier<JsonNode> load) {
+        stats = load;
+    }
+
+    /** A new process is not drained, and a retired volume starts empty under a new id. */
+    void restart(String claimUid) {
+        Volume volume = volumes.get(claimUid);
+        if (volume != null && volume.isRetired) {
+            volumes.put(claimUid, new Volume(id(volume.id), volume.pod));
+        } else if (volume != null) {
+            volume.isDrained = false;
+        }
+    }
+
+    @Override
+    public Optional<TransitionReport> transitions(Door door) {
+        return areOld ? Optional.empty() : Optional.of(authority(door).ring().transitions());
+    }
+
+    @Override
+    public RingAdmin resizing() {
+        return this;
+    }
+
+    @Override
+    public JsonNode stats(Door door) {
+        reach(door);
+        return stats.get();
+    }
+
+    @Override
+    public PlanReport plan(Door door, RingOrder.Change change) {
+        return authority(door).ring().plan(change);
+    }
+
+    @Override
+    public void join(Door member, Door empty) {
+        reach(empty);
+        Volume volume = volume(empty.host());
+        volume.id = authority(member).ring().join(volume.id, volume.pod);
+        volume.document = volume(member.host()).document;
+    }
+
+    @Override
+    public void drain(Door door) {
+        reach(door);
+        volume(door.host()).isDrained = true;
+    }
+
+    @Override
+    public void order(Door door, long session, RingOrder order) {
+        authority(door).order(session, order);
+        volumes.values().forEach(volume -> volume.isRetired |= order.equals(new RingOrder.Retire(volume.id)));
     }
 
     private void reach(Door door) {
@@ -295,7 +338,9 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
     }
 
     private static final class Volume {
-        private final String id;
+        private String id;
+        private boolean isDrained;
+        private boolean isRetired;
         private final String pod;
         private @Nullable BootstrapDocument document;
         private @Nullable String fenced;
@@ -313,6 +358,9 @@ public final class FakeNodes implements NodeAdmin, NodeWatch {
             }
             if (fenced != null) {
                 return State.FENCED;
+            }
+            if (isDrained || isRetired) {
+                return State.DRAINING;
             }
             return copying == null ? State.READY : State.RECOVERING;
         }

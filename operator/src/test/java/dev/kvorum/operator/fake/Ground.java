@@ -16,6 +16,8 @@ import dev.kvorum.operator.fake.Calls.Crash;
 import dev.kvorum.operator.fake.Calls.Trouble;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.Sessions;
+import dev.kvorum.operator.observe.Advisor;
+import dev.kvorum.operator.observe.LoadPoller;
 import dev.kvorum.operator.observe.Observer;
 import dev.kvorum.operator.plan.ConditionType;
 import dev.kvorum.operator.plan.Planner;
@@ -35,6 +37,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -53,6 +56,8 @@ public final class Ground {
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private boolean leads = true;
     private String standardImage = "kvorum/kv-node:0.1.0";
+    private LoadPoller load = new LoadPoller(nodes);
+    private long sampledMs;
     private ClusterLoop loop = operator();
 
     /** A fixture whose KVCluster {@code demo} has this spec. */
@@ -242,6 +247,19 @@ public final class Ground {
         write.run();
     }
 
+    /** Lets the load be sampled for so long. Returns how often that woke the operator, which then settles. */
+    public int sample(int seconds) {
+        var wakes = new AtomicInteger();
+        for (int second = 0; second < seconds; second++) {
+            sampledMs += 1_000;
+            load.tick(sampledMs, Runnable::run, cluster -> {
+                wakes.incrementAndGet();
+                settle();
+            });
+        }
+        return wakes.get();
+    }
+
     public void restartOperator() {
         loop = operator();
     }
@@ -258,10 +276,12 @@ public final class Ground {
 
     private ClusterLoop operator() {
         OperatorSettings settings = new FakeSettings(Duration.ZERO, Duration.ofSeconds(10), standardImage);
+        load = new LoadPoller(nodes);
+        sampledMs = 0;
         var sessions = new Sessions();
         var site = new Site(settings.nodeImage(), new Blueprint.Site(settings.namespace(), settings.adminPort()));
         return new ClusterLoop(
-                new Observer(nodes, settings, sessions),
+                new Observer(nodes, settings, sessions, new Advisor(nodes, settings, load)),
                 new Planner(site),
                 new Actor(calls, calls, settings, sessions, this::write),
                 new Announcer(calls, new ClusterMeter(new SimpleMeterRegistry())),

@@ -13,13 +13,17 @@ import dev.kvorum.operator.node.NodeAdmin.Door;
 import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.NodeReport.State;
+import dev.kvorum.operator.node.RingAdmin;
+import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.node.RingReport;
+import dev.kvorum.operator.node.TransitionReport;
 import dev.kvorum.operator.observe.NodeWatch.Pace;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -121,6 +125,21 @@ class NodePollerTest {
         assertThat(answer(HERE).progress()).isEmpty();
     }
 
+    @Test
+    void progressOfARingChangeWakesSeldomAndItsEndAtOnce() {
+        node.state = State.READY;
+        node.isMoving = true;
+        answer(HERE);
+        await().until(() -> node.asked.get() >= 3);
+        assertThat(woken).hasSize(1);
+
+        now = now.plusSeconds(5);
+        await().until(() -> woken.size() == 2);
+
+        node.isMoving = false;
+        await().until(() -> woken.size() >= 3);
+    }
+
     private NodeAnswer answer(Door door) {
         return Objects.requireNonNull(
                 poller.watch(DEMO, Map.of("demo-zone-a-0", door), Pace.SETTLING).get("demo-zone-a-0"));
@@ -133,6 +152,7 @@ class NodePollerTest {
         private volatile State state = State.EMPTY;
         private volatile boolean silent;
         private volatile boolean isOld;
+        private volatile boolean isMoving;
         private final AtomicInteger askedForProgress = new AtomicInteger();
 
         /** Delays the answers from this address until the returned latch is opened. */
@@ -178,7 +198,7 @@ class NodePollerTest {
 
         @Override
         public List<MemberReport> members(Door door) {
-            return List.of();
+            return isMoving ? List.of(new MemberReport("id", "demo-zone-a-0", "alive", true, true)) : List.of();
         }
 
         @Override
@@ -208,6 +228,19 @@ class NodePollerTest {
                 throw new NodeAdminException("no such route", 404);
             }
             return new CopyReport(1, 63, times, times, times, null);
+        }
+
+        @Override
+        public Optional<TransitionReport> transitions(Door door) {
+            var change = new TransitionReport.Change("change", 384, 1, asked.get(), null);
+            return isMoving
+                    ? Optional.of(new TransitionReport(asked.get(), List.of(), new RingOrder.Throttle(2, 1), change))
+                    : Optional.empty();
+        }
+
+        @Override
+        public RingAdmin resizing() {
+            throw new AssertionError("a poller only asks");
         }
 
         @Override

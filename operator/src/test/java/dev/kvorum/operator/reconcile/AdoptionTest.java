@@ -45,11 +45,37 @@ class AdoptionTest {
 
         deleteCluster(ground);
         ground.ask("uid-second", THREE.replace("replicas: 3", "replicas: 6"));
-        ground.settle();
-
+        ground.runOnce();
+        ground.stopPods();
         assertThat(ground.api.all(Pod.class)).hasSize(3);
-        assertThat(ground.condition(ConditionType.SCALING_LIMITED).reason()).isEqualTo("RingChangeUnavailable");
-        assertThat(ground.condition(ConditionType.READY).reason()).isEqualTo("SpecWaits");
+
+        assertThat(ground.settle().cluster().getStatus().nodes()).isEqualTo("6/6");
+    }
+
+    @Test
+    void clusterMadeAgainStartsJoinedNodesButNoRetiredOnes() {
+        Ground ground = Ground.of(THREE).settle();
+        ground.change("replicas: 6");
+        ground.settle().change("replicas: 4");
+        deleteCluster(ground.settle());
+
+        ground.ask("uid-second", THREE);
+        ground.runOnce();
+        ground.stopPods();
+
+        assertThat(ground.api.all(Pod.class)).hasSize(4);
+        assertThat(ground.settle().cluster().getStatus().nodes()).isEqualTo("3/3");
+    }
+
+    @Test
+    void emptyVolumeAmongOldNodesGetsTheBootstrapDocument() {
+        Ground ground = Ground.of(THREE).settle();
+        int sent = ground.nodes.sent();
+        ground.nodes.beOld();
+
+        ground.nodes.empty(ground.claimUid("demo-zone-b-0"));
+
+        assertThat(ground.settle().nodes.sent()).isEqualTo(sent + 1);
     }
 
     @Test

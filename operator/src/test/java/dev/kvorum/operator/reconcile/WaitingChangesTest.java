@@ -19,8 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WaitingChangesTest {
 
     @Test
-    void anotherSizeChangesNothingThatRuns() {
+    void oldNodesKeepTheirNumber() {
         Ground ground = Ground.ofThree().settle();
+        ground.nodes.beOld();
         List<String> before = running(ground);
 
         ground.change("replicas: 6");
@@ -38,8 +39,9 @@ class WaitingChangesTest {
     }
 
     @Test
-    void otherZonesChangeNothingThatRuns() {
+    void oldNodesKeepTheirZones() {
         Ground ground = Ground.ofThree().settle();
+        ground.nodes.beOld();
         List<String> before = running(ground);
 
         ground.change("zones: [{name: zone-a}, {name: zone-b}, {name: zone-d}]");
@@ -101,17 +103,6 @@ class WaitingChangesTest {
         ground.settle();
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
-    }
-
-    @Test
-    void autoActsAsOffAndSaysWhy() {
-        Ground ground = Ground.ofThree().settle();
-
-        ground.change("autoscaling: {mode: Auto, minReplicas: 3, maxReplicas: 6, targets: {cpuUtilization: 60}}");
-        ground.settle();
-
-        assertThat(ground.condition(ConditionType.SCALING_LIMITED).reason()).isEqualTo("AutoscalerUnavailable");
-        assertThat(ground.cluster().getStatus().replicas()).isEqualTo(3);
     }
 
     @Test

@@ -1,0 +1,150 @@
+package dev.kvorum.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.kvorum.e2e.ground.Ability;
+import dev.kvorum.e2e.ground.Ground;
+import dev.kvorum.e2e.ground.Grounds;
+import dev.kvorum.e2e.ground.Needs;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Load rises and nodes come; load falls and nodes go. Targets are low and windows short, to fit one machine. */
+@Needs({Ability.SIX_NODES, Ability.POD_NETWORK})
+class AutoscaleE2E {
+    private static final int BASE_PER_SECOND = 60;
+    private static final int P99_TARGET_MS = 250;
+    private static final Duration APPLY_EVERY = Duration.ofSeconds(10);
+    private static final String AUTO = "{mode: Auto, minReplicas: 3, maxReplicas: 6,"
+            + " targets: {opsPerNode: 50, p99Milliseconds: " + P99_TARGET_MS + "},"
+            + " scaleUp: {stabilizationSeconds: 10}, scaleDown: {stabilizationSeconds: 20}}";
+    private static final String HPA = """
+            apiVersion: autoscaling/v2
+            kind: HorizontalPodAutoscaler
+            metadata: {name: demo, namespace: default}
+            spec:
+              scaleTargetRef: {apiVersion: kvorum.dev/v1alpha1, kind: KVCluster, name: demo}
+              minReplicas: %d
+              maxReplicas: %<d
+            """;
+
+    private final Ground ground = Grounds.shared();
+    private final ScaledCluster cluster = new ScaledCluster(ground, "demo");
+    private final String manifest = ground.example("demo", 3).replace("{mode: \"Off\"}", AUTO);
+    private final Set<String> told = new LinkedHashSet<>();
+    private final long begunNs = System.nanoTime();
+
+    @AfterEach
+    void restore() {
+        try (cluster) {
+            switchOff();
+            ground.apply(ground.example("demo", 3));
+            cluster.restore();
+        }
+    }
+
+    @Test
+    void clusterFollowsItsTraffic() throws Exception {
+        try (Traffic base = new Traffic(cluster, "base", BASE_PER_SECOND)) {
+            ground.apply(manifest);
+            say(BASE_PER_SECOND + " requests a second: p99 " + Math.round(base.p99MsOfNext(APPLY_EVERY)) + " ms");
+            assertThat(cluster.shardsByNode()).hasSize(3);
+            rush(base);
+            say("the rush is over");
+            applyUntil(3);
+            base.endUnharmed();
+        }
+        assertThat(told)
+                .anyMatch(event -> event.startsWith("wants 6 nodes. OpsHigh"))
+                .anyMatch(event -> event.startsWith("wants 3 nodes. LoadLow"));
+    }
+
+    /** An HPA enforces its limits without a metrics API, through the same subresource. */
+    @Test
+    @Needs(Ability.CONTAINERS)
+    void horizontalPodAutoscalerDrivesTheScaleSubresource() {
+        try {
+            for (int size : List.of(4, 3)) {
+                ground.apply(HPA.formatted(size));
+                ground.kubectl("wait", "--for=jsonpath={.spec.replicas}=" + size, "kvc/demo", "--timeout=90s")
+                        .mustSucceed();
+                cluster.awaitStable(size);
+                say("the HPA asked for " + size + " nodes: " + cluster.shardsByNode());
+            }
+        } finally {
+            ground.kubectl("delete", "hpa", "demo");
+        }
+    }
+
+    private void rush(Traffic base) throws Exception {
+        try (Traffic more = new Traffic(cluster, "rush", 3 * BASE_PER_SECOND)) {
+            say("four times the traffic");
+            long fromNs = System.nanoTime();
+            applyUntil(6);
+            say("p99 while growing: " + Math.round(more.p99MsSince(fromNs)) + " ms");
+            base.spread();
+            more.spread();
+            List<JsonNode> changes = cluster.changes();
+            ground.apply(manifest);
+            double p99Ms = more.p99MsOfNext(APPLY_EVERY);
+            say("p99 with six nodes: " + Math.round(p99Ms) + " ms, target " + P99_TARGET_MS + " ms");
+            assertThat(p99Ms).isLessThan(P99_TARGET_MS);
+            switchOff();
+            cluster.awaitStable(6);
+            ground.apply(manifest);
+            cluster.awaitStable(6);
+            assertThat(cluster.changes()).isEqualTo(changes);
+            say("Auto -> Off -> Auto kept six nodes");
+            more.endUnharmed();
+        }
+    }
+
+    /** Applies the manifest, with its three replicas, again and again as a GitOps tool does. */
+    private void applyUntil(int size) {
+        String generation = cluster.field(".metadata.generation");
+        List<JsonNode> before = cluster.changes();
+        Awaitility.await(size + " nodes")
+                .atMost(ScaledCluster.LIMIT.multipliedBy(2))
+                .pollInterval(APPLY_EVERY)
+                .until(() -> {
+                    ground.apply(manifest);
+                    sayDecisions();
+                    return cluster.field(".status.phase").equals("Ready")
+                            && cluster.shardsByNode().size() == size;
+                });
+        cluster.awaitStable(size);
+        say("shards per node: " + cluster.shardsByNode().values());
+        assertThat(cluster.field(".metadata.generation"))
+                .as("nobody changed the spec")
+                .isEqualTo(generation);
+        assertThat(cluster.changes())
+                .filteredOn(change -> !before.contains(change))
+                .hasSize(1);
+    }
+
+    private void switchOff() {
+        cluster.patch("{'replicas':" + cluster.field(".status.replicas") + ",'autoscaling':{'mode':'Off'}}");
+    }
+
+    private void sayDecisions() {
+        for (JsonNode event : Ground.json(
+                        ground.kubectl("get", "events", "--field-selector=reason=AutoscalerDecided", "-o", "json")
+                                .mustSucceed()
+                                .out())
+                .path("items")) {
+            if (told.add(event.path("message").asText())) {
+                say("  " + event.path("message").asText());
+            }
+        }
+    }
+
+    private void say(String text) {
+        System.out.printf("%4d s  %s%n", Math.round(ScaledCluster.secondsSince(begunNs)), text);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.kvorum.e2e;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+
+/** Increments counters at a fixed rate, and checks that each increment counts once and gets a number of its own. */
+final class CounterLoad implements AutoCloseable {
+    static final int COUNTERS = 64;
+
+    private final RetryingClient client;
+    private final List<Counter> counters;
+    private final List<String> failures = new CopyOnWriteArrayList<>();
+    private final AtomicLong repeatedNumbers = new AtomicLong();
+    private final Thread starter;
+    private volatile boolean running = true;
+
+    /** @param doubts failed tries, each of which may have counted all the same */
+    private record Counter(String key, Set<String> numbers, AtomicLong doubts) {}
+
+    /**
+     * @param doubled numbers given twice, and counts that no try explains
+     * @param byRetry counts of tries whose client saw a failure
+     */
+    record Tally(long acknowledged, long lost, long doubled, long byRetry) {}
+
+    CounterLoad(RetryingClient client, String prefix, int perSecond) {
+        this.client = client;
+        counters = IntStream.range(0, COUNTERS)
+                .mapToObj(number -> new Counter(prefix + number, ConcurrentHashMap.newKeySet(), new AtomicLong()))
+                .toList();
+        starter = Thread.ofPlatform().name("counter-load").start(() -> start(perSecond));
+    }
+
+    private void start(int perSecond) {
+        var random = new SplittableRandom(1);
+        long dueNs = System.nanoTime();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            while (running) {
+                Counter counter = counters.get(random.nextInt(COUNTERS));
+                int node = random.nextInt(1 << 20);
+                threads.execute(() -> increment(counter, node));
+                dueNs += TimeUnit.SECONDS.toNanos(1) / perSecond;
+                LockSupport.parkNanos(dueNs - System.nanoTime());
+            }
+        }
+    }
+
+    private void increment(Counter counter, int node) {
+        try {
+            RetryingClient.Answer answer = client.call(node, "INCR", counter.key());
+            counter.doubts().addAndGet(answer.firstFailed() ? 1 : 0);
+            if (!counter.numbers().add(String.valueOf(answer.text()))) {
+                repeatedNumbers.incrementAndGet();
+            }
+        } catch (IOException failed) {
+            counter.doubts().addAndGet(2);
+            failures.add("INCR " + counter.key() + ": " + failed.getMessage());
+        }
+    }
+
+    List<String> failures() {
+        return List.copyOf(failures);
+    }
+
+    /** Stops, and compares each counter with the answers. */
+    Tally end() throws IOException, InterruptedException {
+        close();
+        starter.join();
+        long acknowledged = 0;
+        long lost = 0;
+        long doubled = repeatedNumbers.get();
+        long byRetry = 0;
+        for (Counter counter : counters) {
+            String shown = client.call(0, "GET", counter.key()).text();
+            long surplus = (shown == null ? 0 : Long.parseLong(shown))
+                    - counter.numbers().size();
+            acknowledged += counter.numbers().size();
+            lost += Math.max(0, -surplus);
+            doubled += Math.max(0, surplus - counter.doubts().get());
+            byRetry += Math.clamp(surplus, 0, counter.doubts().get());
+        }
+        return new Tally(acknowledged, lost, doubled, byRetry);
+    }
+
+    @Override
+    public void close() {
+        running = false;
+    }
+}

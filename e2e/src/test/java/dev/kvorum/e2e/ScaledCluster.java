@@ -1,0 +1,171 @@
+package dev.kvorum.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.kvorum.e2e.ground.Ground;
+import dev.kvorum.e2e.ground.Node;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.awaitility.Awaitility;
+
+/** A cluster while tests resize it. Its first node never leaves, and is asked about the ring. */
+final class ScaledCluster implements AutoCloseable {
+    static final Duration LIMIT = Duration.ofMinutes(3).plusSeconds(Integer.getInteger("kvorum.e2e.keys", 0) / 1_000);
+
+    private final Ground ground;
+    private final String name;
+    private final AdminClient admin;
+    private final List<String> firstDoors;
+    private volatile List<Node> nodes;
+
+    ScaledCluster(Ground ground, String name) {
+        this.name = name;
+        this.ground = ground;
+        ground.awaitReady(name, LIMIT);
+        admin = new AdminClient(ground, name);
+        firstDoors = ground.doors(name);
+        nodes = ground.nodes(name);
+    }
+
+    void scale(int size) {
+        ground.kubectl("scale", "kvc/" + name, "--replicas=" + size).mustSucceed();
+    }
+
+    /** Merges JSON into the spec; single quotes stand for double ones. */
+    void patch(String spec) {
+        ground.kubectl("patch", "kvc/" + name, "--type=merge", "-p", ("{'spec':" + spec + "}").replace('\'', '"'))
+                .mustSucceed();
+    }
+
+    String field(String path) {
+        return ground.kubectl("get", "kvc/" + name, "-o", "jsonpath={" + path + "}")
+                .mustSucceed()
+                .out();
+    }
+
+    /** Waits for the condition RingStable, and asserts that it told the truth. */
+    void awaitStable(int size) {
+        long endNs = System.nanoTime() + LIMIT.toNanos();
+        while (ground.kubectl("wait", "--for=condition=RingStable", "kvc/" + name, "--timeout=30s")
+                        .code()
+                != 0) {
+            assertThat(System.nanoTime())
+                    .as(() -> field(".status") + transitions())
+                    .isLessThan(endNs);
+        }
+        assertThat(transitions().hasNonNull("change")).as("a change runs").isFalse();
+        assertThat(shardsByNode()).hasSize(size);
+        assertEvenShares();
+        findNodes();
+    }
+
+    /** Each of the three zones holds one copy of every shard, and divides it among its nodes. */
+    private void assertEvenShares() {
+        JsonNode ring = ring();
+        Map<String, Integer> held = shardsByNode();
+        for (JsonNode node : ring.path("nodes")) {
+            long inZone = ring.path("nodes")
+                    .valueStream()
+                    .filter(other -> other.path("zone").equals(node.path("zone")))
+                    .count();
+            double share = ring.path("shards").asDouble() / (double) inZone;
+            assertThat((double) held.getOrDefault(node.path("name").asText(), 0))
+                    .as("shares of %s", held)
+                    .isBetween(share - 1, share + 1);
+        }
+    }
+
+    Map<String, Integer> shardsByNode() {
+        JsonNode ring = ring();
+        List<JsonNode> replicas = ring.path("table")
+                .valueStream()
+                .flatMap(row -> row.path("replicas").valueStream())
+                .toList();
+        var held = new TreeMap<String, Integer>();
+        ring.path("nodes")
+                .forEach(
+                        node -> held.put(node.path("name").asText(), Collections.frequency(replicas, node.path("id"))));
+        return held;
+    }
+
+    /** Looks the nodes up again. That starts a process, which would slow the clients if it were done often. */
+    void findNodes() {
+        nodes = ground.nodes(name);
+    }
+
+    List<Node> nodes() {
+        return nodes;
+    }
+
+    /** The address of the Service, or else those of the ready nodes. */
+    List<String> readyDoors() {
+        if (firstDoors.size() == 1) {
+            return firstDoors;
+        }
+        List<String> ready = nodes.stream()
+                .filter(node ->
+                        ask(node, "/health/ready").path("status").asText().equals("ok"))
+                .map(Node::address)
+                .toList();
+        return ready.isEmpty() ? firstDoors : ready;
+    }
+
+    JsonNode ring() {
+        return ask(nodes.getFirst(), "/admin/v1/ring");
+    }
+
+    JsonNode transitions() {
+        return ask(nodes.getFirst(), "/admin/v1/transitions");
+    }
+
+    List<JsonNode> changes() {
+        return ask(nodes.getFirst(), "/admin/v1/ring/changes")
+                .path("changes")
+                .valueStream()
+                .toList();
+    }
+
+    /** An empty object if the node does not answer. */
+    JsonNode ask(Node node, String path) {
+        try {
+            return node.address().isEmpty()
+                    ? Ground.json("{}")
+                    : admin.get(node, path).body();
+        } catch (IOException silent) {
+            return Ground.json("{}");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Ground.json("{}");
+        }
+    }
+
+    /** Leaves three nodes for the next test, and no claims of others. */
+    void restore() {
+        patch("{'replicas':3,'rebalance':null,'storage':{'whenScaled':'Delete'}}");
+        awaitStable(3);
+        Awaitility.await("only three claims are left")
+                .atMost(LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> ground.kubectl("get", "pvc", "-l", "kvorum.dev/cluster=" + name, "-o", "name")
+                                .out()
+                                .lines()
+                                .count()
+                        == 3);
+        patch("{'storage':{'whenScaled':'Retain'}}");
+        ground.awaitReady(name, LIMIT);
+    }
+
+    static double secondsSince(long fromNs) {
+        return (System.nanoTime() - fromNs) / 1e9;
+    }
+
+    @Override
+    public void close() {
+        admin.close();
+    }
+}

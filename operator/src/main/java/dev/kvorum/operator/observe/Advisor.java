@@ -1,0 +1,92 @@
+package dev.kvorum.operator.observe;
+
+import dev.kvorum.crds.KVCluster;
+import dev.kvorum.operator.config.OperatorSettings;
+import dev.kvorum.operator.desired.ClusterRef;
+import dev.kvorum.operator.node.NodeAdmin;
+import dev.kvorum.operator.node.NodeAdmin.Door;
+import dev.kvorum.operator.node.NodeAdminException;
+import dev.kvorum.operator.node.NodeReport;
+import dev.kvorum.operator.node.PlanReport;
+import dev.kvorum.operator.node.RingOrder;
+import dev.kvorum.operator.observe.Advice.Estimate;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Adds {@link Advice} to an observation. */
+@Singleton
+public class Advisor {
+    private final NodeAdmin admin;
+    private final OperatorSettings settings;
+    private final LoadPoller load;
+
+    @Inject
+    public Advisor(NodeAdmin admin, OperatorSettings settings, LoadPoller load) {
+        this.load = load;
+        this.admin = admin;
+        this.settings = settings;
+    }
+
+    Observed advise(KVCluster resource, Observed seen) {
+        Map<String, String> annotations =
+                Objects.requireNonNullElse(resource.getMetadata().getAnnotations(), Map.of());
+        return seen.advised(new Advice(
+                annotations.getOrDefault(ClusterRef.APPROVED_PLAN, ""),
+                Optional.empty(),
+                load.decision(seen.cluster())));
+    }
+
+    void sample(Observed seen, Optional<Situation> situation) {
+        var doors = new TreeMap<String, Door>();
+        seen.pods().stream()
+                .filter(pod -> pod.answer().heard().map(NodeReport::clusterId).isPresent())
+                .forEach(pod -> doors.put(pod.name(), door(seen, pod.name())));
+        situation.ifPresentOrElse(
+                now -> load.watch(
+                        seen.cluster(),
+                        new LoadPoller.Task(now, doors, seen.advice().autoscaler())),
+                () -> load.forget(seen.cluster()));
+    }
+
+    /** Asks the nodes now, and waits for them: a ring change must not begin on old figures. */
+    Observed estimate(Observed seen, RingOrder.Change change) {
+        return seen.advised(new Advice(
+                seen.advice().approved(),
+                Optional.of(ask(seen, change)),
+                seen.advice().autoscaler()));
+    }
+
+    private Estimate ask(Observed seen, RingOrder.Change change) {
+        try {
+            Door leader = door(seen, seen.leader().orElseThrow().name());
+            if (admin.transitions(leader)
+                    .filter(seen.transitions().orElseThrow()::isLike)
+                    .isEmpty()) {
+                return new Estimate.Missing("the ring has just changed");
+            }
+            PlanReport plan = admin.resizing().plan(leader, change);
+            var freeBytes = new TreeMap<String, Long>();
+            plan.nodes().stream()
+                    .filter(node -> node.bytesIn() > 0
+                            && seen.pod(node.name())
+                                    .flatMap(pod -> pod.answer().heard())
+                                    .isPresent())
+                    .forEach(node -> freeBytes.put(node.name(), freeBytes(door(seen, node.name()))));
+            return new Estimate.Made(plan, freeBytes);
+        } catch (NodeAdminException e) {
+            return new Estimate.Missing(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private long freeBytes(Door door) {
+        return admin.resizing().stats(door).at("/disk/freeBytes").asLong();
+    }
+
+    private Door door(Observed seen, String pod) {
+        return new Door(seen.pod(pod).map(PodSeen::address).orElseThrow(), settings.adminPort(), seen.token());
+    }
+}

@@ -1,0 +1,143 @@
+package dev.kvorum.operator.observe;
+
+import dev.kvorum.operator.autoscale.Autoscaler;
+import dev.kvorum.operator.autoscale.Decision;
+import dev.kvorum.operator.autoscale.NodeLoad;
+import dev.kvorum.operator.autoscale.Policy;
+import dev.kvorum.operator.autoscale.Sample;
+import dev.kvorum.operator.desired.ClusterRef;
+import dev.kvorum.operator.node.NodeAdmin;
+import dev.kvorum.operator.node.NodeAdmin.Door;
+import dev.kvorum.operator.node.NodeAdminException;
+import jakarta.annotation.PreDestroy;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/**
+ * Samples the load of clusters and feeds their autoscalers. Load differs with every sample, so only a decision for
+ * another size, or for another reason, starts a pass (reconciliation).
+ */
+@Singleton
+public class LoadPoller {
+    private static final long TICK_MS = 250;
+
+    /** A deleted KVCluster has no more passes. Others have one every two minutes. */
+    private static final long FORGOTTEN_AFTER_MS = 600_000;
+
+    private final NodeAdmin admin;
+    private final Map<ClusterRef, Watched> watched = new ConcurrentHashMap<>();
+    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("ask-load-", 0).factory());
+    private volatile long tickedAtMs;
+
+    /** @param told the decision that the last pass has followed and written to the status */
+    record Task(Situation situation, Map<String, Door> doors, Optional<Decision> told) {}
+
+    @Inject
+    public LoadPoller(NodeAdmin admin) {
+        this.admin = admin;
+    }
+
+    /** Samples in the background from now on. {@code wake} starts a pass. */
+    public void start(Consumer<ClusterRef> wake) {
+        long begunNs = System.nanoTime();
+        threads.execute(() -> {
+            while (!threads.isShutdown()) {
+                tick(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNs), threads, wake);
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TICK_MS));
+            }
+        });
+    }
+
+    @PreDestroy
+    public void stop() {
+        threads.shutdownNow();
+    }
+
+    /** Takes the samples that are due. Each runs on the executor, so a silent node delays no other cluster. */
+    public void tick(long nowMs, Executor executor, Consumer<ClusterRef> wake) {
+        tickedAtMs = nowMs;
+        watched.values().removeIf(cluster -> nowMs - cluster.watchedAtMs > FORGOTTEN_AFTER_MS);
+        watched.forEach((name, cluster) -> {
+            if (cluster.isDue(nowMs)) {
+                cluster.dueAtMs = Long.MAX_VALUE;
+                executor.execute(() -> decide(cluster, nowMs, () -> wake.accept(name)));
+            }
+        });
+    }
+
+    void watch(ClusterRef name, Task task) {
+        Watched cluster = watched.computeIfAbsent(name, first -> new Watched(task, tickedAtMs));
+        cluster.task = task;
+        cluster.watchedAtMs = tickedAtMs;
+    }
+
+    void forget(ClusterRef name) {
+        watched.remove(name);
+    }
+
+    Optional<Decision> decision(ClusterRef name) {
+        return Optional.ofNullable(watched.get(name)).flatMap(cluster -> cluster.decision);
+    }
+
+    private void decide(Watched cluster, long nowMs, Runnable wake) {
+        Task task = cluster.task;
+        Policy policy = task.situation().policy();
+        try {
+            Decision decision = cluster.autoscaler.decide(nowMs, sample(task, nowMs), policy);
+            if (cluster.decision.filter(decision::agreesWith).isEmpty()) {
+                cluster.decision = Optional.of(decision);
+                wake.run();
+            }
+        } finally {
+            cluster.dueAtMs = nowMs + policy.sampleEveryMs();
+        }
+    }
+
+    private Sample sample(Task task, long nowMs) {
+        var loads = new ConcurrentHashMap<String, NodeLoad>();
+        try (ExecutorService askers = Executors.newVirtualThreadPerTaskExecutor()) {
+            task.doors()
+                    .forEach((pod, door) -> askers.execute(() -> ask(door).ifPresent(load -> loads.put(pod, load))));
+        }
+        Situation now = task.situation();
+        long missing =
+                now.needed().stream().filter(pod -> !loads.containsKey(pod)).count();
+        return new Sample(nowMs, now.replicas(), now.activity(), loads, (int) missing);
+    }
+
+    private Optional<NodeLoad> ask(Door door) {
+        try {
+            return Optional.of(NodeLoad.of(admin.resizing().stats(door)));
+        } catch (NodeAdminException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static final class Watched {
+        final Autoscaler autoscaler = new Autoscaler();
+        volatile Task task;
+        volatile Optional<Decision> decision = Optional.empty();
+        volatile long watchedAtMs;
+        volatile long dueAtMs;
+
+        Watched(Task task, long nowMs) {
+            this.task = task;
+            this.watchedAtMs = nowMs;
+        }
+
+        /** Until a pass has followed the last decision, a sample would name the former size and undo it. */
+        boolean isDue(long nowMs) {
+            return nowMs >= dueAtMs && task.told().equals(decision);
+        }
+    }
+}

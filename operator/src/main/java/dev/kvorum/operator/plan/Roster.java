@@ -1,0 +1,195 @@
+package dev.kvorum.operator.plan;
+
+import dev.kvorum.operator.desired.Spread;
+import dev.kvorum.operator.desired.Topology;
+import dev.kvorum.operator.desired.Topology.Place;
+import dev.kvorum.operator.desired.Topology.ZoneSize;
+import dev.kvorum.operator.node.BootstrapDocument.Node;
+import dev.kvorum.operator.node.NodeReport;
+import dev.kvorum.operator.node.RingReport;
+import dev.kvorum.operator.node.TransitionReport;
+import dev.kvorum.operator.observe.ClaimSeen;
+import dev.kvorum.operator.observe.NodeAnswer;
+import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.observe.PodSeen;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which pods run. Once there are data, the live ring is the truth: every member keeps its pod until the
+ * authority (the cluster's Raft group) has retired it. The wanted nodes are started beside the members.
+ */
+final class Roster {
+    private static final Topology NONE = new Topology(List.of());
+
+    private final Observed seen;
+    private final Topology wanted;
+    private final Set<String> holders;
+
+    Roster(Observed seen) {
+        this.seen = seen;
+        this.wanted = Spread.of(
+                Math.max(Sizing.wanted(seen), seen.spec().zones().size()),
+                seen.spec().zones());
+        this.holders = seen.ring().stream()
+                .flatMap(ring -> ring.table().stream())
+                .flatMap(row -> row.replicas().stream())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** The nodes that the spec or the autoscaler asks for. */
+    Topology wanted() {
+        return wanted;
+    }
+
+    List<String> wantedPods() {
+        return wanted.pods(seen.cluster());
+    }
+
+    List<Node> members() {
+        return seen.ring().map(RingReport::nodes).orElse(List.of());
+    }
+
+    Optional<Node> member(String pod) {
+        return members().stream().filter(node -> node.name().equals(pod)).findFirst();
+    }
+
+    /** The members among which the shards are divided, or are being divided. */
+    List<Node> owners() {
+        return seen.transitions()
+                .map(report -> members().stream()
+                        .filter(node -> report.owner(node.name()).isPresent())
+                        .toList())
+                .orElseGet(this::members);
+    }
+
+    boolean areOwnersAsWanted() {
+        return Set.copyOf(wantedPods()).equals(owners().stream().map(Node::name).collect(Collectors.toSet()));
+    }
+
+    boolean isMoving() {
+        return seen.transitions().map(TransitionReport::change).isPresent();
+    }
+
+    /** Whether the node holds shards or is to get some. Other nodes are joining or leaving, and nobody misses them. */
+    boolean isNeeded(String pod) {
+        return seen.ring().isEmpty()
+                || member(pod)
+                        .filter(node -> holders.contains(node.id()) || owners().contains(node))
+                        .isPresent();
+    }
+
+    /** Whether the node was drained in order to leave, or is fenced because it has been retired. */
+    boolean isOnItsWayOut(PodSeen pod) {
+        return !isNeeded(pod.name())
+                && (is(pod, NodeReport.State.DRAINING)
+                        || (is(pod, NodeReport.State.FENCED)
+                                && member(pod.name()).isEmpty()));
+    }
+
+    /** Whether an empty node in this pod may join. */
+    boolean welcomes(PodSeen pod) {
+        return isNeeded(pod.name()) || (wanted.has(pod.place()) && refusal().isEmpty());
+    }
+
+    /** A member that can give out invitations. */
+    Optional<PodSeen> inviter() {
+        return seen.leader()
+                .or(() -> seen.pods().stream()
+                        .filter(pod -> isNeeded(pod.name())
+                                && pod.answer() instanceof NodeAnswer.Answered answered
+                                && answered.transitions() != null)
+                        .findFirst());
+    }
+
+    /** Whether some node is of a version that cannot change its ring. */
+    boolean hasOldNodes() {
+        return seen.answers()
+                .anyMatch(answer -> answer.ring() != null
+                        && answer.transitions() == null
+                        && answer.report().state() != NodeReport.State.FENCED);
+    }
+
+    /** Why the wanted nodes cannot hold the ring, with the remedy; empty if they can. */
+    Optional<Finding> refusal() {
+        if (seen.ring().isEmpty() || areOwnersAsWanted()) {
+            return Optional.empty();
+        }
+        int factor = seen.ring().get().factor();
+        long zones =
+                Math.min(factor, owners().stream().map(Node::zone).distinct().count());
+        if (wanted.size() < factor) {
+            return refused(Reason.TOO_FEW_NODES, "the ring keeps " + factor + " copies; raise spec.replicas to that");
+        }
+        if (wanted.zones().size() < zones) {
+            return refused(Reason.TOO_FEW_ZONES, "more copies would share a zone; keep " + zones + " in spec.zones");
+        }
+        return hasOldNodes()
+                ? refused(Reason.RING_CHANGE_UNAVAILABLE, "some nodes are too old to move shards; update spec.image")
+                : Optional.empty();
+    }
+
+    private Optional<Finding> refused(Reason reason, String why) {
+        return Optional.of(new Finding(
+                ConditionType.SCALING_LIMITED, reason, "the nodes do not change to " + wanted + ": " + why));
+    }
+
+    /** The pods that run or are to run in a cluster with data. None comes or goes while no leader confirms the ring. */
+    Topology running() {
+        Topology members = topology(members());
+        if (seen.leader().isPresent()) {
+            // A node that has only just joined serves before the ring that was observed names it.
+            Topology serving = Topology.ofPlaces(
+                    seen.pods().stream().filter(Roster::serves).map(PodSeen::place));
+            return members.and(serving).and(refusal().isEmpty() ? wanted : NONE);
+        }
+        Topology founders =
+                seen.document().map(document -> topology(document.nodes())).orElse(NONE);
+        return either(either(members.and(claimed()), founders).and(live()), wanted);
+    }
+
+    /** The pods that exist, judged without the nodes. */
+    Topology found() {
+        return either(claimed(), either(live(), wanted));
+    }
+
+    static boolean serves(PodSeen pod) {
+        return pod.ready() && is(pod, NodeReport.State.READY);
+    }
+
+    static boolean is(PodSeen pod, NodeReport.State state) {
+        return pod.answer().heard().filter(report -> report.state() == state).isPresent();
+    }
+
+    /** Leaves out nodes that are not named like pods, which a person must have added. */
+    static Topology topology(List<Node> nodes) {
+        return Topology.ofPlaces(nodes.stream()
+                .filter(node -> node.name().matches(".*-" + Pattern.quote(node.zone()) + "-[0-9]{1,4}"))
+                .map(node -> {
+                    String ordinal = node.name().substring(node.name().lastIndexOf('-') + 1);
+                    return new Place(node.zone(), Integer.parseInt(ordinal));
+                }));
+    }
+
+    private Topology claimed() {
+        return Topology.ofPlaces(seen.claims().stream()
+                .filter(claim -> claim.clusterId() != null && !claim.isRetired())
+                .map(ClaimSeen::place));
+    }
+
+    private Topology live() {
+        int prefix = seen.cluster().name().length() + 1;
+        return new Topology(seen.statefulSets()
+                .map(set -> new ZoneSize(
+                        set.getMetadata().getName().substring(prefix),
+                        set.getSpec().getReplicas()))
+                .toList());
+    }
+
+    private static Topology either(Topology first, Topology ifEmpty) {
+        return first.size() == 0 ? ifEmpty : first;
+    }
+}

@@ -1,0 +1,213 @@
+package dev.kvorum.operator.plan;
+
+import dev.kvorum.crds.spec.Rebalance;
+import dev.kvorum.operator.node.BootstrapDocument.Node;
+import dev.kvorum.operator.node.NodeReport;
+import dev.kvorum.operator.node.RingOrder;
+import dev.kvorum.operator.node.TransitionReport;
+import dev.kvorum.operator.observe.Advice;
+import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.observe.PodSeen;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the next step towards the wanted nodes and shards. New nodes join, shards move, emptied nodes leave, shards
+ * split. The step follows from the observation alone, so a restarted operator or a changed spec goes on from there.
+ */
+record Scaling(Observed seen, Roster roster) {
+    private static final int LEAST_TO_SPLIT = 8;
+
+    // The authority accepts fewer rates than the schema of the spec does.
+    private static final BigDecimal SLOWEST = BigDecimal.valueOf(64L << 10);
+    private static final BigDecimal FASTEST = BigDecimal.valueOf(100L << 30);
+
+    /** What to do now, and what the status says meanwhile. */
+    private record Turn(List<Action> actions, Finding finding) {
+        static Turn of(Reason reason, String message, List<Action> actions) {
+            return new Turn(actions, new Finding(ConditionType.PROGRESSING, reason, message));
+        }
+
+        static Turn refused(Finding why) {
+            return new Turn(List.of(), why);
+        }
+    }
+
+    /** Never holds up later steps: the remedy for a change that is stuck may be a restart. */
+    static Step step(Observed seen, Design design) {
+        var scaling = new Scaling(seen, design.roster());
+        var actions = new ArrayList<Action>();
+        if (scaling.mayOrder()) {
+            scaling.throttle().ifPresent(actions::add);
+            scaling.turn().ifPresent(turn -> actions.addAll(turn.actions()));
+        }
+        return Step.proceed("change the ring", actions);
+    }
+
+    /** Empty if the ring is as wanted, and at rest. */
+    List<Finding> findings() {
+        return Stream.concat(turn().stream(), moving().stream())
+                .map(Turn::finding)
+                .distinct()
+                .toList();
+    }
+
+    /** The ring change that can be asked for now. */
+    Optional<RingOrder.Change> dueChange() {
+        if (!mayOrder()
+                || roster.areOwnersAsWanted()
+                || roster.refusal().isPresent()
+                || !awaited().isEmpty()) {
+            return Optional.empty();
+        }
+        List<RingOrder.Share> shares = roster.wantedPods().stream()
+                .map(pod -> roster.member(pod).orElseThrow())
+                .map(node -> new RingOrder.Share(node.id(), node.weight()))
+                .toList();
+        return seen.transitions().map(report -> new RingOrder.Change(shares, report.changeId()));
+    }
+
+    private boolean mayOrder() {
+        return seen.leader().isPresent()
+                && Charge.door(seen).isPresent()
+                && seen.transitions().isPresent();
+    }
+
+    private Optional<Turn> turn() {
+        if (seen.ring().isEmpty()) {
+            return Optional.empty();
+        }
+        return roster.refusal()
+                .map(Turn::refused)
+                .or(this::joining)
+                .or(this::beginning)
+                .or(this::moving)
+                .or(this::leaving)
+                .or(this::splitting);
+    }
+
+    /** A running change is redirected even while a member is down, which may be the reason for it. */
+    private List<String> awaited() {
+        return roster.wantedPods().stream()
+                .filter(pod -> !(roster.isMoving() && roster.isNeeded(pod)))
+                .filter(pod -> roster.member(pod).isEmpty()
+                        || seen.pod(pod).filter(Roster::serves).isEmpty())
+                .toList();
+    }
+
+    private Optional<Turn> joining() {
+        List<String> awaited = awaited();
+        if (roster.areOwnersAsWanted() || awaited.isEmpty()) {
+            return Optional.empty();
+        }
+        // Only a restart undoes a drain or a retirement.
+        List<Action> restarts = seen.pods().stream()
+                .filter(pod -> awaited.contains(pod.name()) && roster.isOnItsWayOut(pod))
+                .<Action>map(pod -> new Action.Remove(
+                        PodRef.of(seen.cluster(), pod), Reason.PODS_REPLACED, "it was leaving and is wanted again"))
+                .toList();
+        String who = awaited.stream().map(pod -> Planner.trouble(seen, pod)).collect(Collectors.joining("; "));
+        return Optional.of(Turn.of(
+                Reason.NODES_JOINING, "shards move when all of " + roster.wanted() + " serve. Now: " + who, restarts));
+    }
+
+    private Optional<Turn> beginning() {
+        if (roster.areOwnersAsWanted()) {
+            return Optional.empty();
+        }
+        Advice.Estimate estimate = seen.advice()
+                .estimate()
+                .orElseGet(() -> new Advice.Estimate.Missing("no leader of the authority answers"));
+        return Optional.of(
+                switch (estimate) {
+                    case Advice.Estimate.Missing(String why) ->
+                        Turn.of(
+                                Reason.SHARDS_MOVING,
+                                "waits for a plan for " + roster.wanted() + ": " + why,
+                                List.of());
+                    case Advice.Estimate.Made made ->
+                        begin(new Proposal(seen, roster, dueChange().orElseThrow(), made));
+                });
+    }
+
+    private Turn begin(Proposal proposal) {
+        return proposal.objection()
+                .map(Turn::refused)
+                .orElseGet(() -> Turn.of(
+                        Reason.SHARDS_MOVING,
+                        proposal.summary(),
+                        List.of(new Action.Order(proposal.change(), proposal.summary()))));
+    }
+
+    private Optional<Turn> moving() {
+        return seen.transitions()
+                .map(TransitionReport::change)
+                .map(change -> Turn.of(
+                        Reason.SHARDS_MOVING,
+                        "ring change " + change.id() + " makes " + change.moves() + " moves to "
+                                + Roster.topology(roster.owners()) + "; status.ring shows what is left",
+                        List.of()));
+    }
+
+    /** A retired node refuses clients. So it is drained first, and retired only when Services no longer route to it. */
+    private Optional<Turn> leaving() {
+        List<String> wanted = roster.wantedPods();
+        List<Node> leavers = roster.members().stream()
+                .filter(node -> !wanted.contains(node.name()))
+                .toList();
+        if (leavers.isEmpty()) {
+            return Optional.empty();
+        }
+        List<PodSeen> pods =
+                leavers.stream().flatMap(node -> seen.pod(node.name()).stream()).toList();
+        var actions = new ArrayList<Action>();
+        pods.stream()
+                .filter(pod -> Roster.is(pod, NodeReport.State.READY))
+                .forEach(pod -> actions.add(new Action.Drain(pod.name(), Objects.requireNonNull(pod.address()))));
+        if (actions.isEmpty() && pods.stream().noneMatch(PodSeen::ready)) {
+            leavers.forEach(node -> actions.add(new Action.Order(new RingOrder.Retire(node.id()), node.name())));
+        }
+        String who = leavers.stream().map(Node::name).collect(Collectors.joining(", "));
+        return Optional.of(Turn.of(Reason.NODES_LEAVING, "nodes without shards are taken out: " + who, actions));
+    }
+
+    private Optional<Turn> splitting() {
+        int shards = seen.ring().orElseThrow().shards();
+        if (shards == seen.spec().shards()) {
+            return Optional.empty();
+        }
+        String change = "shards (" + shards + " → " + seen.spec().shards() + ")";
+        if (shards > seen.spec().shards() || shards < LEAST_TO_SPLIT || roster.hasOldNodes()) {
+            String why = roster.hasOldNodes()
+                    ? "some nodes are too old to split shards; update spec.image"
+                    : "only 8 or more shards can split, and none can merge; make a new cluster for that";
+            return Optional.of(Turn.refused(new Finding(
+                    ConditionType.SCALING_LIMITED, Reason.RING_CHANGE_UNAVAILABLE, change + " stay: " + why)));
+        }
+        var split = new Action.Order(new RingOrder.Split(2 * shards), shards + " shards into " + 2 * shards);
+        return Optional.of(Turn.of(Reason.SHARDS_SPLITTING, change + " are being split", List.of(split)));
+    }
+
+    private Optional<Action> throttle() {
+        Rebalance asked = seen.spec().rebalance();
+        String rate = String.valueOf(asked.bytesPerSecondPerNode().getValue());
+        var wanted = new RingOrder.Throttle(
+                asked.maxConcurrentMovesPerNode(),
+                Quantity.getAmountInBytes(new Quantity(rate))
+                        .max(SLOWEST)
+                        .min(FASTEST)
+                        .longValue());
+        return seen.transitions()
+                .filter(report -> !report.settings().equals(wanted) && !roster.hasOldNodes())
+                .map(report -> new Action.Order(
+                        wanted,
+                        "rebalance: " + wanted.maxConcurrentMovesPerNode() + " moves at once, "
+                                + wanted.bytesPerSecondPerNode() + " bytes a second"));
+    }
+}

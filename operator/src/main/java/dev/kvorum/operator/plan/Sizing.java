@@ -1,0 +1,120 @@
+package dev.kvorum.operator.plan;
+
+import dev.kvorum.crds.spec.Autoscaling;
+import dev.kvorum.crds.spec.KVClusterSpec;
+import dev.kvorum.crds.status.AutoscalerStatus;
+import dev.kvorum.crds.status.KVClusterStatus;
+import dev.kvorum.operator.autoscale.Activity;
+import dev.kvorum.operator.autoscale.Cause;
+import dev.kvorum.operator.autoscale.Decision;
+import dev.kvorum.operator.autoscale.Policy;
+import dev.kvorum.operator.node.BootstrapDocument.Node;
+import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.observe.Situation;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Decides how many nodes are wanted, by the spec or by the autoscaler, and what the autoscaler is told. */
+final class Sizing {
+    private static final Set<Reason> REPAIRS = EnumSet.of(Reason.REBUILDING, Reason.ROLLING);
+
+    private Sizing() {}
+
+    /** In mode Auto the status remembers the size over a restart of the operator. If it is lost, the ring does. */
+    static int wanted(Observed seen) {
+        if (seen.spec().autoscaling().mode() != Autoscaling.Mode.AUTO) {
+            return seen.spec().replicas();
+        }
+        Policy policy = policy(seen.spec());
+        return seen.advice()
+                .autoscaler()
+                .map(Decision::replicas)
+                .or(() -> Optional.ofNullable(seen.status())
+                        .map(KVClusterStatus::autoscaler)
+                        .map(AutoscalerStatus::targetReplicas))
+                .or(() -> seen.transitions().map(report -> report.owners().size()))
+                .or(() -> seen.ring().map(ring -> ring.nodes().size()))
+                .orElseGet(() -> Math.clamp(seen.spec().replicas(), policy.min(), policy.max()));
+    }
+
+    /** A size that is held up counts as not ordered, so that the autoscaler can take it back when the load changes. */
+    static Optional<Situation> situation(Observed seen, List<Finding> findings) {
+        boolean knowsSize =
+                seen.leader().isPresent() || seen.advice().autoscaler().isPresent();
+        var roster = new Roster(seen);
+        if (seen.spec().autoscaling().mode() == Autoscaling.Mode.OFF
+                || roster.owners().isEmpty()
+                || !knowsSize) {
+            return Optional.empty();
+        }
+        boolean isHeldUp = seen.leader().isPresent() && findings.stream().anyMatch(Sizing::holdsUp);
+        boolean resizes = roster.isMoving()
+                || (!isHeldUp
+                        && findings.stream()
+                                .anyMatch(finding -> finding.reason().isOfTheRing()));
+        boolean repairs = findings.stream().map(Finding::reason).anyMatch(REPAIRS::contains);
+        return Optional.of(new Situation(
+                policy(seen.spec()),
+                isHeldUp ? roster.owners().size() : roster.wanted().size(),
+                repairs ? Activity.REPAIRING : resizes ? Activity.RESIZING : Activity.STEADY,
+                roster.members().stream()
+                        .map(Node::name)
+                        .filter(roster::isNeeded)
+                        .toList()));
+    }
+
+    private static boolean holdsUp(Finding finding) {
+        return switch (finding.reason()) {
+            case AWAITING_APPROVAL, TOO_LITTLE_DISK, TOO_FEW_ZONES, UNSCHEDULABLE, PODS_REFUSED, PAUSED_BY_SPEC -> true;
+            default -> false;
+        };
+    }
+
+    static List<Finding> findings(Observed seen) {
+        var findings = new ArrayList<Finding>();
+        if (seen.spec().autoscaling().mode() == Autoscaling.Mode.AUTO) {
+            seen.advice()
+                    .autoscaler()
+                    .map(Decision::reason)
+                    .filter(Cause::needsAttention)
+                    .ifPresent(cause -> findings.add(new Finding(
+                            ConditionType.SCALING_LIMITED,
+                            Reason.AUTOSCALER_LIMITED,
+                            cause.word() + ": " + cause.explanation())));
+            if (seen.spec().replicas() != wanted(seen) && wereReplicasChanged(seen)) {
+                findings.add(new Finding(
+                        ConditionType.SCALING_LIMITED,
+                        Reason.REPLICAS_IGNORED,
+                        "spec.replicas has no effect in mode Auto; change minReplicas and maxReplicas, or the mode"));
+            }
+        }
+        return findings;
+    }
+
+    private static boolean wereReplicasChanged(Observed seen) {
+        return Served.is(seen.status(), ConditionType.SCALING_LIMITED, Reason.REPLICAS_IGNORED)
+                || seen.acceptedSpec()
+                        .flatMap(FollowedSpec::read)
+                        .filter(former ->
+                                former.path("replicas").asInt() != seen.spec().replicas())
+                        .isPresent();
+    }
+
+    private static Policy policy(KVClusterSpec spec) {
+        int zones = spec.zones().size();
+        int factor = spec.replication().factor();
+        IntOrString cpu = spec.resources().requests().cpu();
+        double cores = cpu == null
+                ? 0
+                : new Quantity(String.valueOf(cpu.getValue()))
+                        .getNumericalAmount()
+                        .doubleValue();
+        return new Policy(
+                spec.autoscaling(), zones == factor ? zones : 1, Math.max(zones, factor), spec.shards(), cores);
+    }
+}

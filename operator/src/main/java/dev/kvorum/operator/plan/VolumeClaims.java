@@ -1,0 +1,88 @@
+package dev.kvorum.operator.plan;
+
+import dev.kvorum.crds.spec.Storage;
+import dev.kvorum.operator.desired.ClaimMark;
+import dev.kvorum.operator.node.NodeReport;
+import dev.kvorum.operator.observe.ClaimSeen;
+import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.observe.PodSeen;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Notes on volume claims whose data they hold, and applies {@code whenScaled} to those of nodes that have left. */
+final class VolumeClaims {
+    private VolumeClaims() {}
+
+    static Step mark(Observed seen, Design design) {
+        return Step.proceed(
+                "mark claims",
+                seen.claims().stream()
+                        .flatMap(claim -> mark(seen, claim, isRetired(seen, design, claim)).stream())
+                        .<Action>map(Action.MarkClaim::new)
+                        .toList());
+    }
+
+    private static Optional<PersistentVolumeClaim> mark(Observed seen, ClaimSeen claim, boolean isRetired) {
+        Optional<NodeReport> report =
+                pod(seen, claim).flatMap(pod -> pod.answer().heard()).filter(node -> node.clusterId() != null);
+        String clusterId = report.map(NodeReport::clusterId).orElse(claim.clusterId());
+        String nodeId = report.map(NodeReport::id).orElse(claim.nodeId());
+        String ranAs = report.isPresent() ? ranAs(seen, claim).orElse(claim.ranAs()) : claim.ranAs();
+        boolean owned = claim.owners().contains(seen.cluster().uid());
+        boolean mayBeOwned = switch (seen.spec().storage().whenDeleted()) {
+            case DELETE -> true;
+            case RETAIN -> false;
+        };
+        boolean asWished = Objects.equals(clusterId, claim.clusterId())
+                && Objects.equals(nodeId, claim.nodeId())
+                && Objects.equals(ranAs, claim.ranAs())
+                && isRetired == claim.isRetired()
+                && owned == mayBeOwned;
+        return asWished
+                ? Optional.empty()
+                : Optional.of(new ClaimMark(claim.name(), claim.uid(), clusterId, nodeId, ranAs, isRetired)
+                        .of(seen.cluster(), seen.spec().storage().whenDeleted()));
+    }
+
+    private static Optional<String> ranAs(Observed seen, ClaimSeen claim) {
+        String zone = claim.place().zone();
+        return seen.pod(seen.cluster().pod(zone, claim.place().ordinal()))
+                .flatMap(seen::madeFrom)
+                .map(settled -> settled.mark(zone));
+    }
+
+    /** Deletes the claims of nodes that have left, once their pods are gone. */
+    static Step release(Observed seen, Design design) {
+        boolean deletes = seen.spec().storage().whenScaled() == Storage.Policy.DELETE
+                && seen.leader().isPresent();
+        return Step.proceed(
+                "release claims",
+                seen.claims().stream()
+                        .filter(claim -> deletes
+                                && claim.isRetired()
+                                && !design.running().has(claim.place())
+                                && pod(seen, claim).isEmpty())
+                        .map(claim -> new Action.Remove(reference(seen, claim), Reason.REMOVED, "its node has left"))
+                        .toList());
+    }
+
+    private static boolean isRetired(Observed seen, Design design, ClaimSeen claim) {
+        return seen.leader().isPresent() ? !design.running().has(claim.place()) : claim.isRetired();
+    }
+
+    private static Optional<PodSeen> pod(Observed seen, ClaimSeen claim) {
+        return seen.pod(seen.cluster().pod(claim.place().zone(), claim.place().ordinal()));
+    }
+
+    private static PersistentVolumeClaim reference(Observed seen, ClaimSeen claim) {
+        return new PersistentVolumeClaimBuilder()
+                .withNewMetadata()
+                .withNamespace(seen.cluster().namespace())
+                .withName(claim.name())
+                .withUid(claim.uid())
+                .endMetadata()
+                .build();
+    }
+}

@@ -1,0 +1,157 @@
+package dev.kvorum.operator.fake;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.operator.node.BootstrapDocument;
+import dev.kvorum.operator.node.BootstrapDocument.Node;
+import dev.kvorum.operator.node.PlanReport;
+import dev.kvorum.operator.node.RingOrder;
+import dev.kvorum.operator.node.RingReport;
+import dev.kvorum.operator.node.TransitionReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Fakes the authority's rules for members and ring changes. A change ends at once, unless a test holds it. */
+public final class FakeRing {
+    private final BootstrapDocument founding;
+    private final List<Node> members;
+    private final List<RingOrder> orders = new ArrayList<>();
+    private List<String> holders;
+    private List<String> owners;
+    private RingOrder.Throttle throttle = new RingOrder.Throttle(2, 50 << 20);
+    private @Nullable String running;
+    private boolean isHeld;
+    private long epoch = 1;
+    private int shards;
+
+    FakeRing(BootstrapDocument founding) {
+        this.founding = founding;
+        members = new ArrayList<>(founding.nodes());
+        holders = members.stream().map(Node::id).toList();
+        owners = holders;
+        shards = founding.shards();
+    }
+
+    public void hold() {
+        isHeld = true;
+    }
+
+    public void finish() {
+        isHeld = false;
+        running = null;
+        holders = owners;
+        epoch++;
+    }
+
+    /** The accepted orders, oldest first. */
+    public List<RingOrder> orders() {
+        return List.copyOf(orders);
+    }
+
+    public List<Node> members() {
+        return List.copyOf(members);
+    }
+
+    boolean has(String id) {
+        return members.stream().anyMatch(node -> node.id().equals(id));
+    }
+
+    List<String> voters() {
+        return holders.containsAll(founding.voters()) ? founding.voters() : holders.subList(0, 3);
+    }
+
+    /** Returns the id under which the node is a member: its former one if it has lost its volume. */
+    String join(String id, String pod) {
+        Optional<Node> known =
+                members.stream().filter(node -> node.name().equals(pod)).findFirst();
+        if (known.isEmpty()) {
+            String zone = pod.substring(pod.indexOf('-') + 1, pod.lastIndexOf('-'));
+            members.add(new Node(id, pod, zone, 1, pod, members.getFirst().ports()));
+            epoch++;
+        }
+        return known.map(Node::id).orElse(id);
+    }
+
+    void order(RingOrder order) {
+        switch (order) {
+            case RingOrder.Change change -> change(change);
+            case RingOrder.Retire(String id) -> {
+                assertThat(holders).doesNotContain(id);
+                assertThat(owners).doesNotContain(id);
+                members.removeIf(node -> node.id().equals(id));
+            }
+            case RingOrder.Split(int doubled) -> {
+                assertThat(running).isNull();
+                assertThat(doubled).isEqualTo(2 * shards);
+                shards = doubled;
+            }
+            case RingOrder.Throttle asked -> throttle = asked;
+        }
+        orders.add(order);
+        epoch++;
+    }
+
+    private void change(RingOrder.Change change) {
+        assertThat(change.supersedes()).isEqualTo(running);
+        owners = change.nodes().stream().map(RingOrder.Share::id).toList();
+        assertThat(owners).allMatch(this::has);
+        running = "change-" + epoch;
+        if (!isHeld) {
+            finish();
+        }
+    }
+
+    /** Every node of the target receives 1 GiB. */
+    PlanReport plan(RingOrder.Change change) {
+        return new PlanReport(
+                24,
+                24,
+                3L << 30,
+                20,
+                0,
+                List.of(),
+                members.stream()
+                        .filter(node -> change.nodes().contains(new RingOrder.Share(node.id(), 1)))
+                        .map(node -> new PlanReport.Intake(node.name(), 1 << 30))
+                        .toList());
+    }
+
+    TransitionReport transitions() {
+        return new TransitionReport(
+                epoch,
+                members.stream()
+                        .filter(node -> owners.contains(node.id()))
+                        .map(node -> new TransitionReport.Owner(node.id(), node.name(), node.zone(), 1))
+                        .toList(),
+                throttle,
+                running == null ? null : new TransitionReport.Change(running, 24, 12, 1_000, 10L));
+    }
+
+    long epoch() {
+        return epoch;
+    }
+
+    String hash() {
+        return "%016x".formatted(founding.hashCode() + epoch);
+    }
+
+    RingReport report() {
+        return new RingReport(
+                founding.clusterId(),
+                epoch,
+                hash(),
+                shards,
+                founding.factor(),
+                members,
+                IntStream.range(0, shards)
+                        .mapToObj(shard -> new RingReport.Row(
+                                shard,
+                                IntStream.range(0, founding.factor())
+                                        .mapToObj(replica -> holders.get((shard + replica) % holders.size()))
+                                        .toList()))
+                        .toList());
+    }
+}

@@ -1,0 +1,25 @@
+package dev.kvorum.operator.fake;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** Load figures of a node with a volume of 10 GiB. */
+public final class FakeStats {
+    private FakeStats() {}
+
+    public static JsonNode withFreeBytes(long freeBytes) {
+        return of(0, freeBytes);
+    }
+
+    public static JsonNode serving(double perSecond) {
+        return of(perSecond, 9L << 30);
+    }
+
+    private static JsonNode of(double perSecond, long freeBytes) {
+        ObjectNode stats = JsonNodeFactory.instance.objectNode().put("uptimeMs", 600_000);
+        stats.withObject("/operations/get").put("perSecond10s", perSecond).put("perSecond60s", perSecond);
+        stats.withObject("/disk").put("volumeBytes", 10L << 30).put("freeBytes", freeBytes);
+        return stats;
+    }
+}

@@ -1,0 +1,278 @@
+package dev.kvorum.operator.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.crds.KVCluster;
+import dev.kvorum.operator.desired.ClusterRef;
+import dev.kvorum.operator.fake.FakeRing;
+import dev.kvorum.operator.fake.FakeStats;
+import dev.kvorum.operator.fake.Ground;
+import dev.kvorum.operator.node.RingOrder;
+import dev.kvorum.operator.plan.ConditionType;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatusBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests how the operator adds and removes nodes, and when it refuses to. */
+class ScalingTest {
+    private static final String FOURTH = "demo-zone-a-1";
+
+    private final Ground ground = Ground.ofThree().settle();
+    private final FakeRing ring = ground.nodes.authority().ring();
+
+    @Test
+    void clusterIsNeitherReadyNorStableFromTheFirstPassToTheLastMove() {
+        List<String> pods = podUids();
+        ring.hold();
+        ground.change("replicas: 6");
+        for (int pass = 0; pass < 6; pass++) {
+            ground.runOnce();
+            assertThat(List.of(ConditionType.READY, ConditionType.RING_STABLE, ConditionType.DEGRADED))
+                    .allMatch(type -> ground.condition(type).status().equals("False"));
+        }
+        assertThat(ground.cluster().getStatus().ring())
+                .extracting("movesRemaining", "bytesRemaining", "etaSeconds")
+                .containsExactly(12, 1_000L, 10L);
+
+        ring.finish();
+
+        assertRestsWith(6);
+        assertThat(podUids()).containsAll(pods);
+        assertThat(ring.orders()).hasSize(1);
+    }
+
+    @Test
+    void leaverIsEmptiedThenUnreadyThenRetiredThenRemoved() {
+        change("replicas: 4");
+        ring.hold();
+        change("replicas: 3");
+        assertThat(ground.nodes.isServing(ground.address(FOURTH))).isTrue();
+
+        ring.finish();
+        ground.passOnce();
+        ground.passOnce();
+        assertThat(ground.nodes.isServing(ground.address(FOURTH))).isFalse();
+        assertThat(ring.members()).as("while Kubernetes calls the pod ready").hasSize(4);
+
+        ground.runOnce();
+        assertThat(ring.members()).hasSize(3);
+        assertThat(podUids()).hasSize(4);
+        assertRestsWith(3);
+    }
+
+    @Test
+    void changedMindSupersedesTheRunningChange() {
+        ring.hold();
+        change("replicas: 6");
+        change("replicas: 4");
+        assertThat(ring.orders()).hasSize(2);
+        assertThat(podUids()).hasSize(6);
+
+        ring.finish();
+        assertRestsWith(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void leaverCanBeWantedAgainAfterAnyPass(int passes) {
+        change("replicas: 4");
+        ground.change("replicas: 3");
+        IntStream.range(0, passes).forEach(pass -> ground.runOnce());
+
+        ground.change("replicas: 4");
+        assertRestsWith(4);
+    }
+
+    @Test
+    void operatorThatForgetsEverythingBeforeEachPassArrivesAllTheSame() {
+        for (int size : List.of(5, 3)) {
+            ground.change("replicas: " + size);
+            for (int pass = 0; pass < 6; pass++) {
+                ground.restartOperator();
+                ground.api.edit(KVCluster.class, "demo", cluster -> cluster.setStatus(null));
+                ground.runOnce();
+            }
+            assertThat(ring.members()).hasSize(size);
+        }
+        assertThat(ring.orders()).as("two changes, two retirements").hasSize(4);
+    }
+
+    @Test
+    void nothingIsRemovedWithoutALeader() {
+        change("replicas: 4");
+        ground.nodes.authority().loseLeader();
+
+        change("replicas: 3\nstorage: {whenScaled: Delete}");
+
+        assertThat(podUids()).hasSize(4);
+        assertThat(ground.condition(ConditionType.RING_STABLE).message()).contains("no leader");
+    }
+
+    @Test
+    void shrinkingWaitsForANodeThatStays() {
+        change("replicas: 4");
+        ground.end("demo-zone-b-0");
+        change("replicas: 3");
+        assertThat(ring.orders()).hasSize(1);
+        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("NodeDown");
+
+        ground.start("demo-zone-b-0");
+        assertRestsWith(3);
+    }
+
+    @Test
+    void keptClaimJoinsAsANewNode() {
+        change("replicas: 4");
+        String claim = ground.claimUid(FOURTH);
+        String id = ring.members().getLast().id();
+
+        change("replicas: 3");
+        change("replicas: 4");
+
+        assertRestsWith(4);
+        assertThat(ground.claimUid(FOURTH)).isEqualTo(claim);
+        assertThat(ring.members().getLast().id()).isNotEqualTo(id);
+    }
+
+    @Test
+    void claimIsDeletedOnlyAfterItsNodeHasLeft() {
+        change("replicas: 4\nstorage: {whenScaled: Delete}");
+        ring.hold();
+        change("replicas: 3");
+        assertThat(ground.api.all(PersistentVolumeClaim.class)).hasSize(4);
+
+        ring.finish();
+        assertRestsWith(3);
+        assertThat(ground.api.all(PersistentVolumeClaim.class)).hasSize(3);
+    }
+
+    @Test
+    void joinedNodeThatLostItsVolumeGetsItsPlaceBack() {
+        change("replicas: 4");
+        ground.nodes.empty(ground.claimUid(FOURTH));
+
+        assertRestsWith(4);
+        assertThat(ring.orders()).hasSize(1);
+    }
+
+    @Test
+    void zonesAndWeightsChangeWithoutARestart() {
+        List<String> staying = podUids().subList(0, 2);
+
+        change("replicas: 4\nzones: [{name: zone-a}, {name: zone-b}, {name: d, weight: 2, nodeSelector: {rack: d}}]");
+
+        assertRestsWith(4);
+        assertThat(podUids()).containsAll(staying);
+        assertThat(ground.api.get(Pod.class, "demo-d-1").getSpec().getNodeSelector())
+                .containsOnlyKeys("rack");
+        assertThat(ground.api.has(StatefulSet.class, "demo-zone-c")).isFalse();
+    }
+
+    @Test
+    void tooFewZonesOrNodesAreRefused() {
+        change("zones: [{name: zone-a}, {name: zone-b}]");
+        assertLimited("TooFewZones", "keep 3 in spec.zones");
+        change("replicas: 2\nreplication: {factor: 1}");
+        assertLimited("TooFewNodes", "raise spec.replicas");
+
+        assertThat(podUids()).hasSize(3);
+        assertThat(ring.orders()).isEmpty();
+    }
+
+    @Test
+    void shrinkingWaitsForRoomOnTheVolumes() {
+        change("replicas: 4");
+        ground.nodes.report(() -> FakeStats.withFreeBytes(1L << 30));
+        change("replicas: 3");
+        assertLimited("TooLittleDisk", "needs 1792 MiB free and has 1024 MiB");
+
+        ground.nodes.report(() -> FakeStats.withFreeBytes(2L << 30));
+        assertRestsWith(3);
+    }
+
+    @Test
+    void podWithoutAHostIsReportedAndGoesWithTheWish() {
+        ground.change("replicas: 4");
+        ground.runOnce();
+        ground.stopPods();
+        ground.api.edit(
+                Pod.class,
+                FOURTH,
+                pod -> pod.setStatus(new PodStatusBuilder()
+                        .addNewCondition()
+                        .withType("PodScheduled")
+                        .withStatus("False")
+                        .withMessage("3 Insufficient cpu")
+                        .withLastTransitionTime("2025-01-01T00:00:00Z")
+                        .endCondition()
+                        .build()));
+        ground.passOnce();
+        assertLimited("Unschedulable", "3 Insufficient cpu");
+
+        ground.change("replicas: 3");
+        assertRestsWith(3);
+        assertThat(ring.orders()).isEmpty();
+    }
+
+    @Test
+    void approvalCountsForItsOwnPlanAlone() {
+        change("replicas: 4\nrebalance: {approval: Manual}");
+        assertLimited("AwaitingApproval", "24 moves (lower bound 24), about 3072 MiB in 20 s");
+        assertThat(ring.orders()).isEmpty();
+
+        String plan = ground.condition(ConditionType.SCALING_LIMITED).message().replaceAll(".*=(\\w+)`.*", "$1");
+        ground.api.edit(
+                KVCluster.class,
+                "demo",
+                cluster -> cluster.getMetadata().setAnnotations(Map.of(ClusterRef.APPROVED_PLAN, plan)));
+        assertRestsWith(4);
+
+        change("replicas: 3");
+        assertLimited("AwaitingApproval", "from 4 nodes to 3");
+    }
+
+    @Test
+    void throttleAppliesDuringAChangeButSplitsAndRestartsWait() {
+        ring.hold();
+        change("replicas: 4");
+        List<String> pods = podUids();
+        change("shards: 32\nimage: other:1\nrebalance: {maxConcurrentMovesPerNode: 4, bytesPerSecondPerNode: 1Mi}");
+        assertThat(ring.orders().getLast()).isEqualTo(new RingOrder.Throttle(4, 1 << 20));
+        assertThat(podUids()).isEqualTo(pods);
+
+        ring.finish();
+        assertRestsWith(4);
+        assertThat(ring.orders().getLast()).isEqualTo(new RingOrder.Split(32));
+        assertThat(podUids()).doesNotContainAnyElementsOf(pods);
+    }
+
+    private void change(String fragment) {
+        ground.change(fragment);
+        ground.settle();
+    }
+
+    private List<String> podUids() {
+        return ground.api.all(Pod.class).map(pod -> pod.getMetadata().getUid()).toList();
+    }
+
+    private void assertLimited(String reason, String words) {
+        assertThat(ground.condition(ConditionType.SCALING_LIMITED).reason()).isEqualTo(reason);
+        assertThat(ground.condition(ConditionType.SCALING_LIMITED).message()).contains(words);
+        assertThat(ground.condition(ConditionType.RING_STABLE).status()).isEqualTo("False");
+    }
+
+    private void assertRestsWith(int nodes) {
+        ground.settle();
+        assertThat(ground.condition(ConditionType.READY).reason()).isEqualTo("AllNodesServe");
+        assertThat(ground.condition(ConditionType.RING_STABLE).status()).isEqualTo("True");
+        assertThat(ring.members()).hasSize(nodes);
+        assertThat(podUids()).hasSize(nodes);
+    }
+}
