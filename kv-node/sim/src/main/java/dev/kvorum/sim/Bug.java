@@ -35,7 +35,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
     /** Every bug that the simulator looks for. */
     static List<Bug> planted() {
         List<Bug> planted = new ArrayList<>();
-        for (String directory : List.of("replication", "loop", "consensus", "authority")) {
+        for (String directory : List.of("replication", "loop", "consensus", "authority", "ring")) {
             Patch.namesIn(directory).forEach(name -> planted.add(ofPatch(name)));
         }
         for (ShellFlaw flaw : ShellFlaw.values()) {

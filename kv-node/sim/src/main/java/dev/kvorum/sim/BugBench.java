@@ -27,7 +27,9 @@ final class BugBench {
         Stopwatch watch = new Stopwatch();
         Tally tally = new Tally();
         for (Bug bug : Bug.planted()) {
-            if (options.bug().isEmpty() || options.bug().equals(bug.name())) {
+            if (options.bug().isEmpty()
+                    || options.bug().equals(bug.name())
+                    || bug.name().startsWith(options.bug() + ".")) {
                 planted++;
                 caught += find(bug, tally, watch) ? 1 : 0;
             }

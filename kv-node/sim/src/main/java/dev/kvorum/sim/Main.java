@@ -1,13 +1,16 @@
 package dev.kvorum.sim;
 
+import dev.kvorum.sim.move.MoveSearch;
 import dev.kvorum.sim.search.Bounds;
 import dev.kvorum.sim.search.Search;
+import dev.kvorum.sim.swarm.Scenario;
 import dev.kvorum.sim.world.Trail;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 
 /**
  * Entry point of {@code ./kvorum sim}. The exit code is 0 if nothing failed, 1 if something did, 2 if the arguments are
@@ -35,7 +38,7 @@ public final class Main {
         return switch (options.mode()) {
             case SEEDS, REPLAY -> runSeeds(options, out);
             case BUGS -> new BugBench(options, out).run();
-            case EXHAUSTIVE -> search(out);
+            case EXHAUSTIVE -> options.scenario() == Scenario.RING ? searchMove(out) : search(out);
         };
     }
 
@@ -56,6 +59,14 @@ public final class Main {
         }
         out.println(tally.report(watch.elapsedMs()));
         return tally.failed() == 0 ? 0 : 1;
+    }
+
+    private static int searchMove(PrintStream out) {
+        Stopwatch watch = new Stopwatch();
+        MoveSearch search = MoveSearch.run(1, 1);
+        out.println(Objects.requireNonNullElse(search.violation(), "COMPLETE") + " states=" + search.states()
+                + " steps=" + search.steps() + " seconds=" + watch.elapsedMs() / 1_000);
+        return search.violation() == null ? 0 : 1;
     }
 
     /** Explores every execution of a Raft group of three voters, once for each of the standard limits. */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The parsed command line of the simulator.
  *
  * @param seconds no further seed starts after this time; 0 for no limit
- * @param bug name of the only bug to plant; empty for all of them
+ * @param bug name of the only bug to plant, or of a group such as {@code ring}; empty for all of them
  * @param catches how often each bug has to be found; the median number of seeds is reported
  */
 record Options(Mode mode, Scenario scenario, long firstSeed, long seeds, int seconds, String bug, int catches) {
@@ -21,7 +21,7 @@ record Options(Mode mode, Scenario scenario, long firstSeed, long seeds, int sec
         REPLAY,
         /** Plant each known bug and report how many seeds it takes to find it. */
         BUGS,
-        /** Explore every execution of a Raft group of three voters within limits. */
+        /** Explore every execution of a Raft group of three voters within limits, or of the move of a replica. */
         EXHAUSTIVE
     }
 
@@ -30,7 +30,7 @@ record Options(Mode mode, Scenario scenario, long firstSeed, long seeds, int sec
             "Usage: sim --seeds COUNT [--first-seed N] [--scenario NAME] [--seconds S]",
             "       sim --seed N [--scenario NAME]",
             "       sim --bugs | --bug NAME [--catches N] [--seeds COUNT] [--first-seed N] [--seconds S]",
-            "       sim --exhaustive",
+            "       sim --exhaustive [--scenario ring]",
             "Scenarios (default swarm): "
                     + Arrays.stream(Scenario.values()).map(Scenario::word).collect(Collectors.joining(", ")));
 
@@ -104,7 +104,7 @@ record Options(Mode mode, Scenario scenario, long firstSeed, long seeds, int sec
 
     private static String bug(String word) {
         for (Bug planted : Bug.planted()) {
-            if (planted.name().equals(word)) {
+            if (planted.name().equals(word) || planted.name().startsWith(word + ".")) {
                 return word;
             }
         }

@@ -4,6 +4,7 @@ import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.HandOver;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.check.DotChecker;
 import dev.kvorum.sim.course.Course;
@@ -138,6 +139,10 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
 
     @Override
     public void onRebuilt(Node node, int shard, long epoch) {
+        Row row = chaos.newest().rows().get(shard);
+        if (row.epoch() == epoch) {
+            new MoveChecker(world, checker, clients.keys()).onReported(node, row);
+        }
         chaos.onRebuilt(node, shard, epoch);
     }
 

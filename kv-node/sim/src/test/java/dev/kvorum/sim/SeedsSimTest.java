@@ -112,6 +112,7 @@ class SeedsSimTest {
         for (; seed == first || System.nanoTime() - endNs < 0; seed++) {
             requireSound(seed, Bug.NONE.scenarioOf(seed));
             requireSound(seed, Scenario.ROWS);
+            requireSound(seed, Scenario.RING);
             requireSound(seed, Scenario.CONSENSUS);
             requireSound(seed, Scenario.ADVERSARY);
             requireSound(seed, Scenario.AUTHORITY);

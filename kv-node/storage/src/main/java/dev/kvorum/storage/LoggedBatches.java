@@ -51,8 +51,8 @@ final class LoggedBatches implements LogScan.Visitor {
     }
 
     /**
-     * The first log that holds a batch of another volume. RocksDB replays such a log if it has the size and the sequence
-     * numbers of the right one.
+     * The first log that holds a batch of another volume. RocksDB replays such a log if it has the size and the
+     * sequence numbers of the right one.
      */
     static Optional<Damage> firstForeign(StoreFiles files, String volumeId) throws IOException {
         LoggedBatches batches = new LoggedBatches(volumeId);

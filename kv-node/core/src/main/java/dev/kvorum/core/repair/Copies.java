@@ -165,14 +165,8 @@ final class Copies {
         }
     }
 
-    /**
-     * The replica whose place this node takes; null if the shard is not moving here, or that replica has lost its data.
-     * A copy of it alone leaves every write on as many replicas as before.
-     */
     private @Nullable NodeId predecessor(int shard) {
-        Row row = here.table().row(shard);
-        Move move = row.move();
-        return move != null && row.isArrivingAt(here.self) && row.isComplete(move.source()) ? move.source() : null;
+        return here.table().row(shard).predecessorOf(here.self);
     }
 
     /** A replica that is recovering unsynced writes cannot be the only source, because it may lack some. */

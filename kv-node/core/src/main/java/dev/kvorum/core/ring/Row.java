@@ -96,6 +96,14 @@ public record Row(
                 && move.target().equals(node);
     }
 
+    /**
+     * The replica whose place this node takes; null if the shard is not moving there, or that replica has lost its
+     * data. A copy of it alone leaves every write on as many replicas as before.
+     */
+    public @Nullable NodeId predecessorOf(NodeId node) {
+        return move != null && isArrivingAt(node) && isComplete(move.source()) ? move.source() : null;
+    }
+
     /** Whether this node has left the replica set and has yet to delete its data. */
     public boolean isLeftBy(NodeId node) {
         return move != null && node.equals(move.leaver());

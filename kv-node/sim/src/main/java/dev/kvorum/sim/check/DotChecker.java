@@ -316,6 +316,19 @@ public final class DotChecker {
         }
     }
 
+    /** Checks the objects of some replicas of a new set: at most N−W of them may lack a write that W had held. */
+    public void onMoved(Key key, List<KvObject> objects) {
+        for (Promise promise :
+                unsyncedKeys.contains(key) ? List.<Promise>of() : ledger(key).promises()) {
+            long lacking = objects.stream()
+                    .filter(object ->
+                            !ledger(key).removed.with(object.version()).covers(promise.version()))
+                    .count();
+            boolean isHeld = lacking <= factor - Math.min(promise.holders(), terms.write(key));
+            Violation.unless(isHeld || isVoid(key, promise), "I1: after a move %s replicas lack %s", lacking, promise);
+        }
+    }
+
     /**
      * Checks the final object of a key, on which all replicas agree at the end of a run.
      *

@@ -94,6 +94,11 @@ public final class Chaos {
             Action change = () -> oracle.strike(Fault.NEW_RING, world.nodes().getFirst());
             change.run();
             blows.repeat(dice.of(1_000, 3_000, 10_000), change);
+            for (Fault fault : List.of(Fault.NEW_VOLUME, Fault.SPLIT_SHARDS)) {
+                if (faults.contains(fault)) {
+                    blows.repeat(6_000, () -> strike(fault, dice.pick(world.nodes())));
+                }
+            }
         }
         if (!faults.isEmpty()) {
             blows.repeat(settings.strikeMostMs(), this::strikeSomebody);

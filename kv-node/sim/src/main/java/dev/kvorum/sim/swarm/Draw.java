@@ -72,7 +72,7 @@ public final class Draw {
                 factor,
                 dice.chance(700) ? least : dice.between(least, factor),
                 write,
-                1 << dice.between(1, scenario == Scenario.RING ? 3 : 5),
+                scenario == Scenario.RING ? dice.of(1, 2, 4, 8, 8, 8) : 1 << dice.between(1, 5),
                 lanes(dice),
                 dice.of(1, 2, 4),
                 1 << dice.of(2, 4, 10),

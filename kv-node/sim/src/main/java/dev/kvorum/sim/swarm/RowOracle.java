@@ -19,6 +19,7 @@ import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.Loss;
 import dev.kvorum.core.ring.Move;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Row;
 import dev.kvorum.sim.world.Decided;
 import dev.kvorum.sim.world.Dice;
 import dev.kvorum.sim.world.Node;
@@ -26,6 +27,7 @@ import dev.kvorum.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -77,6 +79,9 @@ final class RowOracle implements Oracle {
     private Answer apply(Command command) {
         CommandId id = new CommandId(dice.any(), dice.any());
         Rules.Applied applied = rules.apply(state, ++index, new Submission(id, index, 0, command));
+        if (mostLagUs > 0) {
+            MoveLaws.check(state, applied.state(), world.nodes());
+        }
         state = applied.state();
         return applied.answer();
     }
@@ -93,7 +98,7 @@ final class RowOracle implements Oracle {
     @Override
     public void strike(Fault fault, Node node) {
         switch (fault) {
-            case NEW_VOLUME -> loseVolume(node);
+            case NEW_VOLUME -> loseVolumeOrWait(node);
             case NEW_BUCKET -> declare();
             case NEW_LEVELS -> alter();
             case NEW_RING -> changeRing();
@@ -112,11 +117,36 @@ final class RowOracle implements Oracle {
         tell();
     }
 
+    /** The authority splits no shards during a change, so the request is repeated until that has ended. */
     private void split() {
         int shards = state.shards().size();
-        if (shards <= 16 && apply(new Command.SplitShards(2 * shards)) instanceof Answer.Done) {
+        if (changesRing() && !finishing) {
+            world.schedule().after(50_000, this::split);
+        } else if (!finishing && shards <= 16 && apply(new Command.SplitShards(2 * shards)) instanceof Answer.Done) {
             new TreeMap<>(excusedUs).forEach((shard, untilUs) -> excusedUs.put(shard + shards, untilUs));
             tell();
+        }
+    }
+
+    /** Stages are short, so half of the losses wait for one, and hit its source or its target. */
+    private void loseVolumeOrWait(Node node) {
+        if (mostLagUs > 0 && dice.chance(500)) {
+            ambush(dice.pick(List.of(Move.Stage.values())));
+        } else {
+            loseVolume(node);
+        }
+    }
+
+    private void ambush(Move.Stage stage) {
+        Optional<Move> move = newest.rows().stream()
+                .map(Row::move)
+                .filter(any -> any != null && any.stage() == stage)
+                .findFirst();
+        if (!finishing && move.isEmpty()) {
+            world.schedule().after(2_000, () -> ambush(stage));
+        } else if (!finishing) {
+            NodeId victim = dice.chance(500) ? move.get().source() : move.get().target();
+            world.nodes().stream().filter(node -> node.id().equals(victim)).forEach(this::loseVolume);
         }
     }
 

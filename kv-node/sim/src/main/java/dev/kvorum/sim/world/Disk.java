@@ -193,9 +193,9 @@ public final class Disk {
         }
     }
 
-    /** Deletes the objects of some slots. That is durable with the next sync, and may fail like a read. */
+    /** Deletes the objects of some slots. That is durable with the next sync, and fails now and then. */
     void drop(ReplicationEffect.Drop drop, Consumer<OfNotes> out) {
-        if (ailments.broken || failsRead()) {
+        if (ailments.broken || dice.chance(20)) {
             node.later(50, () -> out.accept(new NotesFailed(drop.id())));
             return;
         }

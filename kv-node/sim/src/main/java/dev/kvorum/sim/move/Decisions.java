@@ -1,0 +1,156 @@
+package dev.kvorum.sim.move;
+
+import dev.kvorum.core.authority.AuthorityState;
+import dev.kvorum.core.authority.Command;
+import dev.kvorum.core.authority.CommandId;
+import dev.kvorum.core.authority.Proof;
+import dev.kvorum.core.authority.Rules;
+import dev.kvorum.core.authority.ShardEpoch;
+import dev.kvorum.core.authority.ShardState;
+import dev.kvorum.core.authority.Start;
+import dev.kvorum.core.authority.Submission;
+import dev.kvorum.core.authority.VolumeId;
+import dev.kvorum.core.authority.VolumeStart;
+import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Level;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ports;
+import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.core.ring.RingTarget;
+import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.ring.Weights;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The authority (the cluster's Raft group) in a search: its state by the real rules, and all that it has told the
+ * nodes. There is one shard on nodes 0, 1 and 2, whose last replica moves to node 3. Equal decisions are the same
+ * object, so that states of the search compare quickly.
+ */
+final class Decisions {
+
+    static final int FACTOR = 3;
+    static final List<RingNode> NODES = IntStream.rangeClosed(0, FACTOR)
+            .mapToObj(node ->
+                    new RingNode(new NodeId(0, 0, node), "node-" + node, "zone", 1, "host", new Ports(1, 2, 3, 4, 5)))
+            .toList();
+
+    /** What a node knows of the shard. */
+    record View(Row row, boolean isSettled) {}
+
+    private record Identity(List<View> views, ShardState shard, RingTarget target, long volumes) {}
+
+    final List<View> views;
+    private final AuthorityState state;
+    private final Map<Identity, Decisions> known;
+    private final Map<Command, Decisions> successors = new HashMap<>();
+    private @Nullable Decisions trimmed;
+
+    private Decisions(AuthorityState state, List<View> views, Map<Identity, Decisions> known) {
+        this.state = state;
+        this.views = views;
+        this.known = known;
+    }
+
+    static Decisions first() {
+        var document = new Bootstrap(
+                "searched",
+                1,
+                1,
+                FACTOR,
+                Level.QUORUM,
+                Level.QUORUM,
+                Bootstrap.Durability.FSYNC,
+                NODES.subList(0, FACTOR),
+                List.of(id(0)),
+                List.of(BucketSettings.named(Bootstrap.DEFAULT_BUCKET)));
+        Decisions decided = new Decisions(AuthorityState.of(document), List.of(), new HashMap<>());
+        for (int node = 0; node < NODES.size(); node++) {
+            decided = decided.after(new Command.Register(start(node, 1)));
+        }
+        return decided.movingTo(FACTOR);
+    }
+
+    static NodeId id(int node) {
+        return NODES.get(node).id();
+    }
+
+    private static Start start(int node, int volume) {
+        return new Start("searched", 1, NODES.get(node), new VolumeStart(new VolumeId(volume, node), 1, 1, 0), 1);
+    }
+
+    ShardState shard() {
+        return state.shards().getFirst();
+    }
+
+    boolean isDone() {
+        return state.history().running() == null;
+    }
+
+    /** Asks for the last replica to be on this node. */
+    Decisions movingTo(int node) {
+        Weights nodes = Weights.of(List.of(NODES.get(0), NODES.get(1), NODES.get(node)));
+        return after(new Command.ChangeRing(
+                "any", "any", 0, new RingTarget(nodes, List.of(List.of(id(0), id(1), id(node))))));
+    }
+
+    Decisions onNewVolume(int node) {
+        return after(new Command.NewVolume(start(node, 2), new Proof.Counter(volume(node), 2)));
+    }
+
+    Decisions onBarrierPassed(int node, long epoch) {
+        return after(new Command.BarrierPassed(id(node), volume(node), List.of(new ShardEpoch(0, epoch))));
+    }
+
+    Decisions onCopiedOrDeleted(int node, long epoch) {
+        return after(new Command.Rebuilt(id(node), volume(node), List.of(new ShardEpoch(0, epoch))));
+    }
+
+    private VolumeId volume(int node) {
+        return Objects.requireNonNull(
+                        Objects.requireNonNull(state.node(id(node))).registered())
+                .volume();
+    }
+
+    private Decisions after(Command command) {
+        return successors.computeIfAbsent(command, this::apply);
+    }
+
+    private Decisions apply(Command command) {
+        long index = state.epoch();
+        AuthorityState next = Rules.standard()
+                .apply(state, index, new Submission(new CommandId(0, index), index, 0, command))
+                .state();
+        ShardState shard = next.shards().getFirst();
+        View view = new View(shard.row(), shard.isSettled());
+        List<View> told = new ArrayList<>(views);
+        if (!told.contains(view)) {
+            told.add(view);
+        }
+        return of(next, told);
+    }
+
+    /** The same without the oldest view, which no node uses any more. */
+    Decisions trimmed() {
+        if (trimmed == null) {
+            trimmed = of(state, List.copyOf(views.subList(1, views.size())));
+        }
+        return trimmed;
+    }
+
+    private Decisions of(AuthorityState next, List<View> told) {
+        long volumes = next.nodes().values().stream()
+                .filter(node -> node.registered() != null)
+                .mapToLong(node -> 1L + node.former().size())
+                .sum();
+        var identity =
+                new Identity(told, next.shards().getFirst(), next.history().target(), volumes);
+        return known.computeIfAbsent(identity, first -> new Decisions(next, told, known));
+    }
+}

@@ -1,0 +1,244 @@
+package dev.kvorum.sim.move;
+
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Row;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One state of the search: the authority's decisions, four nodes, and one write with R = W = 2. Stages, barriers and
+ * quorums are decided by the product's {@code Rules} and {@link Row}. The nodes are a model: each has adopted some
+ * decision, holds the write or not, and talks only to nodes at the same epoch. Sets of nodes are bit masks.
+ */
+final class Moment {
+
+    private static final int NODES = Decisions.NODES.size();
+    private static final int QUORUM = 2;
+
+    private enum Write {
+        NOT_BEGUN,
+        OPEN,
+        ACKNOWLEDGED
+    }
+
+    private Decisions decisions;
+    private final int[] adopted;
+    /** For each node, the replicas from which it has copied under its present row. */
+    private final int[] copied;
+
+    private int holders;
+    private Write write = Write.NOT_BEGUN;
+    private int home;
+    private int acks;
+    private long begunUnder;
+    private int lossesLeft;
+    private int cancelsLeft;
+
+    Moment(int losses, int cancels) {
+        decisions = Decisions.first();
+        adopted = new int[NODES];
+        copied = new int[NODES];
+        lossesLeft = losses;
+        cancelsLeft = cancels;
+    }
+
+    private Moment(Moment former) {
+        decisions = former.decisions;
+        adopted = former.adopted.clone();
+        copied = former.copied.clone();
+        holders = former.holders;
+        write = former.write;
+        home = former.home;
+        acks = former.acks;
+        begunUnder = former.begunUnder;
+        lossesLeft = former.lossesLeft;
+        cancelsLeft = former.cancelsLeft;
+    }
+
+    private Moment with(Consumer<Moment> change) {
+        Moment next = new Moment(this);
+        change.accept(next);
+        while (Arrays.stream(next.adopted).allMatch(view -> view > 0)) {
+            next.decisions = next.decisions.trimmed();
+            Arrays.setAll(next.adopted, node -> next.adopted[node] - 1);
+        }
+        return next;
+    }
+
+    private Row row(int node) {
+        return decisions.views.get(adopted[node]).row();
+    }
+
+    private boolean votes(int node) {
+        return row(node).voters().contains(Decisions.id(node));
+    }
+
+    private boolean agree(int one, int other) {
+        return row(one).epoch() == row(other).epoch();
+    }
+
+    private static List<NodeId> ids(int nodes) {
+        return IntStream.range(0, NODES)
+                .filter(node -> (nodes & (1 << node)) != 0)
+                .mapToObj(Decisions::id)
+                .toList();
+    }
+
+    /** The states after each step that the cluster can take by itself. */
+    List<Moment> steps() {
+        List<Moment> next = new ArrayList<>();
+        for (int node = 0; node < NODES; node++) {
+            followAuthority(node, next);
+            takeWrite(node, next);
+            copy(node, next);
+        }
+        next.removeIf(this::equals);
+        return next;
+    }
+
+    /** The states after a cancellation or a lost volume. A write that loses its home was promised to nobody. */
+    List<Moment> surprises() {
+        List<Moment> next = new ArrayList<>();
+        if (cancelsLeft > 0) {
+            next.add(with(then -> {
+                then.cancelsLeft--;
+                then.decisions = decisions.movingTo(Decisions.FACTOR - 1);
+            }));
+        }
+        IntStream.range(0, NODES)
+                .filter(node -> lossesLeft > 0 && (write != Write.OPEN || node != home))
+                .forEach(node -> next.add(with(then -> then.loseVolume(node))));
+        return next;
+    }
+
+    private void loseVolume(int node) {
+        lossesLeft--;
+        decisions = decisions.onNewVolume(node);
+        adopted[node] = decisions.views.size() - 1;
+        copied[node] = 0;
+        holders &= ~(1 << node);
+    }
+
+    private void followAuthority(int node, List<Moment> next) {
+        long epoch = row(node).epoch();
+        if (adopted[node] < decisions.views.size() - 1) {
+            next.add(with(then -> then.adoptNext(node)));
+        }
+        if (write == Write.OPEN && home == node && begunUnder < epoch) {
+            return;
+        }
+        if (decisions.shard().awaited().contains(Decisions.id(node))) {
+            next.add(with(then -> then.decisions = decisions.onBarrierPassed(node, epoch)));
+        }
+        if (row(node).isLeftBy(Decisions.id(node))) {
+            next.add(with(then -> then.holders &= ~(1 << node)));
+            if ((holders & (1 << node)) == 0) {
+                next.add(with(then -> then.decisions = decisions.onCopiedOrDeleted(node, epoch)));
+            }
+        }
+    }
+
+    private void adoptNext(int node) {
+        Row former = row(node);
+        adopted[node]++;
+        if (!row(node).equals(former)) {
+            copied[node] = 0;
+            acks = node == home ? acks & (1 << node) : acks;
+        }
+    }
+
+    private void takeWrite(int node, List<Moment> next) {
+        if (write == Write.NOT_BEGUN && votes(node)) {
+            next.add(with(then -> then.become(Write.OPEN, node, row(node).epoch())));
+        }
+        if (write == Write.OPEN && agree(node, home) && row(node).entry().isReplica(Decisions.id(node))) {
+            next.add(with(then -> {
+                then.holders |= 1 << node;
+                then.acks |= 1 << node;
+            }));
+        }
+        if (write == Write.OPEN && node == home && row(node).isEnoughToWrite(ids(acks), QUORUM)) {
+            next.add(with(then -> then.become(Write.ACKNOWLEDGED, 0, 0)));
+        }
+    }
+
+    private void become(Write next, int coordinator, long epoch) {
+        write = next;
+        home = coordinator;
+        begunUnder = epoch;
+        acks = 0;
+    }
+
+    private void copy(int node, List<Moment> next) {
+        Row row = row(node);
+        if (!decisions.views.get(adopted[node]).isSettled() || !row.incomplete().contains(Decisions.id(node))) {
+            return;
+        }
+        NodeId only = row.predecessorOf(Decisions.id(node));
+        if (Integer.bitCount(copied[node]) >= (only == null ? row.toSeeAll(QUORUM) : 1)) {
+            next.add(with(then -> then.decisions = decisions.onCopiedOrDeleted(node, row.epoch())));
+            return;
+        }
+        IntStream.range(0, NODES)
+                .filter(source ->
+                        agree(node, source) && votes(source) && (only == null || only.equals(Decisions.id(source))))
+                .forEach(source -> next.add(with(then -> {
+                    then.copied[node] |= 1 << source;
+                    then.holders |= ((holders >> source) & 1) << node;
+                })));
+    }
+
+    /** Whether every quorum read that could succeed now would show the write, if that was acknowledged. */
+    boolean isSafe() {
+        for (int one = 0; write == Write.ACKNOWLEDGED && one < NODES; one++) {
+            for (int other = 0; other < one; other++) {
+                if ((holders & ((1 << one) | (1 << other))) == 0 && agree(one, other) && votes(one) && votes(other)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    /** Whether the change is done, all replicas are complete, W of them hold the write, and no other node does. */
+    boolean isGoodEnd() {
+        Row row = decisions.shard().row();
+        return decisions.isDone()
+                && row.complete().size() == Decisions.FACTOR
+                && Integer.bitCount(holders) >= QUORUM
+                && row.replicas().containsAll(ids(holders));
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Moment that
+                && decisions == that.decisions
+                && Arrays.equals(adopted, that.adopted)
+                && Arrays.equals(copied, that.copied)
+                && holders == that.holders
+                && write == that.write
+                && home == that.home
+                && acks == that.acks
+                && begunUnder == that.begunUnder
+                && lossesLeft == that.lossesLeft
+                && cancelsLeft == that.cancelsLeft;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(decisions, holders, write, home, acks, begunUnder) * 0x9E3779B1
+                + Arrays.hashCode(adopted)
+                + 1_000_003 * Arrays.hashCode(copied);
+    }
+
+    @Override
+    public String toString() {
+        return "write " + write + " on " + ids(holders) + ", nodes at " + Arrays.toString(adopted) + " of "
+                + decisions.views;
+    }
+}

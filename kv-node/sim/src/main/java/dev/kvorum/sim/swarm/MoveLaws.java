@@ -1,0 +1,41 @@
+package dev.kvorum.sim.swarm;
+
+import dev.kvorum.core.authority.AuthorityState;
+import dev.kvorum.core.ring.Move;
+import dev.kvorum.core.ring.Row;
+import dev.kvorum.sim.check.Violation;
+import dev.kvorum.sim.world.Node;
+import java.util.List;
+
+/** What must hold from one decision of the authority (the cluster's Raft group) to the next while the ring changes. */
+final class MoveLaws {
+
+    private MoveLaws() {}
+
+    static void check(AuthorityState before, AuthorityState after, List<Node> nodes) {
+        for (Row row : after.rows()) {
+            Row former =
+                    before.shards().get(row.shard() % before.shards().size()).row();
+            if (row.shard() >= before.shards().size() && !row.complete().equals(former.complete())) {
+                throw new Violation("ring: " + row + " was split off " + former + " and has other complete replicas");
+            }
+            Move move = row.move();
+            if (move != null && move.stage() == Move.Stage.CLEANING && former.hasTwoSets()) {
+                requireSwitched(row, move, nodes);
+            }
+        }
+    }
+
+    /** The source may leave only when the target has the data, and no replica reads from the source any more. */
+    private static void requireSwitched(Row row, Move move, List<Node> nodes) {
+        if (!row.isComplete(move.target())) {
+            throw new Violation("ring: the source leaves before the target is complete: " + row);
+        }
+        for (Node node : nodes) {
+            if (row.isComplete(node.id())
+                    && node.decided().rows().get(row.shard()).readSet().contains(move.source())) {
+                throw new Violation("ring: the source leaves while " + node + " reads from it: " + row);
+            }
+        }
+    }
+}
