@@ -18,7 +18,10 @@ public final class Retirement {
         return storage.getMeta(MARK) instanceof Read.Found;
     }
 
-    /** Closes the store, and opens an empty one under a new node id. If the node was declared lost before it could hand its objects over, the old store stays as {@code store.former}. */
+    /**
+     * Closes the store, and opens an empty one under a new node id. If the node was declared lost before it could hand
+     * its objects over, the old store stays as {@code store.former}.
+     */
     public static Recovery startOver(StorageConfig config, NodeStorage retired) throws IOException {
         Scan first = retired.scan(0, StoredKey.SLOTS, Optional.empty(), new PageLimits(1, 1));
         retired.close();

@@ -14,6 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.Options;
 import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
@@ -233,6 +235,22 @@ final class RocksStore implements AutoCloseable {
                             List.of(new Range(from, to)),
                             SizeApproximationFlag.INCLUDE_FILES,
                             SizeApproximationFlag.INCLUDE_MEMTABLES)[0];
+        }
+    }
+
+    /** Flushes all families, because a log is deleted only when none of them needs it. */
+    void flush() throws RocksDBException {
+        try (FlushOptions waiting = new FlushOptions()) {
+            database.flush(waiting.setWaitForFlush(true), List.copyOf(families.values()));
+        }
+    }
+
+    void compact(SlotRange slots) throws RocksDBException {
+        try (CompactRangeOptions beside = new CompactRangeOptions()) {
+            beside.setExclusiveManualCompaction(false)
+                    .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
+            database.compactRange(
+                    family(Family.DATA), StoredKey.firstOf(slots.first()), StoredKey.firstOf(slots.end()), beside);
         }
     }
 

@@ -17,6 +17,9 @@ import org.rocksdb.SstFileReader;
  * one replaced. All methods block, and may be called from any thread, also after the storage was closed.
  */
 public final class Upkeep {
+    /** Sizes are estimated by blocks, so an empty range can seem to be as large as a few of them. */
+    private static final int NEGLIGIBLE_BYTES = 32 << 10;
+
     private final OpenStore open;
     private final Gate gate;
 
@@ -150,6 +153,43 @@ public final class Upkeep {
             return open.store().sizeBytes(slots);
         } finally {
             gate.exit();
+        }
+    }
+
+    /**
+     * Gives back the disk space of deleted slots. Without writes, RocksDB would keep their logs and tables for ever.
+     * Only tables that still hold such data are compacted, so a table with many of these ranges is rewritten once.
+     *
+     * @return how many of the ranges needed a compaction
+     */
+    public int reclaim(List<SlotRange> deleted) throws IOException {
+        if (deleted.stream().anyMatch(slots -> sizeBytes(slots) > 0)) {
+            whileOpen(open.store()::flush);
+        }
+        int compacted = 0;
+        for (SlotRange slots : deleted) {
+            if (sizeBytes(slots) > NEGLIGIBLE_BYTES) {
+                whileOpen(() -> open.store().compact(slots));
+                compacted++;
+            }
+        }
+        return compacted;
+    }
+
+    private interface Work {
+        void run() throws RocksDBException;
+    }
+
+    private void whileOpen(Work work) throws IOException {
+        if (gate.enter()) {
+            try {
+                work.run();
+            } catch (RocksDBException failure) {
+                open.damages().metWhileWriting(failure);
+                throw new IOException(failure.getMessage(), failure);
+            } finally {
+                gate.exit();
+            }
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.kvorum.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.storage.commit.Durability;
 import dev.kvorum.storage.files.Identity;
 import dev.kvorum.storage.files.IdentityFile;
@@ -37,6 +38,18 @@ class FormatIT {
         written();
         addFamily("index");
         assertRefused("Unknown column family: index");
+    }
+
+    @Test
+    void theFormatRisesOnlyOnDemandAndOutlivesAnotherNodeId() throws IOException {
+        Path file = volume.dataDir().resolve(StoreFiles.IDENTITY);
+        try (NodeStorage storage = volume.open()) {
+            assertThat(IdentityFile.format(file)).isOne();
+            storage.upkeep().raiseFormat();
+            storage.becomeNode(new NodeId(1, 2, 3));
+        }
+        volume.open().close();
+        assertThat(IdentityFile.format(file)).isEqualTo(2);
     }
 
     private Identity written() {

@@ -87,6 +87,22 @@ class StoredTreeIT {
         }
     }
 
+    @Test
+    void deletedSlotsLoseTheirHashesAlsoOfWritesInTheSameBatch() {
+        int slot = key(0).slot();
+        try (NodeStorage storage = volume.open()) {
+            write(storage, 20);
+            Change late = new Change.PutObject(StoredKey.of(slot, 0, new byte[1]), new byte[1], 4_711);
+            Volume.apply(storage, new Change.Together(List.of(late, new Change.DeleteSlots(slot, slot + 1))));
+            objects.remove(key(0));
+            assertThat(storage.tree().hashes(PARTS)).isEqualTo(expected());
+        }
+        try (NodeStorage storage = volume.open()) {
+            assertThat(storage.count(0, StoredKey.SLOTS)).isEqualTo(new Count.Counted(6));
+            assertThat(storage.tree().hashes(PARTS)).isEqualTo(expected());
+        }
+    }
+
     private void write(NodeStorage storage, int batches) {
         for (int batch = 0; batch < batches; batch++) {
             Key key = key(++sequence % 7);

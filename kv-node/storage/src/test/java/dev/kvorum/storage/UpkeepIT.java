@@ -2,16 +2,24 @@ package dev.kvorum.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.Upkeep.Table;
+import dev.kvorum.storage.commit.Change;
+import dev.kvorum.storage.commit.Durability;
+import dev.kvorum.storage.commit.Family;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UpkeepIT {
     @TempDir
@@ -65,5 +73,61 @@ class UpkeepIT {
             Volume.writeTogether(storage, 1, 5_000);
         }
         return volume;
+    }
+
+    @Test
+    void spaceOfDeletedSlotsComesBackFromTablesAndLogsWithOneCompaction() throws IOException {
+        Volume volume = new Volume(directory);
+        List<SlotRange> gone = SlotRange.ALL.split(32).stream()
+                .filter(slots -> slots.first() % 2_048 != 0)
+                .toList();
+        try (NodeStorage storage = volume.open()) {
+            writeNoise(storage, 0, 3_000);
+        }
+        try (NodeStorage storage = volume.open()) {
+            writeNoise(storage, 3_000, 4_000);
+            gone.forEach(slots -> Volume.apply(storage, new Change.DeleteSlots(slots.first(), slots.end())));
+            Count kept = storage.count(0, StoredKey.SLOTS);
+            assertThat(usedBytes(volume)).isGreaterThan(4_000_000);
+
+            assertThat(storage.upkeep().reclaim(gone)).isOne();
+
+            assertThat(storage.count(0, StoredKey.SLOTS)).isEqualTo(kept);
+            assertThat(storage.upkeep().reclaim(gone)).isZero();
+        }
+        assertThat(usedBytes(volume)).isBetween(900_000L, 1_300_000L);
+        volume.open().close();
+    }
+
+    private static void writeNoise(NodeStorage storage, int from, int end) {
+        for (int number = from; number < end; number++) {
+            byte[] value = new byte[1_000];
+            new SplittableRandom(number).nextBytes(value);
+            Volume.apply(
+                    storage,
+                    new Change.Put(Family.DATA, StoredKey.of(Volume.slot(number), 0, Volume.key(number)), value));
+        }
+    }
+
+    private static long usedBytes(Volume volume) throws IOException {
+        try (Stream<Path> files = Files.list(volume.dataDir().resolve(StoreFiles.ROCKSDB))) {
+            return files.filter(file -> file.toString().matches(".*\\.(sst|log)"))
+                    .mapToLong(file -> file.toFile().length())
+                    .sum();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void retiredVolumeBecomesANewNodeAndKeepsTheOldStoreOnlyIfItHasObjects(int objects) throws IOException {
+        Volume volume = new Volume(directory);
+        NodeStorage retired = volume.open();
+        Volume.write(retired, 1, objects, Durability.OS);
+        Retirement.mark(retired);
+        try (NodeStorage next = Volume.storage(Retirement.startOver(volume.config(), retired))) {
+            assertThat(next.identity().nodeId()).isNotEqualTo(retired.identity().nodeId());
+            assertThat(Retirement.isMarked(next)).isFalse();
+            assertThat(next.upkeep().deleteFormer()).isEqualTo(objects > 0);
+        }
     }
 }

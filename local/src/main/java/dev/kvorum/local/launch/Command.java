@@ -1,5 +1,7 @@
 package dev.kvorum.local.launch;
 
+import java.util.List;
+
 /** A parsed command line of {@code ./kvorum}. */
 sealed interface Command {
 
@@ -47,6 +49,24 @@ sealed interface Command {
      * command.
      */
     record Prepare() implements Command {}
+
+    /**
+     * Show what a ring change would move, without making it.
+     *
+     * @param replicas how many nodes shall hold shards; 0 if {@code nodes} says which
+     * @param nodes each as {@code NAME} or {@code NAME=WEIGHT}; none for the present ones
+     */
+    record Plan(int replicas, List<String> nodes, Output output) implements Command {}
+
+    /** Show, follow or cancel the running ring change, or list the former ones. */
+    record Transitions(Action action, Output output) implements Command {}
+
+    enum Action {
+        SHOW,
+        WATCH,
+        CANCEL,
+        HISTORY
+    }
 
     enum Volumes {
         KEEP,

@@ -2,6 +2,8 @@ package dev.kvorum.local.launch;
 
 import dev.kvorum.local.launch.Command.Output;
 import dev.kvorum.local.launch.Command.Volumes;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Parses the arguments of {@code ./kvorum}. */
@@ -16,7 +18,7 @@ final class CommandLine {
         if (words.isEmpty()) {
             throw new MisuseException("which command? up, down [--purge], status [--output json], logs [NAME],"
                     + " ring [--output json], members [--output json], recover [--yes],"
-                    + " get KEY, put KEY VALUE, del KEY");
+                    + " plan, transitions, get KEY, put KEY VALUE, del KEY");
         }
         List<String> rest = words.subList(1, words.size());
         return switch (words.getFirst()) {
@@ -28,6 +30,8 @@ final class CommandLine {
             case "ring" -> new Command.Ring(output("ring", rest));
             case "members" -> new Command.Members(output("members", rest));
             case "recover" -> recover(rest);
+            case "plan" -> plan(rest);
+            case "transitions" -> transitions(rest);
             case "logs" -> logs(rest);
             case "get" -> new Command.Get(exactly(1, rest, "get KEY").getFirst());
             case "put" -> new Command.Put(exactly(2, rest, "put KEY VALUE").getFirst(), rest.getLast());
@@ -49,6 +53,45 @@ final class CommandLine {
     private static Command recover(List<String> rest) throws MisuseException {
         expect(rest.isEmpty() || rest.equals(List.of("--yes")), "recover [--yes]");
         return new Command.Recover(rest.isEmpty() ? Command.Consent.ASKED : Command.Consent.GIVEN);
+    }
+
+    private static Command plan(List<String> rest) throws MisuseException {
+        List<String> words = withoutOutput(rest);
+        Output output = words.equals(rest) ? Output.TABLE : Output.JSON;
+        String line = String.join(" ", words);
+        if (line.matches("--replicas[ =][1-9][0-9]{0,2}")) {
+            return new Command.Plan(Integer.parseInt(line.substring("--replicas ".length())), List.of(), output);
+        }
+        expect(
+                words.stream().allMatch(word -> word.matches("[^-=][^=]*(=[0-9]{1,4})?")),
+                "plan [--replicas N | NODE[=WEIGHT]…] [--output json]");
+        return new Command.Plan(0, words, output);
+    }
+
+    private static Command transitions(List<String> rest) throws MisuseException {
+        List<String> words = withoutOutput(rest);
+        Output output = words.equals(rest) ? Output.TABLE : Output.JSON;
+        Command.Action action = switch (String.join(" ", words)) {
+            case "" -> Command.Action.SHOW;
+            case "--watch" -> Command.Action.WATCH;
+            case "--cancel" -> Command.Action.CANCEL;
+            case "--history" -> Command.Action.HISTORY;
+            default ->
+                throw new MisuseException(
+                        "usage: ./kvorum transitions [--watch | --cancel | --history] [--output json]");
+        };
+        return new Command.Transitions(action, output);
+    }
+
+    private static List<String> withoutOutput(List<String> rest) {
+        List<String> words = new ArrayList<>(rest);
+        for (List<String> option : AS_JSON) {
+            int at = Collections.indexOfSubList(words, option);
+            if (at >= 0) {
+                words.subList(at, at + option.size()).clear();
+            }
+        }
+        return words;
     }
 
     private static Output output(String name, List<String> rest) throws MisuseException {

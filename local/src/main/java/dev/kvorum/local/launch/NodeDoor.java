@@ -37,7 +37,10 @@ final class NodeDoor {
      */
     int print(String path, Command.Output output, Table table)
             throws FailedException, IOException, InterruptedException {
-        JsonNode document = get(path);
+        return print(get(path), output, table);
+    }
+
+    static int print(JsonNode document, Command.Output output, Table table) {
         switch (output) {
             case TABLE -> System.out.print(table.of(document));
             case JSON -> System.out.println(Json.pretty(document));
@@ -96,15 +99,26 @@ final class NodeDoor {
         String of(JsonNode document);
     }
 
-    private JsonNode get(String path) throws FailedException, IOException, InterruptedException {
+    JsonNode get(String path) throws FailedException, IOException, InterruptedException {
+        return send("GET", path, "");
+    }
+
+    JsonNode send(String method, String path, String body) throws FailedException, IOException, InterruptedException {
         requireUp();
         String last = "no node runs: ./kvorum status says what does";
         for (JsonNode pod : pods()) {
             String name = Json.text(pod, "metadata", "name");
             try {
-                HttpResponse<String> answer = http.send(request(pod, path).build(), BodyHandlers.ofString());
+                HttpResponse<String> answer = http.send(
+                        request(pod, path)
+                                .method(method, BodyPublishers.ofString(body))
+                                .build(),
+                        BodyHandlers.ofString());
                 if (answer.statusCode() == 200) {
                     return Json.parseObject(answer.body());
+                }
+                if (answer.statusCode() == 400 || answer.statusCode() == 409) {
+                    throw new FailedException(Json.text(Json.parseObject(answer.body()), "detail"));
                 }
                 last = name + " answered " + answer.statusCode() + ": " + answer.body();
             } catch (IOException e) {

@@ -121,7 +121,7 @@ final class Tables {
         return id.substring(0, Math.min(SHORT_ID, id.length()));
     }
 
-    private static String named(JsonNode node, String name, Map<String, String> names) {
+    static String named(JsonNode node, String name, Map<String, String> names) {
         String all =
                 texts(node, name).stream().map(id -> names.getOrDefault(id, id)).collect(Collectors.joining(", "));
         return all.isEmpty() ? "-" : all;
@@ -132,7 +132,7 @@ final class Tables {
     }
 
     /** Joins the cells of each line, with spaces so that the columns are aligned. */
-    private static String columns(List<List<String>> lines) {
+    static String columns(List<List<String>> lines) {
         StringBuilder text = new StringBuilder();
         for (List<String> line : lines) {
             StringBuilder row = new StringBuilder();

@@ -52,6 +52,9 @@ public sealed interface ControlMessage {
         }
     }
 
+    /** A part of a scan over the keys of the whole cluster. */
+    record Scan(ScanMessage message) implements ControlMessage {}
+
     default void write(WireWriter out) {
         out.putByte(VERSION);
         switch (this) {
@@ -59,6 +62,7 @@ public sealed interface ControlMessage {
             case TurnedAway(String why) -> out.putByte(2).putText(why);
             case LogPacket(ConsensusPacket packet) -> out.putByte(3).putBytes(ConsensusCodec.encode(packet));
             case Command(AuthorityMessage message) -> out.putByte(4).putBytes(AuthorityCodec.encode(message));
+            case Scan(ScanMessage message) -> message.write(out.putByte(7));
             case Retired(NodeId node) -> node.write(out.putByte(5));
             case Neighbours(List<RingNode> nodes) -> {
                 out.putByte(6).putVar(nodes.size());
@@ -85,6 +89,7 @@ public sealed interface ControlMessage {
             case 4 -> new Command(AuthorityCodec.decode(in.getBytes()));
             case 5 -> new Retired(NodeId.read(in));
             case 6 -> Neighbours.read(in);
+            case 7 -> new Scan(ScanMessage.read(in));
             default -> throw new MalformedException("unknown kind of control message " + kind);
         };
         in.end();

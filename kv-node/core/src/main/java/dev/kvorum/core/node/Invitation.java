@@ -5,7 +5,8 @@ import dev.kvorum.core.ring.RingNode;
 import java.util.List;
 
 /**
- * What an empty node needs to join a running cluster. It holds no ring: the node gets that from the authority (the cluster's Raft group), once it is registered.
+ * What an empty node needs to join a running cluster. It holds no ring: the node gets that from the authority (the
+ * cluster's Raft group), once it is registered.
  *
  * @param document with which the cluster was founded; none of its nodes need exist any more
  * @param generation of the authority at present

@@ -41,4 +41,7 @@ public sealed interface NodeInput {
 
     /** The node was asked to stop: it finishes what it has begun. */
     record Draining() implements NodeInput {}
+
+    /** The node was taken out of its cluster for good. */
+    record Retired() implements NodeInput {}
 }

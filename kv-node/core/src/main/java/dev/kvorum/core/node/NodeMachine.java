@@ -39,6 +39,7 @@ public final class NodeMachine implements Machine<NodeInput, NodeEffect> {
     private long settledEpoch;
     private boolean joined;
     private boolean draining;
+    private boolean retired;
     private boolean rebuilds;
     private @Nullable String suspended;
     private @Nullable String fenced;
@@ -55,6 +56,9 @@ public final class NodeMachine implements Machine<NodeInput, NodeEffect> {
 
     /** What the replication machines may do once the node has joined. */
     public Standing ofReplicas() {
+        if (retired) {
+            return Standing.DRAINING;
+        }
         if (fenced != null || suspended != null) {
             return Standing.FENCED;
         }
@@ -79,6 +83,7 @@ public final class NodeMachine implements Machine<NodeInput, NodeEffect> {
             case Resumed() -> suspended = null;
             case Fenced(String why) -> fenced = fenced == null ? why : fenced;
             case Draining() -> draining = true;
+            case NodeInput.Retired() -> retired = true;
         }
         tell(out);
     }
@@ -111,6 +116,9 @@ public final class NodeMachine implements Machine<NodeInput, NodeEffect> {
     }
 
     private NodeStanding gravest() {
+        if (retired) {
+            return NodeStanding.because(State.RETIRED, "has left the cluster, and can be stopped");
+        }
         String out = fenced != null ? fenced : suspended;
         if (out != null) {
             return NodeStanding.because(State.FENCED, out);

@@ -27,7 +27,9 @@ public record NodeStanding(State state, @Nullable String reason) {
          */
         FENCED,
         /** The node finishes the requests in progress before it stops. */
-        DRAINING;
+        DRAINING,
+        /** The node has left its cluster for good. It finishes the requests in progress, and takes no new clients. */
+        RETIRED;
 
         /** The state as the API shows it, in lower case. */
         public String word() {

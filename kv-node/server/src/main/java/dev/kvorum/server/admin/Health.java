@@ -58,6 +58,7 @@ final class Health {
             case RECOVERING -> "catches up with the other replicas";
             case FENCED -> "is fenced: its data may not be trusted";
             case DRAINING -> "drains";
+            case RETIRED -> "is retired";
             case READY -> "";
         };
     }

@@ -30,7 +30,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/** Takes one request that changes the ring through the authority (the cluster's Raft group). The futures give the JSON of the answer, or fail with {@link Refused}, or with {@link IllegalArgumentException} for a bad target. */
+/**
+ * Takes one request that changes the ring through the authority (the cluster's Raft group). The futures give the JSON
+ * of the answer, or fail with {@link Refused}, or with {@link IllegalArgumentException} for a bad target.
+ */
 record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
     private static final int LOOK_MS = 10;
     private static final int MOST_LOOKS = 300;
@@ -106,7 +109,9 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
         });
     }
 
-    /** Raising the feature level ends the time in which an update can be rolled back, so a bad request must not do it. */
+    /**
+     * Raising the feature level ends the time in which an update can be rolled back, so a bad request must not do it.
+     */
     private Future<AuthorityView> raiseAndDecide(AuthorityView now, Command command) {
         if (now.state().features().contains(Feature.RING_CHANGES)) {
             return decide(command);

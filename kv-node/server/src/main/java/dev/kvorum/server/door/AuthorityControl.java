@@ -39,7 +39,7 @@ public interface AuthorityControl {
         /** The node belongs to the invitation's cluster. */
         record Accepted() implements Joining {}
 
-        /** The node belongs to another cluster. */
+        /** The node belongs to another cluster, or is retired. */
         record Conflict(String detail) implements Joining {}
     }
 

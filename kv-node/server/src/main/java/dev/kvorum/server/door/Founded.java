@@ -7,6 +7,7 @@ import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.Row;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,11 @@ public final class Founded {
     /** The settings of all buckets, in the order of the buckets' numbers. */
     public List<BucketSettings> buckets() {
         return state.buckets();
+    }
+
+    /** The replicas of the shard that holds this slot. */
+    public Row rowOf(int slot) {
+        return state.shards().get(ring.shardOf(slot)).row();
     }
 
     public Ring ring() {

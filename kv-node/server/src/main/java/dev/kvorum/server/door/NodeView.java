@@ -39,6 +39,9 @@ public interface NodeView {
     /** The keys of the slots whose home this node is. Called only when {@link #founded} is not null. */
     HomeKeys homeKeys();
 
+    /** The keys of all nodes. Called only when {@link #founded} is not null. */
+    ClusterKeys clusterKeys();
+
     /** All members including this node, in a stable order. */
     List<MemberRow> members();
 

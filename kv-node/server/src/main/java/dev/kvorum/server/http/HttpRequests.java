@@ -29,9 +29,11 @@ final class HttpRequests {
     private final NodeView node;
     private final KeyRequests data;
     private final PlainApi plain;
+    private final Requests requests;
 
     HttpRequests(Requests requests, NodeView node, RequestMeter meter, DoorSettings config) {
         this.node = node;
+        this.requests = requests;
         this.data = new KeyRequests(requests, meter, config);
         this.plain = new PlainApi(requests, meter, config);
     }
@@ -78,8 +80,25 @@ final class HttpRequests {
             }
             case "/v1/buckets" -> document(request, query, HttpRequests::buckets);
             case "/v1/ring" -> document(request, query, founded -> RingJson.ring(founded.ring()));
-            default -> throw unknown(path);
+            default -> list(request, path, query);
         }
+    }
+
+    private void list(HttpServerRequest request, String path, Query query) {
+        if (!path.matches(BUCKETS + "[^/]*/keys")) {
+            throw unknown(path);
+        }
+        allow(request, "GET");
+        byte[] segment = Percent.segment(path.substring(BUCKETS.length(), path.lastIndexOf('/')), "the bucket");
+        String name = new String(segment, StandardCharsets.UTF_8);
+        Founded.Bucket bucket = founded().bucket(name);
+        if (bucket == null) {
+            throw new Refused(Problem.of(
+                    404,
+                    ErrorCode.BUCKET_UNKNOWN.word(),
+                    "there is no bucket \"" + shortened(name) + "\"; GET /v1/buckets lists them"));
+        }
+        new KeyListing(request, bucket, requests).answer(query, node.clusterKeys());
     }
 
     private void document(HttpServerRequest request, Query query, Function<Founded, byte[]> document) {
@@ -89,7 +108,7 @@ final class HttpRequests {
     }
 
     private static Refused unknown(String path) {
-        if (path.equals("/v1/capacity") || path.matches(BUCKETS + "[^/]*/(batch|keys)")) {
+        if (path.equals("/v1/capacity") || path.matches(BUCKETS + "[^/]*/batch")) {
             return new Refused(Problem.of(404, "path_unknown", shortened(path) + " is not in this release"));
         }
         return new Refused(Problem.of(

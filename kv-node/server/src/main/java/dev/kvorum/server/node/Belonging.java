@@ -11,6 +11,7 @@ import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.AuthorityView;
 import dev.kvorum.server.door.ClusterControl.Founding;
 import dev.kvorum.server.door.ClusterControl.Recovery;
+import dev.kvorum.server.door.ClusterKeys;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.storage.NodeStorage;
 import io.vertx.core.Context;
@@ -121,6 +122,9 @@ final class Belonging implements AuthorityControl {
         if (accepting == null || opened == null) {
             return Future.failedFuture(NOT_OPEN);
         }
+        if (retired().isComplete()) {
+            return Future.succeededFuture(new Joining.Conflict("this node is retired; restart it first"));
+        }
         return Workers.call(vertx, () -> accepting.join(invitation))
                 .compose(answer -> answer instanceof Joining.Accepted
                         ? enrol(opened, Objects.requireNonNull(accepting.kept()))
@@ -159,6 +163,15 @@ final class Belonging implements AuthorityControl {
     public Future<Decision> decide(long session, Command command) {
         EnrolmentShell begun = enrolment;
         return begun == null ? Future.failedFuture(NO_CLUSTER) : begun.shell().decide(session, command);
+    }
+
+    /** Completes when this node learns that it is retired. */
+    Future<Void> retired() {
+        return fate.retired();
+    }
+
+    ClusterKeys clusterKeys() {
+        return Objects.requireNonNull(enrolment, NO_CLUSTER).scan;
     }
 
     List<Reading> readings() {

@@ -7,6 +7,7 @@ import dev.kvorum.core.authority.RefusalCode;
 import dev.kvorum.core.consensus.ConsensusPacket;
 import dev.kvorum.core.node.ControlMessage;
 import dev.kvorum.core.node.Frames;
+import dev.kvorum.core.node.ScanMessage;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.wire.MalformedException;
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,6 +86,8 @@ final class ControlLinks {
         void onRetired(NodeId node);
 
         void onNeighbours(List<RingNode> nodes);
+
+        void onScan(NodeId from, ScanMessage message);
 
         void onPacket(ConsensusPacket packet);
 
@@ -272,24 +276,26 @@ final class ControlLinks {
                 case ControlMessage.Hello(Greeting greeting) -> open(greeting);
                 case ControlMessage.TurnedAway(String why) ->
                     LOG.warn("turned away by {}: {}", socket.remoteAddress(), why);
-                case ControlMessage.LogPacket(ConsensusPacket packet) -> {
-                    if (link != null && link.isTrusted() && packet.from().node().equals(link.peer())) {
-                        listener.onPacket(packet);
-                    }
-                }
+                case ControlMessage.LogPacket(ConsensusPacket packet) ->
+                    ifTrusted(from -> {
+                        if (packet.from().node().equals(from)) {
+                            listener.onPacket(packet);
+                        }
+                    });
+                case ControlMessage.Scan(var scan) -> ifTrusted(from -> listener.onScan(from, scan));
                 case ControlMessage.Command(AuthorityMessage command) -> {
                     if (link != null) {
                         listener.onMessage(link.peer(), command);
                     }
                 }
-                case ControlMessage.Retired(NodeId node) -> ifTrusted(() -> listener.onRetired(node));
-                case ControlMessage.Neighbours(var nodes) -> ifTrusted(() -> listener.onNeighbours(nodes));
+                case ControlMessage.Retired(NodeId node) -> ifTrusted(from -> listener.onRetired(node));
+                case ControlMessage.Neighbours(var nodes) -> ifTrusted(from -> listener.onNeighbours(nodes));
             }
         }
 
-        private void ifTrusted(Runnable task) {
+        private void ifTrusted(Consumer<NodeId> task) {
             if (link != null && link.isTrusted()) {
-                task.run();
+                task.accept(link.peer());
             }
         }
 

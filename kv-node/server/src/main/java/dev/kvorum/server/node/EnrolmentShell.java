@@ -19,11 +19,13 @@ import dev.kvorum.core.node.EnrolmentInput;
 import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.NodeStanding.State;
+import dev.kvorum.core.node.ScanMessage;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -52,7 +54,7 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
             RefusalCode.VOLUME_LOST);
 
     /** The rest of the node, which carries out what the enrolment machine decides. */
-    interface Node {
+    interface Node extends NodeView {
         /** The node may serve: it starts its membership and replication machines with this ring and state. */
         void join(Introduction introduction, Founded founded);
 
@@ -66,6 +68,7 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
         void retire();
     }
 
+    final ClusterScan scan;
     private final Context context;
     private final AuthorityStart start;
     private final Node node;
@@ -91,6 +94,7 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
                 start, verdict -> context.runOnContext(here -> step(new EnrolmentInput.WordOfOthers(verdict))));
         this.links = new ControlLinks(context.owner(), this);
         this.shell = new AuthorityShell(context, parts, links, this);
+        this.scan = new ClusterScan(context, node, links, new ReplicaKeys(context, node, start.store()));
     }
 
     void begin(GroupWrites.Found found) {
@@ -337,5 +341,10 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
         introduction.meet(nodes);
         shell.step(new AuthorityGroupInput.Introduced(
                 new AuthorityInput.Introduced(nodes.stream().map(RingNode::id).toList())));
+    }
+
+    @Override
+    public void onScan(NodeId from, ScanMessage message) {
+        scan.onMessage(from, message);
     }
 }

@@ -3,6 +3,8 @@ package dev.kvorum.server.node;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Retirement;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,6 +24,7 @@ final class Fate {
     private final Supplier<NodeStorage> store;
     private final Runnable halt;
     private final AtomicBoolean decided = new AtomicBoolean();
+    private final Promise<Void> retired = Promise.promise();
 
     private interface Task {
         void run() throws IOException;
@@ -74,7 +77,12 @@ final class Fate {
 
     /** Records that the node is retired, so that the next process starts as a new node. This one goes on. */
     void retire() {
+        retired.tryComplete();
         write(() -> Retirement.mark(store.get()), () -> {});
+    }
+
+    Future<Void> retired() {
+        return retired.future();
     }
 
     /** Records that the node is retired, and ends the process. */

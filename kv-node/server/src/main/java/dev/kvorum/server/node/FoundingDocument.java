@@ -36,6 +36,11 @@ final class FoundingDocument {
     private static final String INVITATION = "invitation";
     private static final int FORM = 1;
 
+    /**
+     * The same content as {@link #FORM}. The first release ignores the format of a volume, but stops at this number.
+     */
+    private static final int LATER_FORM = 2;
+
     private final ReentrantLock lock = new ReentrantLock();
     private final NodeStorage storage;
     private @Nullable Kept kept;
@@ -111,7 +116,9 @@ final class FoundingDocument {
         }
     }
 
-    /** Accepts the invitation unless this node belongs to another cluster. If it belongs to this one, nothing changes. */
+    /**
+     * Accepts the invitation unless this node belongs to another cluster. If it belongs to this one, nothing changes.
+     */
     Joining join(Invitation invitation) throws IOException {
         lock.lock();
         try {
@@ -141,6 +148,15 @@ final class FoundingDocument {
         };
     }
 
+    /** Keeps the first release from starting on this volume. */
+    void raiseForm() throws IOException {
+        byte[] bytes = stored(NAME);
+        if (bytes != null && bytes[0] == FORM) {
+            bytes[0] = LATER_FORM;
+            storage.putMeta(NAME, bytes);
+        }
+    }
+
     private static boolean hasPlace(Bootstrap document, String name, String zone) {
         return document.nodes().stream()
                 .anyMatch(node -> node.name().equals(name) && node.zone().equals(zone));
@@ -166,7 +182,7 @@ final class FoundingDocument {
     private static Kept read(byte[] bytes) {
         WireReader in = new WireReader(bytes);
         int form = in.getByte();
-        if (form != FORM) {
+        if (form != FORM && form != LATER_FORM) {
             throw new MalformedException("a bootstrap document kept in form " + form + ", expected " + FORM);
         }
         boolean founder = in.getByte() == 1;

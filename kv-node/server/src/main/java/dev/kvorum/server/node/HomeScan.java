@@ -1,5 +1,6 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.server.door.NodeView;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Slots;
@@ -44,12 +45,11 @@ final class HomeScan implements HomeKeys {
     private final AtomicInteger waiting = new AtomicInteger();
     private final long seed;
 
-    /**
-     * @param isHome whether this node is the home of a slot; called on the scan's thread
-     */
-    HomeScan(Vertx vertx, NodeStorage storage, IntPredicate isHome) {
+    HomeScan(Vertx vertx, NodeStorage storage, NodeView node) {
         this.storage = storage;
-        this.isHome = isHome;
+        this.isHome =
+                slot -> node.home(Objects.requireNonNull(node.founded()).ring().shardOf(slot))
+                        .equals(storage.identity().nodeId());
         this.worker = vertx.createSharedWorkerExecutor(
                 "kvorum-scans-" + storage.identity().nodeId(), 1);
         this.seed = storage.identity().volumeId().hashCode();

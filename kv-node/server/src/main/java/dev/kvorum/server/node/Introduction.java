@@ -163,7 +163,8 @@ final class Introduction implements PeerLinks.Self {
     }
 
     /**
-     * The address of another node, from the adopted state or else from an invitation or the bootstrap document. Null if it is unknown.
+     * The address of another node, from the adopted state or else from an invitation or the bootstrap document. Null if
+     * it is unknown.
      * Also null if the other node is registered at this node's own address, because this node would connect to itself.
      */
     @Nullable

@@ -8,6 +8,9 @@ import dev.kvorum.core.node.Lanes;
 import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.config.RepairConfig;
+import dev.kvorum.server.door.Founded;
+import dev.kvorum.storage.NodeStorage;
+import io.vertx.core.Future;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,5 +32,20 @@ final class LaneMachines {
             machines.getLast().restore(horizons);
         }
         return machines;
+    }
+
+    /** Starts the machines on their loops, with the first ring. The loops share the bytes of the object cache. */
+    static Future<?> begin(
+            List<Loop> loops, List<Replication> machines, NodeStorage store, long cacheBytes, Founded first) {
+        Lanes lanes = new Lanes(machines.size(), loops.size());
+        List<Future<Void>> begun = new ArrayList<>();
+        for (Loop loop : loops) {
+            begun.add(Contexts.on(loop.context(), () -> {
+                loop.begin(lanes, machines::get, store, cacheBytes / loops.size());
+                loop.adopt(first);
+                return Future.succeededFuture();
+            }));
+        }
+        return Future.join(begun);
     }
 }

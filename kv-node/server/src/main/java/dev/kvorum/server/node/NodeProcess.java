@@ -2,7 +2,6 @@ package dev.kvorum.server.node;
 
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationInput;
-import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.node.AuthorityGroupInput;
 import dev.kvorum.core.node.Lanes;
 import dev.kvorum.core.node.LoopInput;
@@ -15,9 +14,9 @@ import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.ring.Ring;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.ClusterControl;
+import dev.kvorum.server.door.ClusterKeys;
 import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.door.HomeKeys;
 import dev.kvorum.server.door.Identity;
@@ -62,7 +61,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private final Belonging belonging;
     private volatile NodeStanding standing;
     private volatile boolean fenced;
-    private boolean retired;
+
     private volatile @Nullable NodeStorage storage;
     private volatile List<Note> horizons = List.of();
     private volatile @Nullable HomeScan homeScan;
@@ -131,7 +130,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         storage = opened;
         horizons = found.horizons();
         tell(new NodeInput.Opened(found.standing()));
-        homeScan = new HomeScan(vertx, opened, this::isHome);
+        homeScan = new HomeScan(vertx, opened, this);
         new VolumeWatch(vertx, config.repair(), opened, this).begin();
         identity = new Identity(opened.identity().nodeId(), opened.identity().volumeId());
         return belonging
@@ -160,8 +159,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private void perform(NodeEffect effect) {
         switch (effect) {
             case NodeEffect.Shows(NodeStanding now) -> show(now);
-            case NodeEffect.TellLanes(var replicas) ->
-                tellLoops(new ReplicationInput.StandingChanged(retired ? Standing.DRAINING : replicas));
+            case NodeEffect.TellLanes(var replicas) -> tellLoops(new ReplicationInput.StandingChanged(replicas));
             case NodeEffect.KeepMerge() -> keepMerge();
             case NodeEffect.Settled(long epoch) -> belonging.tellAuthority(new AuthorityGroupInput.Settled(epoch));
         }
@@ -169,7 +167,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     private void show(NodeStanding now) {
         standing = now;
-        if (now.state() == State.FENCED && !retired) {
+        if (now.state() == State.FENCED) {
             LOG.error("this node is fenced: {}", now.reason());
         } else {
             LOG.info("this node is {}{}", now.state().word(), now.reason() == null ? "" : ": " + now.reason());
@@ -197,15 +195,8 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         }
         control.begin(introduction.membershipConfig(), introduction.member(), first);
         List<Replication> machines = LaneMachines.of(introduction.id(), lanes, config.repair(), horizons);
-        List<Future<Void>> begun = new ArrayList<>();
-        for (Loop loop : loops) {
-            begun.add(Contexts.on(loop.context(), () -> {
-                loop.begin(lanes, machines::get, store(), config.store().objectCacheBytes() / loops.size());
-                loop.adopt(first);
-                return Future.succeededFuture();
-            }));
-        }
-        Future.join(begun).onSuccess(all -> onAllBegun(introduction));
+        LaneMachines.begin(loops, machines, store(), config.store().objectCacheBytes(), first)
+                .onSuccess(all -> onAllBegun(introduction));
         LOG.info(
                 "node {} belongs to cluster {} at epoch {}",
                 introduction.id(),
@@ -238,7 +229,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     @Override
     public void retire() {
-        retired = true;
+        take(new NodeInput.Retired());
         control.fallSilent();
         onFirstLoop(links::retire);
     }
@@ -294,14 +285,10 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
             return;
         }
         StoreTrouble.of(store).ifPresent(trouble -> {
-            fence(trouble.why());
+            fenced = true;
+            tell(new NodeInput.Fenced(trouble.why()));
             trouble.end(fate);
         });
-    }
-
-    private void fence(String why) {
-        fenced = true;
-        tell(new NodeInput.Fenced(why));
     }
 
     // ---- what administrators ask
@@ -397,9 +384,9 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         return Objects.requireNonNull(homeScan, "no store yet");
     }
 
-    private boolean isHome(int slot) {
-        Ring ring = Objects.requireNonNull(founded).ring();
-        return home(ring.shardOf(slot)).equals(store().identity().nodeId());
+    @Override
+    public ClusterKeys clusterKeys() {
+        return belonging.clusterKeys();
     }
 
     @Override

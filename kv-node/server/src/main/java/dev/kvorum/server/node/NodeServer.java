@@ -46,6 +46,7 @@ public final class NodeServer {
     private final List<HttpDoor> httpDoors = new ArrayList<>();
     private final List<RespDoor> respDoors = new ArrayList<>();
     private @Nullable Future<Void> stopping;
+    private @Nullable Future<Void> dismissing;
 
     /**
      * @param halt ends the process at once; called when nothing in it may be trusted any more
@@ -102,7 +103,8 @@ public final class NodeServer {
                         () -> Listening.named("adminPort", host, config.ports().adminPort(), adminDoor::listen))
                 .compose(visible -> process.listen())
                 .compose(listening -> process.openStore())
-                .compose(opened -> openClientDoors());
+                .compose(opened -> openClientDoors())
+                .onSuccess(open -> process.belonging().retired().onSuccess(retired -> dismissClients()));
     }
 
     private Future<Void> openClientDoors() {
@@ -151,16 +153,23 @@ public final class NodeServer {
      */
     private Future<Void> stopOnce() {
         Future<Void> handedOver = process.drain();
-        httpDoors.forEach(HttpDoor::leave);
-        Promise<Void> told = Promise.promise();
-        vertx.setTimer(LEAVE_MS, later -> told.complete());
-        return told.future()
-                .compose(later -> closeClientDoors())
+        return dismissClients()
                 .eventually(() -> handedOver)
                 .eventually(process::drain)
                 .eventually(process::stop)
                 .eventually(() -> adminDoor.close(CLOSE_MS))
                 .eventually(vertx::close);
+    }
+
+    /** Makes the clients connect again, and so reach other nodes. Further calls return the same future. */
+    private synchronized Future<Void> dismissClients() {
+        if (dismissing == null) {
+            httpDoors.forEach(HttpDoor::leave);
+            Promise<Void> told = Promise.promise();
+            vertx.setTimer(LEAVE_MS, later -> told.complete());
+            dismissing = told.future().compose(later -> closeClientDoors());
+        }
+        return dismissing;
     }
 
     private Future<Void> closeClientDoors() {

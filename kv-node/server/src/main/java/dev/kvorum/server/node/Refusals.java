@@ -15,8 +15,8 @@ final class Refusals {
      */
     static @Nullable Failed of(NodeStanding standing) {
         return switch (standing.state()) {
-            // A draining node still forwards the requests of connected clients to other nodes.
-            case READY, RECOVERING, DRAINING -> null;
+            // A draining or retired node still forwards the requests of connected clients to other nodes.
+            case READY, RECOVERING, DRAINING, RETIRED -> null;
             case FENCED -> Failed.notApplied(ErrorCode.FENCED, "this node is fenced: " + standing.reason());
             case STARTING, EMPTY ->
                 Failed.notApplied(ErrorCode.STARTING, "this node is not ready: " + standing.reason());

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Estimates how many bytes it takes to copy a shard, from the first objects of some shards of this node. The sizes of files would mislead: they are compressed, hold overwritten values, and lack what is still in memory. For any thread. */
+/**
+ * Estimates how many bytes it takes to copy a shard, from the first objects of some shards of this node. The sizes of
+ * files would mislead: they are compressed, hold overwritten values, and lack what is still in memory. For any thread.
+ */
 final class ShardSizes {
     private static final int SAMPLES = 16;
     private static final PageLimits SAMPLE = new PageLimits(1_000, 1 << 20);

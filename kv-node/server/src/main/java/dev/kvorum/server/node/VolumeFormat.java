@@ -8,7 +8,10 @@ import dev.kvorum.storage.NodeStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Raises the format of the volume before a state of the authority (the cluster's Raft group) is stored that may hold ring changes. An older build would take such a state for damaged, and give the volume up. */
+/**
+ * Raises the format of the volume before a state of the authority (the cluster's Raft group) is stored that may hold
+ * ring changes. An older build would take such a state for damaged, and give the volume up.
+ */
 final class VolumeFormat {
     private final NodeStorage store;
     private boolean raised;
@@ -22,6 +25,7 @@ final class VolumeFormat {
         if (!raised && stateAfter(write, applied).features().contains(Feature.RING_CHANGES)) {
             try {
                 store.upkeep().raiseFormat();
+                new FoundingDocument(store).raiseForm();
             } catch (IOException failed) {
                 throw new UncheckedIOException(failed);
             }

@@ -45,6 +45,7 @@ final class VolumeWatch {
 
     void begin() {
         repeat(LOOK_MS, this::look);
+        repeat(LOOK_MS, new DroppedShards(store, others.node())::look);
         if (config.fileCheckIntervalMs() > 0) {
             repeat(LOOK_MS, this::checkNext);
         }

@@ -7,6 +7,8 @@ import dev.kvorum.core.authority.Cause;
 import dev.kvorum.core.authority.Command;
 import dev.kvorum.core.authority.NodeEntry;
 import dev.kvorum.core.authority.NodeState;
+import dev.kvorum.core.authority.Start;
+import dev.kvorum.core.authority.VolumeStart;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.server.door.ClusterControl;
@@ -268,6 +270,50 @@ class AuthorityDoorIT {
                 "bad_request",
                 "operator is \\\" \\\"; use 1 to 253 ASCII characters");
         assertProblem(send("POST", "/admin/v1/operator/sessions", "{}"), 400, "bad_request", "operator is missing");
+    }
+
+    @Test
+    void wrongRingRequestsAreRefusedAndLeaveTheStateAlone() {
+        String three = "{'nodes':[{'name':'node-0'},{'name':'node-1'},%s]}".replace('\'', '"');
+        Map.of(
+                        "{}",
+                        "nodes[2]: give its id",
+                        "{'name':'node-1'}",
+                        "node node-1 is named twice",
+                        "{'name':'new','zone':'z'}",
+                        "node new is unknown",
+                        "{'name':'node-2','weight':0}",
+                        "weight of node")
+                .forEach((node, detail) -> assertProblem(
+                        send("POST", "/admin/v1/ring/changes", three.replace("%s", node.replace('\'', '"'))),
+                        400,
+                        "bad_request",
+                        detail));
+        assertProblem(send("POST", "/admin/v1/ring/split", "{\"shards\":64}"), 400, "bad_request", "shards is 64");
+        assertProblem(send("POST", "/admin/v1/ring/split", "{\"shards\":32}"), 409, "build_too_old", "feature level 5");
+        assertProblem(send("DELETE", "/admin/v1/ring/changes/1", ""), 404, "change_unknown", "there is no");
+        assertProblem(send("POST", "/admin/v1/join", "{}"), 400, "bad_request", "founding is missing");
+        String settings = "{\"maxConcurrentMovesPerNode\":4,\"bytesPerSecondPerNode\":1}";
+        assertProblem(send("PATCH", "/admin/v1/ring/settings", settings), 400, "bad_request", "bytesPerSecond");
+        assertThat(authority.authority().state().settings()).isEmpty();
+    }
+
+    @Test
+    void onlyASplitThatIsCarriedOutRaisesTheFeatureLevel() {
+        for (int node = 0; node < 3; node++) {
+            var start = new VolumeStart(FakeAuthority.volume(node), 4, 0, 0);
+            authority.decideNow(
+                    0,
+                    new Command.Register(Start.ofThisBuild(
+                            "cluster-1", 1, FakeNode.DOCUMENT.nodes().get(node), start)));
+        }
+        send("POST", "/admin/v1/ring/split", "{\"shards\":16}");
+        send("POST", "/admin/v1/ring/split", "{\"shards\":17}");
+        assertThat(authority.authority().state().featureLevel()).isZero();
+
+        assertThat(send("POST", "/admin/v1/ring/split", "{\"shards\":32}").statusCode())
+                .isEqualTo(200);
+        assertThat(authority.authority().state().featureLevel()).isEqualTo(5);
     }
 
     private HttpResponse<String> openSession(String operator) {

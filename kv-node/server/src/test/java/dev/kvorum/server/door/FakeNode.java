@@ -9,6 +9,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -163,5 +164,10 @@ public final class FakeNode implements NodeView {
         return List.of(
                 Reading.of("ring_epoch", "The epoch of the ring in force.", 1),
                 Reading.of("queue_bytes", "Bytes that wait.", "queue", "committer", 4_096));
+    }
+
+    @Override
+    public ClusterKeys clusterKeys() {
+        return wanted -> Future.failedFuture("ScanIT asks real nodes");
     }
 }

@@ -9,8 +9,12 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -25,10 +29,14 @@ class RingChangesIT {
 
     private final LoopbackNodes nodes;
     private final Administrator admin;
+    private final List<Object> scanned = new ArrayList<>();
+    private String cursor = "";
+    private int scans;
     private int rounds;
 
     RingChangesIT(@TempDir Path directory) throws Exception {
-        nodes = new LoopbackNodes(directory);
+        // Six nodes share this JVM, so on a busy machine the usual deadline says nothing.
+        nodes = new LoopbackNodes(directory, Map.of("KVORUM_REQUEST_TIMEOUT_MS", "15000"));
         admin = new Administrator(nodes);
     }
 
@@ -51,6 +59,9 @@ class RingChangesIT {
         workUntilStable();
         retireFounders();
         rejoin();
+        for (int before = scans; scans == before; ) {
+            scanOn(0);
+        }
         assertThat(ask(0, KEYS, key -> List.of("STRLEN", "old-" + key))).containsOnly(":1000");
         assertThat(ask(0, rounds, key -> List.of("EXISTS", "new-" + key))).containsOnly(":1");
         assertThat(admin.column(3, "ring/changes", "changes", "state"))
@@ -111,9 +122,12 @@ class RingChangesIT {
         for (int node = 0; node < 2; node++) {
             assertThat(nodes.server(node).process().store().count(0, Slots.COUNT))
                     .isEqualTo(new Count.Counted(0));
-            admin.retire(3, admin.id(node));
-            nodes.awaitState(node, NodeStanding.State.FENCED);
-            assertThat(nodes.http(node, "PUT", "default/keys/late").body()).contains("node_retired", "not_applied");
+            try (Socket client = new Socket(nodes.host(node), 6379)) {
+                client.setSoTimeout(20_000);
+                admin.retire(3, admin.id(node));
+                assertThat(client.getInputStream().read()).isEqualTo(-1);
+            }
+            nodes.awaitState(node, NodeStanding.State.RETIRED);
         }
         JsonObject absent = admin.get(2, "node");
         nodes.stop(2);
@@ -152,6 +166,20 @@ class RingChangesIT {
         assertThat(ask(at, 1, key -> List.of("SET", "new-" + rounds, "v"))).containsOnly("+OK");
         rounds++;
         assertThat(ask(at, COUNTERS, key -> List.of("INCR", "count-" + key))).containsOnly(":" + rounds);
+        scanOn(at);
+    }
+
+    private void scanOn(int at) {
+        var answer = admin.send(at, "GET", ":8080/v1/buckets/default/keys?prefix=old&limit=70&cursor=" + cursor, "");
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        JsonObject page = new JsonObject(answer.body());
+        page.getJsonArray("keys").forEach(scanned::add);
+        cursor = Objects.requireNonNullElse(page.getString("cursor"), "");
+        if (cursor.isEmpty()) {
+            assertThat(scanned).hasSize(KEYS).doesNotHaveDuplicates();
+            scanned.clear();
+            scans++;
+        }
     }
 
     private List<String> ask(int node, int count, IntFunction<List<String>> command) {

@@ -25,6 +25,23 @@ class ObjectCacheTest {
     }
 
     @Test
+    void forgottenSlotsTakeNewWritesButNoReadThatBeganBefore() {
+        byte[] inside = {0, 5, 1};
+        byte[] behind = {0, 6, 1};
+        cache.put(inside, value(1));
+        cache.put(behind, value(1));
+        int ticket = cache.ticket(inside);
+
+        cache.forgetSlots(5, 6);
+        cache.fill(inside, value(1), ticket);
+
+        assertThat(cache.get(inside)).isNull();
+        assertThat(cache.get(behind)).isEqualTo(value(1));
+        cache.put(inside, value(2));
+        assertThat(cache.get(inside)).isEqualTo(value(2));
+    }
+
+    @Test
     void theNewestValueIsShown() {
         cache.put(key(1), value(1));
         cache.put(key(1), value(2));

@@ -1,0 +1,195 @@
+package dev.kvorum.server.node;
+
+import dev.kvorum.core.authority.Command.Found;
+import dev.kvorum.core.node.ControlMessage;
+import dev.kvorum.core.node.ScanMessage;
+import dev.kvorum.core.node.ScanMessage.Ask;
+import dev.kvorum.core.node.ScanMessage.Listed;
+import dev.kvorum.core.node.ScanMessage.Wanted;
+import dev.kvorum.core.node.ScanPosition;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.Loss;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Row;
+import dev.kvorum.server.door.ClusterKeys;
+import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.NodeView;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists the keys of the whole cluster, shard by shard in the order of the slots. Like a read, it needs R replicas of
+ * each shard, because any single one may have missed a write. No node remembers anything between pages. Runs on the
+ * control context.
+ */
+final class ClusterScan implements ClusterKeys {
+    private static final int PAGES_MOST = 32;
+    private static final int ANSWER_MS = 2_000;
+    private static final int AGAIN_MS = 25;
+    private static final int PATIENCE_MS = 4_000;
+
+    /** A page ends after this time, even if it has few keys or none. */
+    private static final int PAGE_MS = 250;
+
+    private final Context context;
+    private final NodeView node;
+    private final ControlLinks links;
+    private final ReplicaKeys own;
+    private final Map<Long, Round> rounds = new HashMap<>();
+    private long lastId = new SecureRandom().nextLong();
+    private int pages;
+
+    /** One question to the replicas of a shard. */
+    private record Round(Set<NodeId> awaited, int needed, List<Listed> answers, Promise<List<Listed>> enough) {}
+
+    ClusterScan(Context context, NodeView node, ControlLinks links, ReplicaKeys own) {
+        this.context = context;
+        this.node = node;
+        this.links = links;
+        this.own = own;
+    }
+
+    @Override
+    public Future<Listing> page(Wanted wanted) {
+        Page page = new Page(wanted);
+        context.runOnContext(here -> {
+            page.done.future().onComplete(ended -> pages--);
+            if (++pages > PAGES_MOST) {
+                page.end(Failed.notApplied(
+                        ErrorCode.OVERLOADED, PAGES_MOST + " scans run on this node: ask again later"));
+            } else {
+                page.goOn();
+            }
+        });
+        return page.done.future();
+    }
+
+    void onMessage(NodeId from, ScanMessage message) {
+        switch (message) {
+            case Ask ask -> own.answer(ask).onSuccess(answer -> send(from, answer));
+            case Listed listed -> onAnswer(from, listed.id(), List.of(listed));
+            case ScanMessage.Declined(long id) -> onAnswer(from, id, List.of());
+        }
+    }
+
+    private void onAnswer(NodeId from, long id, List<Listed> answer) {
+        Round round = rounds.get(id);
+        if (round == null || !round.awaited.remove(from)) {
+            return;
+        }
+        round.answers.addAll(answer);
+        if (round.answers.size() >= round.needed) {
+            round.enough.tryComplete(round.answers);
+        } else if (round.answers.size() + round.awaited.size() < round.needed) {
+            round.enough.tryFail("declined");
+        }
+    }
+
+    private void send(NodeId to, ScanMessage message) {
+        if (to.equals(own.self())) {
+            onMessage(to, message);
+        } else {
+            links.send(to, new ControlMessage.Scan(message));
+        }
+    }
+
+    private Future<List<Listed>> ask(Founded founded, Row row, Wanted wanted) {
+        int level =
+                founded.buckets().get(wanted.bucket()).read().of(founded.ring().factor());
+        int needed = row.loss() == Loss.ACCEPTED ? Math.min(level, row.voters().size()) : level;
+        Round round = new Round(new HashSet<>(row.voters()), needed, new ArrayList<>(), Promise.promise());
+        long id = ++lastId;
+        long timer = context.owner().setTimer(ANSWER_MS, late -> round.enough.tryFail("silent"));
+        rounds.put(id, round);
+        row.voters().forEach(replica -> send(replica, new Ask(id, row.epoch(), wanted)));
+        return round.enough.future().andThen(ended -> {
+            rounds.remove(id);
+            context.owner().cancelTimer(timer);
+        });
+    }
+
+    private @Nullable Failed refusal(Founded founded, Row row) {
+        if (row.loss() == Loss.POSSIBLE) {
+            return Failed.notApplied(ErrorCode.POSSIBLE_LOSS, "shard " + row.shard() + " may have lost writes");
+        }
+        // An older build would close the connection, which also carries the authority's log.
+        boolean allKnowScans = founded.state().nodes().values().stream()
+                .allMatch(each -> !each.isCurrent() || each.featureLevel() >= Feature.RING_CHANGES.level());
+        return allKnowScans
+                ? Refusals.of(node.standing())
+                : Failed.notApplied(
+                        ErrorCode.STARTING, "a scan needs all nodes to have started with a build that has it");
+    }
+
+    /** The page for one request, which may span several shards. */
+    private final class Page {
+        final Promise<Listing> done = Promise.promise();
+        private final Wanted wanted;
+        private final long begunMs = Clock.nowMs();
+        private final List<Key> keys = new ArrayList<>();
+        private final List<Key> disputed = new ArrayList<>();
+        private ScanPosition reached;
+
+        Page(Wanted wanted) {
+            this.wanted = wanted;
+            this.reached = wanted.after();
+        }
+
+        void goOn() {
+            boolean isLate = reached.compareTo(wanted.after()) > 0 && Clock.nowMs() - begunMs > PAGE_MS;
+            if (reached.isEnd() || keys.size() == wanted.limit() || isLate) {
+                done.complete(new Found(keys, disputed, reached));
+                return;
+            }
+            Founded founded = Objects.requireNonNull(node.founded());
+            Row row = founded.rowOf(reached.slot());
+            Failed refusal = refusal(founded, row);
+            if (refusal != null) {
+                end(refusal);
+            } else if (Clock.nowMs() - begunMs > PATIENCE_MS) {
+                end(Failed.notApplied(
+                        ErrorCode.QUORUM_UNAVAILABLE, "too few replicas of shard " + row.shard() + " answer"));
+            } else {
+                ask(founded, row, wanted.rest(reached, keys.size()))
+                        .onSuccess(this::merge)
+                        .onFailure(tooFew -> context.owner().setTimer(AGAIN_MS, later -> goOn()));
+            }
+        }
+
+        void end(Failed failed) {
+            done.complete(new Unavailable(failed));
+        }
+
+        /** Takes the keys only as far as all these replicas have looked. */
+        private void merge(List<Listed> answers) {
+            reached = Collections.min(answers.stream().map(Listed::reached).toList());
+            TreeMap<Key, Integer> votes = new TreeMap<>(Key.STORE_ORDER);
+            answers.forEach(answer -> answer.keys().forEach(key -> votes.merge(key, 1, Integer::sum)));
+            votes.forEach((key, count) -> {
+                if (ScanPosition.behind(key).compareTo(reached) <= 0) {
+                    keys.add(key);
+                    if (count < answers.size()) {
+                        disputed.add(key);
+                    }
+                    reached = keys.size() == wanted.limit() ? ScanPosition.behind(key) : reached;
+                }
+            });
+            goOn();
+        }
+    }
+}

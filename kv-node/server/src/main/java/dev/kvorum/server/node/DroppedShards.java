@@ -1,0 +1,80 @@
+package dev.kvorum.server.node;
+
+import dev.kvorum.core.authority.ShardState;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.ring.Slots;
+import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.storage.NodeStorage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives back the disk space of shards that have moved away. It goes by the ring alone, so a restart forgets no shard.
+ * Blocks; used by one worker at a time.
+ */
+final class DroppedShards {
+    private static final Logger LOG = LoggerFactory.getLogger(DroppedShards.class);
+    private static final long LOOK_MS = 1_000;
+    private static final long AFTER_FAILURE_MS = 30_000;
+
+    /** While a change runs, shards are gathered for so long, because many of them lie in the same tables. */
+    private static final long GATHER_MS = 60_000;
+
+    private final NodeStorage store;
+    private final NodeView node;
+    private List<ShardState> handled = List.of();
+    private long handledMs = Clock.nowMs();
+
+    DroppedShards(NodeStorage store, NodeView node) {
+        this.store = store;
+        this.node = node;
+    }
+
+    /** Returns the milliseconds until the next call. */
+    long look() {
+        Founded founded = node.founded();
+        if (founded == null
+                || founded.state().history().changes().isEmpty()
+                || founded.state().shards().equals(handled)) {
+            handledMs = Clock.nowMs();
+            return LOOK_MS;
+        }
+        boolean gathers = founded.state().history().running() != null && Clock.nowMs() - handledMs < GATHER_MS;
+        return gathers && !store.full() ? LOOK_MS : reclaim(founded);
+    }
+
+    private long reclaim(Founded founded) {
+        try {
+            store.upkeep().reclaim(foreign(founded));
+        } catch (IOException failed) {
+            LOG.warn("the space of shards that have moved away is not free yet: {}", failed.getMessage());
+            return AFTER_FAILURE_MS;
+        }
+        handled = founded.state().shards();
+        handledMs = Clock.nowMs();
+        return LOOK_MS;
+    }
+
+    /** The slots of other nodes' shards, with neighbours joined. */
+    private List<SlotRange> foreign(Founded founded) {
+        NodeId self = store.identity().nodeId();
+        List<SlotRange> ranges = new ArrayList<>();
+        int width = Slots.COUNT / founded.ring().shards();
+        for (int slot = 0; slot < Slots.COUNT; slot += width) {
+            Row row = founded.rowOf(slot);
+            if (!row.entry().isReplica(self) && !row.isLeftBy(self)) {
+                int first = !ranges.isEmpty() && ranges.getLast().end() == slot
+                        ? ranges.removeLast().first()
+                        : slot;
+                ranges.add(new SlotRange(first, slot + width));
+            }
+        }
+        return ranges;
+    }
+}

@@ -1,0 +1,123 @@
+package dev.kvorum.server.node;
+
+import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.core.node.ScanMessage;
+import dev.kvorum.core.node.ScanMessage.Ask;
+import dev.kvorum.core.node.ScanMessage.Listed;
+import dev.kvorum.core.node.ScanMessage.Wanted;
+import dev.kvorum.core.node.ScanPosition;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.Row;
+import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.PageLimits;
+import dev.kvorum.storage.Scan;
+import dev.kvorum.storage.StoredKey;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Lists this replica's live keys of one shard for a {@link ClusterScan}. Called on the control context; reads on one
+ * worker at a time.
+ */
+final class ReplicaKeys {
+    private static final int WAITING_MOST = 64;
+    private static final int READ_LEAST = 100;
+    private static final int READ_MOST_BYTES = 2 << 20;
+
+    /** Pages share a connection with the authority's log, whose packets must not wait long behind them. */
+    private static final int PAGE_MOST_BYTES = 64 << 10;
+
+    private final Context context;
+    private final NodeView node;
+    private final NodeStorage store;
+    private int waiting;
+
+    ReplicaKeys(Context context, NodeView node, NodeStorage store) {
+        this.context = context;
+        this.node = node;
+        this.store = store;
+    }
+
+    NodeId self() {
+        return store.identity().nodeId();
+    }
+
+    Future<ScanMessage> answer(Ask ask) {
+        ScanMessage declined = new ScanMessage.Declined(ask.id());
+        if (waiting >= WAITING_MOST || !votes(ask)) {
+            return Future.succeededFuture(declined);
+        }
+        Ring ring = Objects.requireNonNull(node.founded()).ring();
+        int end = ring.lastSlot(ring.shardOf(ask.wanted().after().slot())) + 1;
+        waiting++;
+        // A shard gets a new epoch before it is dropped, so the second look notices a drop during the read.
+        return context.executeBlocking(() -> read(ask, end), true)
+                .map(page -> votes(ask) ? Objects.requireNonNull(page) : declined)
+                .otherwise(declined)
+                .onComplete(done -> waiting--);
+    }
+
+    private boolean votes(Ask ask) {
+        Founded founded = node.founded();
+        if (founded == null
+                || node.standing().state() != NodeStanding.State.READY
+                || ask.wanted().after().isEnd()) {
+            return false;
+        }
+        Row row = founded.rowOf(ask.wanted().after().slot());
+        return row.epoch() == ask.epoch() && row.voters().contains(self());
+    }
+
+    private ScanMessage read(Ask ask, int end) throws IOException {
+        Wanted wanted = ask.wanted();
+        Scan.Page page = objects(wanted, end);
+        List<Key> keys = new ArrayList<>();
+        int bytes = 0;
+        for (Scan.Entry entry : page.entries()) {
+            if (entry.bucket() == wanted.bucket() && wanted.matches(entry.key()) && isLive(entry)) {
+                keys.add(new Key(entry.bucket(), entry.key()));
+                bytes += entry.key().length;
+                if (keys.size() >= wanted.limit() || bytes >= PAGE_MOST_BYTES) {
+                    return new Listed(ask.id(), ScanPosition.behind(keys.getLast()), keys);
+                }
+            }
+        }
+        return new Listed(
+                ask.id(),
+                page.cursor() == null
+                        ? ScanPosition.before(end)
+                        : behind(page.entries().getLast(), wanted.bucket()),
+                keys);
+    }
+
+    private Scan.Page objects(Wanted wanted, int end) throws IOException {
+        ScanPosition after = wanted.after();
+        int most = wanted.prefix().length == 0 ? Math.max(READ_LEAST, wanted.limit()) : ScanMessage.MOST_KEYS;
+        byte[] cursor = StoredKey.of(after.slot(), wanted.bucket(), after.key());
+        if (store.scan(after.slot(), end, Optional.of(cursor), new PageLimits(most, READ_MOST_BYTES))
+                instanceof Scan.Page page) {
+            return page;
+        }
+        throw new IOException("the store cannot be read");
+    }
+
+    private static boolean isLive(Scan.Entry entry) throws IOException {
+        return !HomeEntries.object(entry).live(Clock.wallMs()).isEmpty();
+    }
+
+    /** Within a slot the store is ordered by bucket, so the rest of another bucket can be skipped. */
+    private static ScanPosition behind(Scan.Entry last, int bucket) {
+        return last.bucket() == bucket
+                ? new ScanPosition(last.slot(), last.key())
+                : ScanPosition.before(last.slot() + (last.bucket() < bucket ? 0 : 1));
+    }
+}

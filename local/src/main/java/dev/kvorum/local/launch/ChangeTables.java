@@ -1,0 +1,100 @@
+package dev.kvorum.local.launch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.kvorum.local.json.Json;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Turns the nodes' answers about ring changes into text for a terminal. */
+final class ChangeTables {
+    private static final int BAR = 30;
+    private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB", "PB", "EB");
+
+    private ChangeTables() {}
+
+    static String plan(JsonNode plan) {
+        StringBuilder text = new StringBuilder("%s moves (the fewest possible: %s), about %s, at least %s%n"
+                .formatted(plan.path("moves"), plan.path("lowerBound"), bytes(plan, "bytes"), time(plan, "seconds")));
+        text.append("%s shards get another home; %s move while they lack a replica%n"
+                .formatted(plan.path("homeMoves"), plan.path("shardsAtRisk")));
+        Json.items(plan, "warnings").forEach(warning -> text.append("warning: %s%n".formatted(warning.asText())));
+        List<List<String>> lines = new ArrayList<>(List.of(List.of("NODE", "ZONE", "SHARDS", "IN", "OUT", "PEAK")));
+        for (JsonNode node : Json.items(plan, "nodes")) {
+            lines.add(List.of(
+                    Json.text(node, "name"),
+                    Json.text(node, "zone"),
+                    node.path("shardsBefore") + " -> " + node.path("shardsAfter"),
+                    bytes(node, "bytesIn"),
+                    bytes(node, "bytesOut"),
+                    bytes(node, "peakBytes")));
+        }
+        return text + System.lineSeparator() + Tables.columns(lines);
+    }
+
+    static String progress(JsonNode transitions) {
+        JsonNode change = transitions.path("change");
+        if (!change.isObject()) {
+            return "No ring change is running; %d nodes hold the shards.%n"
+                    .formatted(transitions.path("owners").size());
+        }
+        int moves = change.path("moves").asInt();
+        int done = Math.max(0, moves - change.path("movesLeft").asInt());
+        int filled = moves == 0 ? BAR : done * BAR / moves;
+        return "%s [%s] %d of %d moves, about %s and %s left%n"
+                .formatted(
+                        Json.text(change, "id"),
+                        "#".repeat(filled) + "-".repeat(BAR - filled),
+                        done,
+                        moves,
+                        bytes(change, "bytesLeft"),
+                        time(change, "secondsLeft"));
+    }
+
+    static String transitions(JsonNode transitions, JsonNode ring) {
+        Map<String, String> names = new TreeMap<>();
+        Json.items(ring, "nodes").forEach(node -> names.put(Json.text(node, "id"), Json.text(node, "name")));
+        List<List<String>> lines = new ArrayList<>(List.of(List.of("SHARD", "FROM", "TO", "STAGE", "AWAITED")));
+        for (JsonNode move : Json.items(transitions, "moves")) {
+            String from = Json.text(move, "from");
+            String to = Json.text(move, "to");
+            lines.add(List.of(
+                    Json.text(move, "shard"),
+                    names.getOrDefault(from, from),
+                    names.getOrDefault(to, to),
+                    Json.text(move, "stage"),
+                    Tables.named(move, "awaited", names)));
+        }
+        return progress(transitions) + (lines.size() == 1 ? "" : System.lineSeparator() + Tables.columns(lines));
+    }
+
+    static String history(JsonNode history) {
+        List<List<String>> lines = new ArrayList<>(List.of(List.of("ID", "ASKED", "STATE", "NODES", "MOVES")));
+        for (JsonNode change : Json.items(history, "changes")) {
+            lines.add(List.of(
+                    Json.text(change, "id"),
+                    Instant.ofEpochSecond(change.path("askedAtMs").asLong() / 1_000)
+                            .toString(),
+                    Json.text(change, "state"),
+                    Integer.toString(change.path("nodes").size()),
+                    Json.text(change, "moves")));
+        }
+        return lines.size() == 1 ? "The ring has never been changed.%n".formatted() : Tables.columns(lines);
+    }
+
+    private static String bytes(JsonNode document, String field) {
+        long amount = document.path(field).asLong();
+        int unit = 0;
+        for (; amount >= 10_000; unit++) {
+            amount /= 1_000;
+        }
+        return amount + " " + UNITS.get(unit);
+    }
+
+    private static String time(JsonNode document, String field) {
+        long seconds = document.path(field).asLong();
+        return seconds < 120 ? seconds + " s" : Math.ceilDiv(seconds, 60) + " min";
+    }
+}
