@@ -1,6 +1,5 @@
 package dev.kvorum.server.node;
 
-import dev.kvorum.server.door.NodeView;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Slots;
@@ -9,6 +8,7 @@ import dev.kvorum.server.door.HomeKeys;
 import dev.kvorum.server.door.HomeKeys.Answer.Counted;
 import dev.kvorum.server.door.HomeKeys.Answer.Page;
 import dev.kvorum.server.door.HomeKeys.Answer.Refused;
+import dev.kvorum.server.door.NodeView;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Scan;
 import io.vertx.core.Future;

@@ -54,7 +54,11 @@ class FirstReleaseIT {
 
     @BeforeEach
     void unpack() throws IOException {
-        try (InputStream resource = FirstReleaseIT.class.getResourceAsStream("/first-release.zip");
+        unpack("/first-release.zip", directory);
+    }
+
+    static void unpack(String name, Path directory) throws IOException {
+        try (InputStream resource = FirstReleaseIT.class.getResourceAsStream(name);
                 ZipInputStream packed = new ZipInputStream(Objects.requireNonNull(resource))) {
             for (ZipEntry entry = packed.getNextEntry(); entry != null; entry = packed.getNextEntry()) {
                 Path file = directory.resolve(entry.getName());
@@ -121,7 +125,7 @@ class FirstReleaseIT {
     }
 
     /** Every object by its key, each sibling as its kind, its type and the beginning of its value. */
-    private static SortedMap<String, String> objects(NodeStorage storage) {
+    static SortedMap<String, String> objects(NodeStorage storage) {
         Scan scan = storage.scan(0, StoredKey.SLOTS, Optional.empty(), EVERYTHING);
         assertThat(scan).isInstanceOf(Scan.Page.class);
         SortedMap<String, String> objects = new TreeMap<>();

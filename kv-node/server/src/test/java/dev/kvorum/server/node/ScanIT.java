@@ -41,7 +41,6 @@ class ScanIT {
             byte[] former = ((Read.Found) store.getBlocking(gone.slot(), 0, gone.bytes())).value();
             nodes.http(0, "DELETE", "default/keys/gone?w=all");
             nodes.stop(2);
-
             // These changes leave the hash tree alone, so no repair undoes them.
             apply(store, new Change.Put(Family.DATA, stored("gone"), former));
             apply(store, new Change.Delete(Family.DATA, stored("kept")));
