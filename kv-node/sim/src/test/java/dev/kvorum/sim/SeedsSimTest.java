@@ -56,6 +56,8 @@ class SeedsSimTest {
             CRASH, 758, a loop said twice that it had merged and so spoke for another one
             DISK, 1795277405059043, a look-up that crossed a store showed it before it was durable
             SWARM, 18169, two of three disks were lost and the judge wanted the last one to hear of a newer row
+            SCALE, 7, a read with the context of a removed key waited for a replica that had just moved away
+            SCALE, 56, the same
             CONSENSUS, 106, a leader that had appended its own removal did not stand any more after a restart
             CONSENSUS, 220, the same
             CONSENSUS, 609, a learner was never promoted under load since it never had the very last entry

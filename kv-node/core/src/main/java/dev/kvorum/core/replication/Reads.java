@@ -10,6 +10,7 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.Move;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.shard.AfterStore;
@@ -113,9 +114,14 @@ final class Reads {
 
     private boolean covers(ReadOperation read, Gather gather, KvObject object) {
         Version context = read.request.context();
-        return context == null
-                || object.version().covers(context)
-                || (read.isContextOld && gather.hasAnswered(here.self));
+        return context == null || object.version().covers(context) || (read.isContextOld && hasOwnCopy(gather));
+    }
+
+    /** Whether this node's replica has answered. If it has moved away during the read, its new node stands for it. */
+    private boolean hasOwnCopy(Gather gather) {
+        Move move = here.table().row(gather.shard).move();
+        return gather.hasAnswered(here.self)
+                || (move != null && move.source().equals(here.self) && gather.hasAnswered(move.target()));
     }
 
     // ---- read repair

@@ -7,6 +7,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.shard.Claim;
 import dev.kvorum.core.shard.Surroundings;
 
@@ -78,8 +79,20 @@ final class Requests {
         }
     }
 
+    /**
+     * Whether too few replicas of a moving shard have accepted this node as the home so far. If the next stage made
+     * another node the home, they never would, and the write could not be acknowledged.
+     */
+    private boolean awaitsMove(WriteOperation write, Claim tenure) {
+        Row row = here.table().row(write.shard);
+        return row.hasTwoSets()
+                && row.count(node -> node.equals(here.self) || tenure.isBackedBy(node))
+                        < write.levels().write()
+                && quorums.canReach(write);
+    }
+
     private boolean isTooEarly(WriteOperation write, Claim tenure) {
-        return (here.nowMs() < tenure.dependentFromMs || lacksBackers(write, tenure))
+        return (here.nowMs() < tenure.dependentFromMs || lacksBackers(write, tenure) || awaitsMove(write, tenure))
                 && !Mutations.isUnconditional(write.operation);
     }
 

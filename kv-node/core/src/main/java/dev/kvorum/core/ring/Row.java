@@ -146,6 +146,15 @@ public record Row(
         return 2 * count(chosen) > factor();
     }
 
+    /**
+     * Whether the chosen replicas are a majority of those that are read, which keeps other homes out. A home that
+     * stopped at the start of a move, because the target has not accepted it yet, could not finish its writes in
+     * progress.
+     */
+    public boolean isEnoughToStayHome(Predicate<NodeId> chosen) {
+        return 2 * readSet().stream().filter(chosen).count() > factor();
+    }
+
     /** Whether any two writes of this level have a replica in common. */
     public boolean isExclusive(int write) {
         return 2 * write > factor();

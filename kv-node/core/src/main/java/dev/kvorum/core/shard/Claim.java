@@ -1,6 +1,7 @@
 package dev.kvorum.core.shard;
 
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Row;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -48,6 +49,7 @@ public final class Claim {
     /** A replica that considers another node the home, and can pass writes on to it. */
     public record Guide(NodeId node, NodeId home) {}
 
+    private long stageEpoch;
     private final TreeSet<NodeId> backers = new TreeSet<>();
     private final TreeMap<NodeId, Long> askedMs = new TreeMap<>();
 
@@ -101,10 +103,17 @@ public final class Claim {
         return true;
     }
 
-    /** Forgets nodes that have left the replica set. If they return, they do not know whom they backed. */
-    void keepOnly(List<NodeId> replicas) {
-        backers.retainAll(replicas);
-        askedMs.keySet().retainAll(replicas);
+    /**
+     * Forgets nodes that have left the replica set: if they return, they do not know whom they backed. At a new stage
+     * of a move the others are asked again at once, because they do not answer requests of an earlier epoch.
+     */
+    void follow(Row row) {
+        backers.retainAll(row.replicas());
+        askedMs.keySet().retainAll(row.replicas());
+        if (row.move() != null && row.epoch() > stageEpoch) {
+            stageEpoch = row.epoch();
+            askedMs.replaceAll((replica, former) -> Long.MIN_VALUE / 2);
+        }
     }
 
     /** The replicas that were asked to accept this node as the home. */

@@ -161,9 +161,15 @@ public final class Claims {
     }
 
     private boolean isMajority(Claim claim) {
-        return here.table()
-                .row(claim.shard)
-                .isEnoughToTakeOver(node -> node.equals(here.self) || (claim.isBackedBy(node) && links.serves(node)));
+        return here.table().row(claim.shard).isEnoughToTakeOver(node -> backs(claim, node));
+    }
+
+    private boolean keepsMajority(Claim claim) {
+        return here.table().row(claim.shard).isEnoughToStayHome(node -> backs(claim, node));
+    }
+
+    private boolean backs(Claim claim, NodeId node) {
+        return node.equals(here.self) || (claim.isBackedBy(node) && links.serves(node));
     }
 
     private boolean reachesMajority(Claim claim) {
@@ -248,7 +254,7 @@ public final class Claims {
         for (int shard = lane.number(); shard < here.ring().shards(); shard += lane.lanes()) {
             Claim claim = here.homes.claim(shard);
             if (claim != null) {
-                claim.keepOnly(here.entry(shard).replicas());
+                claim.follow(here.table().row(shard));
                 reopen(claim);
                 stopWithoutMajority(claim);
             }
@@ -263,7 +269,7 @@ public final class Claims {
     }
 
     private void stopWithoutMajority(Claim claim) {
-        boolean goesOn = claim.isAlone ? !reachesMajority(claim) : isMajority(claim);
+        boolean goesOn = claim.isAlone ? !reachesMajority(claim) : keepsMajority(claim);
         if (claim.state == Claim.State.HOME && !goesOn) {
             here.homes.endTenure(claim.shard);
         }

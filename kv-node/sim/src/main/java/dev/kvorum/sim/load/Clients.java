@@ -130,15 +130,19 @@ public final class Clients {
             if (judge(reply) || stopped) {
                 then.run();
             } else if (retry == Retry.ALLOWED) {
-                again();
+                again(reply);
             } else {
-                onFailedTwice(reply);
+                onFailedForGood(reply);
                 then.run();
             }
         }
 
-        private void again() {
+        private void again(@Nullable ClientReply reply) {
             switch (settings.again()) {
+                case NEVER -> {
+                    onFailedForGood(reply);
+                    then.run();
+                }
                 case AT_ONCE -> sendAnew(dice.pick(world.nodes()));
                 case PATIENTLY -> world.schedule().after(BACK_OFF_US, () -> sendAnew(another()));
             }
@@ -161,10 +165,9 @@ public final class Clients {
             return others.isEmpty() ? dice.pick(world.nodes()) : dice.pick(others);
         }
 
-        private void onFailedTwice(@Nullable ClientReply reply) {
+        private void onFailedForGood(@Nullable ClientReply reply) {
             if (!forgiving && attempt.startedUs() >= SETTLED_US) {
-                throw new Violation("availability: " + attempt
-                        + " failed on two nodes that answered, half a second apart, at last with " + reply);
+                throw new Violation("availability: " + attempt + " failed at each attempt, at last with " + reply);
             }
         }
 

@@ -34,6 +34,8 @@ public record LoadSettings(
         /** The client sends the request again at once, through any node. The retry may fail, too. */
         AT_ONCE,
         /** The client waits half a second and uses another node that answers. The retry must succeed. */
-        PATIENTLY
+        PATIENTLY,
+        /** The first attempt must succeed. */
+        NEVER
     }
 }

@@ -90,6 +90,10 @@ public final class Chaos {
     }
 
     public void begin() {
+        if (settings.load().again() == LoadSettings.Again.NEVER) {
+            // Not from the start: a delayed handshake can leave a link half open, and that would be a fault.
+            blows.after(2_000, world.network()::becomeBusy);
+        }
         if (faults.contains(Fault.NEW_RING)) {
             Action change = () -> oracle.strike(Fault.NEW_RING, world.nodes().getFirst());
             change.run();

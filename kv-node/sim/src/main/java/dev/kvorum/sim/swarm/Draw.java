@@ -52,10 +52,14 @@ public final class Draw {
                 disk(dice),
                 new WorldSettings.Clocks(dice.of(0, 100, 3_000), dice.of(0, 200)),
                 flaws);
+        return new RunSettings(
+                world, patientLoad(scenario, dice), scenario.faults(), 1_000, dice.between(8_000, 20_000));
+    }
+
+    private static LoadSettings patientLoad(Scenario scenario, Dice dice) {
         int clients = dice.between(2, 8);
-        var load = new LoadSettings(
-                clients, dice.of(4, 12, 24), 0, 2_000 * clients / 60, 2_000, 0, 50, LoadSettings.Again.PATIENTLY, 1, 0);
-        return new RunSettings(world, load, scenario.faults(), 1_000, dice.between(8_000, 20_000));
+        var again = scenario == Scenario.SCALE ? LoadSettings.Again.NEVER : LoadSettings.Again.PATIENTLY;
+        return new LoadSettings(clients, dice.of(4, 12, 24), 0, 2_000 * clients / 60, 2_000, 0, 50, again, 1, 0);
     }
 
     /**

@@ -12,6 +12,7 @@ import dev.kvorum.sim.world.Dice;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.TreeSet;
 
 /** Makes up what people ask of the ring: other nodes or weights, a cancellation, other limits for the moves. */
 final class RingWishes {
@@ -27,6 +28,7 @@ final class RingWishes {
             return List.of();
         }
         Collections.shuffle(usable, dice.splitSource());
+        spread(usable);
         boolean cancels = running != null && usable.size() == state.nodes().size() && dice.chance(250);
         int most = state.history().changes().isEmpty() ? factor : usable.size();
         Weights nodes = running != null && cancels
@@ -39,5 +41,15 @@ final class RingWishes {
                 new Command.SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, dice.of(1, 2, 8, 64)),
                 new Command.SetSetting(ClusterSetting.BYTES_PER_SECOND_PER_NODE, dice.of(64 << 10, 50 << 20)),
                 RingPlan.of(state, nodes).command(running == null ? "" : running.id(), 0));
+    }
+
+    /** Some writes ask for all zones, so the list begins with one node of each. */
+    private static void spread(List<RingNode> nodes) {
+        TreeSet<String> zones = new TreeSet<>();
+        for (int at = 0; at < nodes.size(); at++) {
+            if (zones.add(nodes.get(at).zone())) {
+                Collections.swap(nodes, zones.size() - 1, at);
+            }
+        }
     }
 }

@@ -15,7 +15,7 @@ import java.util.Locale;
  * {@link #SWARM} runs it.
  *
  * <p>In {@link #RING} shards move between nodes and are split, under all faults. In {@link #SCALE} they do so while
- * nothing fails, and no request may fail twice.
+ * nothing fails, and every request must succeed.
  *
  * <p>The last three have faults of their own and simulate no cluster with client data: {@link #CONSENSUS} and {@link
  * #ADVERSARY} simulate one Raft group, {@link #AUTHORITY} the authority of a cluster.

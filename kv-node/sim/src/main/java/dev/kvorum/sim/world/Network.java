@@ -9,7 +9,7 @@ public final class Network {
     private static final int RETRANSMIT_LEAST_US = 200_000;
     private static final int RETRANSMIT_MOST_US = 1_200_000;
 
-    private final NetworkSettings settings;
+    private NetworkSettings settings;
     private final Dice dice;
     private final int[][] cuts;
     private boolean calm;
@@ -66,5 +66,10 @@ public final class Network {
         return !calm && dice.chance(settings.lossPerMille())
                 ? delayUs() + dice.between((long) RETRANSMIT_LEAST_US, RETRANSMIT_MOST_US)
                 : delayUs();
+    }
+
+    /** From now on nothing is lost, but messages are delayed as on a busy machine. */
+    public void becomeBusy() {
+        settings = new NetworkSettings(50, 2_000, 30, 100, 0, 0);
     }
 }
