@@ -35,8 +35,7 @@ class RingChangesIT {
     private int rounds;
 
     RingChangesIT(@TempDir Path directory) throws Exception {
-        // Six nodes share this JVM, so on a busy machine the usual deadline says nothing.
-        nodes = new LoopbackNodes(directory, Map.of("KVORUM_REQUEST_TIMEOUT_MS", "15000"));
+        nodes = new LoopbackNodes(directory, Map.of());
         admin = new Administrator(nodes);
     }
 
