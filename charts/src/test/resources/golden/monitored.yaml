@@ -405,7 +405,9 @@ spec:
         summary: '{{ $labels.namespace }}/{{ $labels.cluster }} needs somebody: the condition Degraded says why'
         runbook_url: https://runbooks.example.org/kvorum/KvorumDegraded.md
     - alert: KvorumNotReady
-      expr: 'kvorum_cluster_condition{condition="Ready"} == 0'
+      expr: |-
+        kvorum_cluster_condition{condition="Ready"} == 0
+        unless on (namespace, cluster) changes(kvorum_cluster_remaining_moves[15m]) > 0
       for: 30m
       labels: {severity: warning}
       annotations:
@@ -421,7 +423,9 @@ spec:
   - name: kvorum-nodes
     rules:
     - alert: KvorumRingsDiffer
-      expr: max by (namespace, cluster) (kvorum_ring_epoch) != min by (namespace, cluster) (kvorum_ring_epoch)
+      expr: |-
+        max by (namespace, cluster) (kvorum_ring_epoch) != min by (namespace, cluster) (kvorum_ring_epoch)
+        unless on (namespace, cluster) changes(kvorum_cluster_remaining_moves[2m]) > 0
       for: 5m
       labels: {severity: warning}
       annotations:
@@ -530,7 +534,7 @@ spec:
         summary: 'the operator cannot finish its passes'
         runbook_url: https://runbooks.example.org/kvorum/KvorumPassesFail.md
     - alert: KvorumOperatorRestless
-      expr: rate(kvorum_operator_writes_total[30m]) > 0.1
+      expr: rate(kvorum_operator_writes_total[30m]) > 0.1 unless on () kvorum_cluster_remaining_moves > 0
       for: 1h
       labels: {severity: warning}
       annotations:

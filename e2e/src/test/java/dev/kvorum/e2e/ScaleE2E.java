@@ -32,19 +32,14 @@ class ScaleE2E {
     @Test
     void clientsDoNotNoticeThatTheClusterGrowsAndShrinks() throws Exception {
         if (System.getProperty("kvorum.e2e.keys") != null) {
-            resizeUnderLoad("demo", ScaledCluster::restore);
-            return;
-        }
-        ground.apply(ground.example("small", 3).replace("storage: {", "shards: 16\n  storage: {whenDeleted: Delete, "));
-        try {
-            resizeUnderLoad("small", ScaleE2E::split);
-        } finally {
-            ground.kubectl("delete", "kvc/small", "--cascade=foreground");
+            resizeUnderLoad(new ScaledCluster(ground, "demo"), ScaledCluster::restore);
+        } else {
+            resizeUnderLoad(ScaledCluster.small(ground, 3, 16), ScaleE2E::split);
         }
     }
 
-    private void resizeUnderLoad(String name, Consumer<ScaledCluster> lastStep) throws Exception {
-        try (ScaledCluster cluster = new ScaledCluster(ground, name)) {
+    private static void resizeUnderLoad(ScaledCluster cluster, Consumer<ScaledCluster> lastStep) throws Exception {
+        try (cluster) {
             FILLING.write(cluster.readyDoors());
             try (Traffic traffic = new Traffic(cluster, "scale", PER_SECOND)) {
                 for (String size : SIZES.split(",", -1)) {

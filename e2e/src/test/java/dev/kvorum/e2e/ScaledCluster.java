@@ -17,6 +17,8 @@ import org.awaitility.Awaitility;
 final class ScaledCluster implements AutoCloseable {
     static final Duration LIMIT = Duration.ofMinutes(3).plusSeconds(Integer.getInteger("kvorum.e2e.keys", 0) / 1_000);
 
+    private static final String SMALL = "small";
+
     private final Ground ground;
     private final String name;
     private final AdminClient admin;
@@ -30,6 +32,17 @@ final class ScaledCluster implements AutoCloseable {
         admin = new AdminClient(ground, name);
         firstDoors = ground.doors(name);
         nodes = ground.nodes(name);
+    }
+
+    /** Makes a cluster beside {@code demo}. With few shards it changes its size much sooner. */
+    static ScaledCluster small(Ground ground, int nodes, int shards) {
+        ground.apply(smallManifest(ground, nodes, shards));
+        return new ScaledCluster(ground, SMALL);
+    }
+
+    static String smallManifest(Ground ground, int nodes, int shards) {
+        return ground.example(SMALL, nodes)
+                .replace("storage: {", "shards: " + shards + "\n  storage: {whenDeleted: Delete, ");
     }
 
     void scale(int size) {
@@ -148,16 +161,21 @@ final class ScaledCluster implements AutoCloseable {
     void restore() {
         patch("{'replicas':3,'rebalance':null,'storage':{'whenScaled':'Delete'}}");
         awaitStable(3);
-        Awaitility.await("only three claims are left")
+        awaitClaims(3);
+        patch("{'storage':{'whenScaled':'Retain'}}");
+        ground.awaitReady(name, LIMIT);
+    }
+
+    private void awaitClaims(int count) {
+        Awaitility.await(count + " claims are left")
                 .atMost(LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> ground.kubectl("get", "pvc", "-l", "kvorum.dev/cluster=" + name, "-o", "name")
+                                .mustSucceed()
                                 .out()
                                 .lines()
                                 .count()
-                        == 3);
-        patch("{'storage':{'whenScaled':'Retain'}}");
-        ground.awaitReady(name, LIMIT);
+                        == count);
     }
 
     static double secondsSince(long fromNs) {
@@ -167,5 +185,9 @@ final class ScaledCluster implements AutoCloseable {
     @Override
     public void close() {
         admin.close();
+        if (name.equals(SMALL)) {
+            ground.kubectl("delete", "kvc/" + name).mustSucceed();
+            awaitClaims(0);
+        }
     }
 }

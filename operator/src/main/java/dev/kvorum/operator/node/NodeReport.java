@@ -82,6 +82,7 @@ public record NodeReport(
         READY,
         @JsonProperty("fenced")
         FENCED,
+        /** Also a retired node: neither serves again before a restart. */
         @JsonProperty("draining")
         @JsonAlias("retired")
         DRAINING

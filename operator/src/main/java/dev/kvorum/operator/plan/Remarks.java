@@ -291,7 +291,6 @@ final class Remarks {
 
     private void sayOfPods(ConditionType type, Reason reason, Predicate<NodeReport> which, String what, String remedy) {
         String all = seen.pods().stream()
-                .filter(pod -> !design.roster().isOnItsWayOut(pod))
                 .filter(pod -> pod.answer().heard().filter(which).isPresent())
                 .map(pod -> pod.name() + " " + what + pod.trouble())
                 .collect(Collectors.joining("; "));

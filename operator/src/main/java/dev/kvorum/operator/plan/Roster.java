@@ -82,12 +82,9 @@ final class Roster {
                         .isPresent();
     }
 
-    /** Whether the node was drained in order to leave, or is fenced because it has been retired. */
+    /** Whether the node was drained in order to leave, or has been retired. */
     boolean isOnItsWayOut(PodSeen pod) {
-        return !isNeeded(pod.name())
-                && (is(pod, NodeReport.State.DRAINING)
-                        || (is(pod, NodeReport.State.FENCED)
-                                && member(pod.name()).isEmpty()));
+        return !isNeeded(pod.name()) && is(pod, NodeReport.State.DRAINING);
     }
 
     /** Whether an empty node in this pod may join. */

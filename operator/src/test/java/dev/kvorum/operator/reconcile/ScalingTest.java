@@ -154,6 +154,21 @@ class ScalingTest {
     }
 
     @Test
+    void keptClaimOfAnotherClusterIsNeverDeleted() {
+        change("replicas: 4");
+        change("replicas: 3");
+        ground.api.edit(
+                PersistentVolumeClaim.class,
+                "data-" + FOURTH,
+                claim -> claim.getMetadata().getAnnotations().put(ClusterRef.CLUSTER_ID, "another"));
+
+        change("storage: {whenScaled: Delete}");
+
+        assertThat(ground.api.all(PersistentVolumeClaim.class)).hasSize(4);
+        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("ForeignVolumes");
+    }
+
+    @Test
     void joinedNodeThatLostItsVolumeGetsItsPlaceBack() {
         change("replicas: 4");
         ground.nodes.empty(ground.claimUid(FOURTH));
