@@ -25,15 +25,6 @@ class AutoscaleE2E {
     private static final String AUTO = "{mode: Auto, minReplicas: 3, maxReplicas: 6,"
             + " targets: {opsPerNode: 25, p99Milliseconds: " + P99_TARGET_MS + "},"
             + " scaleUp: {stabilizationSeconds: 10}, scaleDown: {stabilizationSeconds: 20}}";
-    private static final String HPA = """
-            apiVersion: autoscaling/v2
-            kind: HorizontalPodAutoscaler
-            metadata: {name: small, namespace: default}
-            spec:
-              scaleTargetRef: {apiVersion: kvorum.dev/v1alpha1, kind: KVCluster, name: small}
-              minReplicas: %d
-              maxReplicas: %<d
-            """;
 
     private final Ground ground = Grounds.shared();
     private final ScaledCluster cluster = ScaledCluster.small(ground, 3, SHARDS);
@@ -69,7 +60,7 @@ class AutoscaleE2E {
     void horizontalPodAutoscalerDrivesTheScaleSubresource() {
         try {
             for (int size : List.of(4, 3)) {
-                ground.apply(HPA.formatted(size));
+                ground.apply(hpa(size));
                 ground.kubectl("wait", "--for=jsonpath={.spec.replicas}=" + size, "kvc/small", "--timeout=90s")
                         .mustSucceed();
                 cluster.awaitStable(size);
@@ -78,6 +69,18 @@ class AutoscaleE2E {
         } finally {
             ground.kubectl("delete", "hpa", "small");
         }
+    }
+
+    private static String hpa(int size) {
+        return """
+                apiVersion: autoscaling/v2
+                kind: HorizontalPodAutoscaler
+                metadata: {name: small, namespace: default}
+                spec:
+                  scaleTargetRef: {apiVersion: kvorum.dev/v1alpha1, kind: KVCluster, name: small}
+                  minReplicas: %d
+                  maxReplicas: %<d
+                """.formatted(size);
     }
 
     private void rush(Traffic base) throws Exception {
