@@ -40,7 +40,8 @@ final class FenceChecker {
             long there = node.ring().entry(shard).epoch();
             Question question = new Question(node.index(), from, write.id());
             Asked former = asked.get(question);
-            if (former == null || former.epoch < write.epoch()) {
+            // A write is sent again under each new epoch. An acknowledgement may answer any copy that was admissible.
+            if (former == null || (former.epoch < write.epoch() && former.epoch < former.epochThere)) {
                 asked.put(question, new Asked(shard, write.epoch(), there));
             }
         }

@@ -58,6 +58,9 @@ class SeedsSimTest {
             SWARM, 18169, two of three disks were lost and the judge wanted the last one to hear of a newer row
             SCALE, 7, a read with the context of a removed key waited for a replica that had just moved away
             SCALE, 56, the same
+            RING, 46, the judge went by a W that fell after the only replica with a sloppy write was lost
+            RING, 550, the judge took an acknowledgement for that of a later and outdated copy of the write
+            RING, 3707, the simulated disk showed a write whose sync had failed before any restart
             CONSENSUS, 106, a leader that had appended its own removal did not stand any more after a restart
             CONSENSUS, 220, the same
             CONSENSUS, 609, a learner was never promoted under load since it never had the very last entry

@@ -84,7 +84,7 @@ public final class DotChecker {
     private final int factor;
     private final Terms terms;
 
-    /** Read results that fewer than W replicas held at the time. Recorded because W may be lowered later. */
+    /** Read results and sloppy writes that fewer than W replicas held at the time. W may be lowered later. */
     private final Set<Promise> belowW = new HashSet<>();
 
     private final Map<Key, KeyLedger> ledgers = new LinkedHashMap<>();
@@ -170,11 +170,18 @@ public final class DotChecker {
         if (levels.write() >= terms.write(attempt.key())) {
             Promise promise = new Promise(
                     promised(attempt, reply, dot), holders(attempt, reply.achieved()), nowUs, attempt.startedUs());
-            ledger.promise(promise);
+            note(attempt.key(), promise);
             ledger.owe(dot, promise);
             if (attempt.request().operation() instanceof Operation.Add && 2 * levels.write() > factor) {
                 requireNewCount(attempt, Values.countOf(written.sibling.value()), promise);
             }
+        }
+    }
+
+    private void note(Key key, Promise promise) {
+        ledger(key).promise(promise);
+        if (promise.holders() < terms.write(key)) {
+            belowW.add(promise);
         }
     }
 
@@ -286,10 +293,7 @@ public final class DotChecker {
         if (reply.achieved().repair() == Achieved.Repair.NONE_NEEDED) {
             requireAchieved(attempt, reply.achieved(), asked);
             Promise promise = new Promise(object.version(), reply.achieved().replicas(), nowUs, attempt.startedUs());
-            ledger.promise(promise);
-            if (promise.holders() < terms.write(attempt.key())) {
-                belowW.add(promise);
-            }
+            note(attempt.key(), promise);
             for (Sibling sibling : object.siblings()) {
                 ledger.owe(sibling.dot(), promise);
             }

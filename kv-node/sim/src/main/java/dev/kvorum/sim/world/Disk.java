@@ -280,8 +280,15 @@ public final class Disk {
     private void keepSome(List<Write> batch) {
         List<Write> lost = batch.stream().filter(write -> dice.chance(500)).toList();
         unsynced.removeAll(lost);
+        showAllBut(batch);
+    }
+
+    /** RocksDB shows a write only after its log was synced. So writes whose sync failed appear only after a restart. */
+    private void showAllBut(List<Write> hidden) {
         TreeMap<Key, byte[]> kept = new TreeMap<>(durable);
-        unsynced.forEach(write -> kept.put(write.key(), write.object()));
+        unsynced.stream()
+                .filter(write -> !hidden.contains(write))
+                .forEach(write -> kept.put(write.key(), write.object()));
         visible.become(kept);
     }
 
@@ -291,6 +298,9 @@ public final class Disk {
      * be written to again.
      */
     void onOpened() {
+        if (ailments.broken) {
+            showAllBut(List.of());
+        }
         ailments.broken = false;
         if (!node.has(ShellFlaw.OPENED_WITHOUT_SYNC)) {
             sync();
