@@ -3,6 +3,8 @@ package dev.kvorum.sim.check;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Version;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,9 @@ final class Removed {
     final TreeSet<Dot> dots = new TreeSet<>();
 
     private Version version = Version.EMPTY;
+    /** {@link #version} after each removal, oldest first. */
+    private final List<Version> steps = new ArrayList<>();
+
     private long deadSinceMs;
 
     @Nullable
@@ -27,6 +32,7 @@ final class Removed {
                 object.isAbsent() || object.deadSinceMs() <= clocksMs, "I7: %s is removed but not dead", object);
         object.siblings().forEach(sibling -> dots.add(sibling.dot()));
         version = version.merge(object.version());
+        steps.add(version);
         last = object;
     }
 
@@ -42,17 +48,25 @@ final class Removed {
     }
 
     private boolean revives(KvObject object) {
-        return !version.isEmpty()
+        return revives(object, version);
+    }
+
+    private boolean revives(KvObject object, Version removed) {
+        return !removed.isEmpty()
                 && object.siblings().stream()
-                        .anyMatch(sibling -> version.covers(sibling.dot()) && sibling.isLive(deadSinceMs));
+                        .anyMatch(sibling -> removed.covers(sibling.dot()) && sibling.isLive(deadSinceMs));
     }
 
     Version with(Version known) {
         return known.merge(version);
     }
 
-    /** The writes that an answer takes into account. If it shows no deleted value, the removed ones are among them. */
+    /** The writes that an answer takes into account. They include what was removed before its values were. */
     Version shownBy(KvObject object) {
-        return revives(object) ? object.version() : with(object.version());
+        return steps.reversed().stream()
+                .filter(removed -> !revives(object, removed))
+                .findFirst()
+                .map(object.version()::merge)
+                .orElse(object.version());
     }
 }
