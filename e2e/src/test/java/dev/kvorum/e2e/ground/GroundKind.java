@@ -50,8 +50,12 @@ enum GroundKind {
 
         @Override
         Set<Ability> abilities() {
-            Set<Ability> plain =
-                    EnumSet.of(Ability.CONTAINERS, Ability.POD_NETWORK, Ability.KILL_OPERATOR, Ability.TWO_OPERATORS);
+            Set<Ability> plain = EnumSet.of(
+                    Ability.CONTAINERS,
+                    Ability.POD_NETWORK,
+                    Ability.SIX_NODES,
+                    Ability.KILL_OPERATOR,
+                    Ability.TWO_OPERATORS);
             if (setting(RealGround.FAULTS).isPresent()) {
                 plain.addAll(Set.of(
                         Ability.KILL_NODE,

@@ -28,7 +28,8 @@ class RulesPropertyTest {
             entries += tell(seed, answers);
         }
         System.out.println("authority: " + SEEDS + " logs, " + entries + " entries; " + answers);
-        for (RefusalCode code : EnumSet.complementOf(EnumSet.of(RefusalCode.TOO_LATE))) {
+        // These logs are short and change no ring; RingChangesTest meets CHANGE_RUNNING.
+        for (RefusalCode code : EnumSet.complementOf(EnumSet.of(RefusalCode.TOO_LATE, RefusalCode.CHANGE_RUNNING))) {
             boolean met = answers.containsKey(code.name()) || SEEDS < 400;
             assertThat(met).as("some log meets %s", code).isTrue();
         }

@@ -34,7 +34,7 @@ class IdentityFileTest {
         Path file = directory.resolve("identity");
         Identity identity = Identity.mint("n");
         IdentityFile.write(file, identity);
-        assertThat(IdentityFile.format(file)).isEqualTo(IdentityFile.FORMAT);
+        assertThat(IdentityFile.format(file)).isEqualTo(1);
         IdentityFile.write(file, identity, 0);
         assertThat(IdentityFile.format(file)).isEqualTo(1);
         IdentityFile.write(file, identity, 2);
