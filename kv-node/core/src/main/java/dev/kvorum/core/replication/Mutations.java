@@ -41,9 +41,6 @@ final class Mutations {
      */
     private static final long MAX_AHEAD_MS = 3_600_000L * 3;
 
-    /** The longest time to live, a thousand years. Adding a longer one to the clock would overflow. */
-    private static final long LONGEST_TTL_MS = 31_557_600_000L * 1_000;
-
     private final Surroundings here;
 
     Mutations(Surroundings here) {
@@ -166,7 +163,7 @@ final class Mutations {
     private static long expiresAtMs(Expiry expiry, @Nullable Sibling current, long hlc) {
         return switch (expiry) {
             case Expiry.Never() -> 0;
-            case Expiry.After(long ttlMs) -> Math.max(1, Hlc.millis(hlc) + Math.min(ttlMs, LONGEST_TTL_MS));
+            case Expiry.After(long ttlMs) -> Math.max(1, Hlc.millis(hlc) + Math.min(ttlMs, Expiry.MOST_MS));
             case Expiry.At(long epochMs) -> Math.max(1, epochMs);
             case Expiry.Keep() -> current == null ? 0 : current.expiresAtMs();
         };

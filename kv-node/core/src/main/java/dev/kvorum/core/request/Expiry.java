@@ -3,6 +3,9 @@ package dev.kvorum.core.request;
 /** When the value expires that a write leaves behind. */
 public sealed interface Expiry {
 
+    /** The longest time to live, about 4,400 years. It is short enough that adding it to a clock cannot overflow. */
+    long MOST_MS = 1L << 47;
+
     /** The value never expires. */
     record Never() implements Expiry {}
 

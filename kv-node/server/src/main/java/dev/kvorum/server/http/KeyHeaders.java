@@ -29,7 +29,6 @@ record KeyHeaders(
         @Nullable String ifNoneMatch) {
 
     private static final String OCTETS = "application/octet-stream";
-    private static final long TTL_MOST_MS = 1L << 47;
     private static final String LATER = " is not supported in this release";
 
     /** Reads and checks the headers. A context is refused if it was made for another key than {@code key}. */
@@ -107,7 +106,7 @@ record KeyHeaders(
         if (!method.equals(HttpMethod.PUT)) {
             throw Refused.badRequest("header Kvorum-TTL belongs to PUT, not to " + method);
         }
-        return new Expiry.After(Duration.parseMs(ttl.toLowerCase(Locale.ROOT), "header Kvorum-TTL", TTL_MOST_MS));
+        return new Expiry.After(Duration.parseMs(ttl.toLowerCase(Locale.ROOT), "header Kvorum-TTL", Expiry.MOST_MS));
     }
 
     private static ContextToken context(String text, Founded.Bucket bucket, byte[] key) {

@@ -8,12 +8,6 @@ import dev.kvorum.core.request.ExpiryRule.Present;
 /** Parses expiry times and the conditions for setting them. */
 final class Expiries {
 
-    /**
-     * The longest expiry, about 4,400 years: longer than anybody needs, and short enough that no sum of times
-     * overflows.
-     */
-    private static final long MOST_MS = 1L << 47;
-
     private Expiries() {}
 
     /** Whether the word is an option that {@link #named} can parse. */
@@ -41,7 +35,7 @@ final class Expiries {
     }
 
     private static long checked(long number, int unitMs, String command) {
-        if (number <= 0 || number > MOST_MS / unitMs) {
+        if (number <= 0 || number > Expiry.MOST_MS / unitMs) {
             throw invalid(number, command);
         }
         return number * unitMs;
@@ -49,10 +43,10 @@ final class Expiries {
 
     /** Converts the time of an {@code EXPIRE} command to milliseconds. It may be negative or lie in the past. */
     static long signedMs(long number, int unitMs, String command) {
-        if (number > MOST_MS / unitMs || number < Long.MIN_VALUE / unitMs) {
+        if (number > Expiry.MOST_MS / unitMs || number < Long.MIN_VALUE / unitMs) {
             throw invalid(number, command);
         }
-        return Math.max(number, -MOST_MS / unitMs) * unitMs;
+        return Math.max(number, -Expiry.MOST_MS / unitMs) * unitMs;
     }
 
     private static Refusal invalid(long number, String command) {

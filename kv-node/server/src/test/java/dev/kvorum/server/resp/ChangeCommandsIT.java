@@ -76,6 +76,14 @@ class ChangeCommandsIT extends RespTalk {
     }
 
     @Test
+    void longestExpiryIsKeptAsItWasAsked() {
+        says("SET k v EX 140737488355", "+OK\r\n");
+        says("EXPIRE k 140737480000 GT", ":0\r\n");
+        says("EXPIRE k 140737480000 LT", ":1\r\n");
+        says("TTL k", ":140737480000\r\n");
+    }
+
+    @Test
     void expiriesMayDependOnTheOneThatIsThere() {
         says("EXPIRE k 10 NX", ":0\r\n");
         says("SET k v", "+OK\r\n");
