@@ -347,6 +347,8 @@ public final class NodeStorage implements AutoCloseable {
     public void close() {
         if (closed.compareAndSet(false, true)) {
             committer.close();
+            // Freeing the space of moved shards can take minutes, and Kubernetes would kill a node that waited for it.
+            open.store().cancelCompactions();
             reading.close();
             if (broken().isEmpty()) {
                 open.sink().catchUp();

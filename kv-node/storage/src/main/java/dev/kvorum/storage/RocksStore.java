@@ -49,7 +49,6 @@ final class RocksStore implements AutoCloseable {
     static final byte[] ARRIVAL_KEY = {2};
 
     private static final String LIVE_DATA = "rocksdb.estimate-live-data-size";
-    private static final long SCAN_READAHEAD_BYTES = 256 << 10;
 
     private final NativeHandles handles = new NativeHandles();
     private final RocksOptions options;
@@ -57,6 +56,7 @@ final class RocksStore implements AutoCloseable {
     private final Map<Family, ColumnFamilyHandle> families = new EnumMap<>(Family.class);
     private final ReadOptions fromMemory;
     private final ReadOptions fromAnywhere;
+    private final CompactRangeOptions manualCompactions;
     private FileSizes sizes;
 
     private RocksStore(RocksOptions options, Opener opener, List<ColumnFamilyDescriptor> descriptors)
@@ -70,6 +70,9 @@ final class RocksStore implements AutoCloseable {
             nameFamilies(opened.subList(1, opened.size()));
             this.fromMemory = handles.own(new ReadOptions()).setReadTier(ReadTier.BLOCK_CACHE_TIER);
             this.fromAnywhere = handles.own(new ReadOptions());
+            this.manualCompactions = handles.own(new CompactRangeOptions())
+                    .setExclusiveManualCompaction(false)
+                    .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
         } catch (RocksDBException | RuntimeException failed) {
             handles.close();
             throw failed;
@@ -201,13 +204,13 @@ final class RocksStore implements AutoCloseable {
 
     /**
      * Visits a range of keys with the caller's options, such as a snapshot. They cannot be used for another read
-     * afterwards.
+     * afterwards. RocksDB reads ahead by itself as a scan gets long. A fixed size would be read from every table file
+     * for each short page.
      */
     void each(Family family, byte[] fromKey, byte[] toKey, ReadOptions range, Visitor visitor) throws RocksDBException {
         try (Slice end = new Slice(toKey);
                 RocksIterator at = database.newIterator(
-                        family(family),
-                        range.setIterateUpperBound(end).setFillCache(false).setReadaheadSize(SCAN_READAHEAD_BYTES))) {
+                        family(family), range.setIterateUpperBound(end).setFillCache(false))) {
             boolean wanted = true;
             for (at.seek(fromKey); wanted && at.isValid(); at.next()) {
                 wanted = visitor.visit(at);
@@ -246,12 +249,16 @@ final class RocksStore implements AutoCloseable {
     }
 
     void compact(SlotRange slots) throws RocksDBException {
-        try (CompactRangeOptions beside = new CompactRangeOptions()) {
-            beside.setExclusiveManualCompaction(false)
-                    .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
-            database.compactRange(
-                    family(Family.DATA), StoredKey.firstOf(slots.first()), StoredKey.firstOf(slots.end()), beside);
-        }
+        database.compactRange(
+                family(Family.DATA),
+                StoredKey.firstOf(slots.first()),
+                StoredKey.firstOf(slots.end()),
+                manualCompactions);
+    }
+
+    /** Makes a running {@link #compact}, and every later one, fail with the status Incomplete. No data are lost. */
+    void cancelCompactions() {
+        manualCompactions.setCanceled(true);
     }
 
     long blockCacheUsageBytes() {

@@ -1,6 +1,7 @@
 package dev.kvorum.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.Upkeep.Table;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.RocksDBException;
 
 class UpkeepIT {
     @TempDir
@@ -97,6 +99,24 @@ class UpkeepIT {
         }
         assertThat(usedBytes(volume)).isBetween(900_000L, 1_300_000L);
         volume.open().close();
+    }
+
+    @Test
+    void cancelledCompactionEndsAtOnceAndProvesNoDamage() throws RocksDBException {
+        var options = new RocksOptions(StorageConfig.Memory.DEFAULT, LogReplay.VERIFIED, FileSizes.LARGEST);
+        byte[] key = StoredKey.of(7, 0, Volume.key(1));
+        try (RocksStore store = RocksStore.create(directory, options)) {
+            store.putDurably(Family.DATA, key, new byte[] {2});
+            store.compact(SlotRange.ALL);
+
+            store.cancelCompactions();
+
+            assertThatExceptionOfType(RocksDBException.class)
+                    .isThrownBy(() -> store.compact(SlotRange.ALL))
+                    .matches(cancelled -> !RocksErrors.isCorruption(cancelled));
+            store.putDurably(Family.META, key, new byte[] {3});
+            assertThat(store.get(Family.DATA, key)).containsExactly(2);
+        }
     }
 
     private static void writeNoise(NodeStorage storage, int from, int end) {

@@ -65,6 +65,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private volatile @Nullable NodeStorage storage;
     private volatile List<Note> horizons = List.of();
     private volatile @Nullable HomeScan homeScan;
+    private volatile @Nullable VolumeWatch volumeWatch;
     private volatile @Nullable Founded founded;
     private volatile @Nullable Identity identity;
 
@@ -131,7 +132,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         horizons = found.horizons();
         tell(new NodeInput.Opened(found.standing()));
         homeScan = new HomeScan(vertx, opened, this);
-        new VolumeWatch(vertx, config.repair(), opened, this).begin();
+        volumeWatch = new VolumeWatch(vertx, config.repair(), opened, this).begin();
         identity = new Identity(opened.identity().nodeId(), opened.identity().volumeId());
         return belonging
                 .load(opened)
@@ -332,7 +333,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
                 .eventually(() -> Contexts.on(contexts.control(), belonging::close))
                 .eventually(() -> Contexts.on(contexts.control(), control::close))
                 .eventually(() -> Future.join(loops.stream().map(Loop::end).toList()))
-                .eventually(() -> stopping.closed(homeScan, storage));
+                .eventually(() -> stopping.closed(homeScan, storage, volumeWatch));
     }
 
     // ---- what the doors show

@@ -44,14 +44,17 @@ record Stopping(Vertx vertx, ServerConfig config, List<Loop> loops) {
         return enough.future();
     }
 
-    /** Closes the store, after the scans that read it. Both are null if the store was never opened. */
-    Future<Boolean> closed(@Nullable HomeScan scan, @Nullable NodeStorage store) {
+    /** Closes the store, after the scans that read it. All are null if the store was never opened. */
+    Future<Boolean> closed(@Nullable HomeScan scan, @Nullable NodeStorage store, @Nullable VolumeWatch watch) {
         return Workers.call(vertx, () -> {
             if (scan != null) {
                 scan.close();
             }
             if (store != null) {
                 store.close();
+            }
+            if (watch != null) {
+                watch.close();
             }
             return true;
         });

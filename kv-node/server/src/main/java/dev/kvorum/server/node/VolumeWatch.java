@@ -7,11 +7,13 @@ import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Upkeep;
 import dev.kvorum.storage.Upkeep.Table;
 import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,13 +21,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Verifies the table files of a volume in rounds, so that damage in data that nobody reads is healed before a second
  * replica is hit. Also deletes the store that this one replaced when its space is needed. Both give up data, so both
- * wait until the other replicas hold everything. Runs on workers, one table at a time, and ends with Vert.x.
+ * wait until the other replicas hold everything. Runs on threads of its own, because a large table or a
+ * compaction can take minutes: the common workers must stay free for reads, and log a warning after 60 s.
  */
 final class VolumeWatch {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeWatch.class);
     private static final int LOOK_MS = 1_000;
+    private static final int TASKS = 3;
 
     private final Vertx vertx;
+    private final WorkerExecutor threads;
     private final RepairConfig config;
     private final NodeStorage store;
     private final Upkeep upkeep;
@@ -36,6 +41,8 @@ final class VolumeWatch {
 
     VolumeWatch(Vertx vertx, RepairConfig config, NodeStorage store, NodeView node) {
         this.vertx = vertx;
+        this.threads = vertx.createSharedWorkerExecutor(
+                "kvorum-upkeep-" + store.identity().nodeId(), TASKS, 1, TimeUnit.DAYS);
         this.config = config;
         this.store = store;
         this.upkeep = store.upkeep();
@@ -43,17 +50,23 @@ final class VolumeWatch {
                 node, store.identity().nodeId(), store.identity().volumeId());
     }
 
-    void begin() {
+    VolumeWatch begin() {
         repeat(LOOK_MS, this::look);
         repeat(LOOK_MS, new DroppedShards(store, others.node())::look);
         if (config.fileCheckIntervalMs() > 0) {
             repeat(LOOK_MS, this::checkNext);
         }
+        return this;
+    }
+
+    /** Ends the threads. Call it after the store is closed, so that no task is interrupted in the middle. */
+    void close() {
+        var _ = threads.close();
     }
 
     /** Runs a task again and again. It returns the milliseconds until its next run. */
     private void repeat(long delayMs, Callable<Long> task) {
-        vertx.setTimer(delayMs, due -> Workers.call(vertx, task).onSuccess(nextMs -> repeat(nextMs, task)));
+        vertx.setTimer(delayMs, due -> Workers.call(threads, task).onSuccess(nextMs -> repeat(nextMs, task)));
     }
 
     private long checkNext() {

@@ -2,9 +2,11 @@ package dev.kvorum.server.node;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 
 /** Runs blocking tasks, such as disk reads and host name look-ups, on the worker pool. */
 final class Workers {
@@ -13,8 +15,17 @@ final class Workers {
 
     /** Tasks may run in parallel, so a slow one does not delay the next. The result arrives on the caller's context. */
     static <T> Future<T> call(Vertx vertx, Callable<T> task) {
+        return submit(() -> vertx.executeBlocking(task, false));
+    }
+
+    /** The same on a pool of the caller's own. */
+    static <T> Future<T> call(WorkerExecutor pool, Callable<T> task) {
+        return submit(() -> pool.executeBlocking(task, false));
+    }
+
+    private static <T> Future<T> submit(Supplier<Future<T>> submission) {
         try {
-            return vertx.executeBlocking(task, false).map(Objects::requireNonNull);
+            return submission.get().map(Objects::requireNonNull);
         } catch (RejectedExecutionException closed) {
             // Vert.x closes the worker pool before the event loops. Throwing here would make a normal stop look like a
             // bug.
