@@ -46,8 +46,8 @@ final class ThreeNodes {
         }
         var quorum = dev.kvorum.core.ring.Level.QUORUM;
         var buckets = List.of(BucketSettings.named("default"), BucketSettings.named("orders"));
-        var document =
-                new Bootstrap("it", 1, SHARDS, 3, quorum, quorum, Bootstrap.Durability.FSYNC, nodes, ids, buckets);
+        var document = new Bootstrap(
+                "it", 1, SHARDS, 3, quorum, quorum, dev.kvorum.core.ring.Durability.FSYNC, nodes, ids, buckets);
         servers.forEach(server -> server.process().found(document).await());
         Awaitility.await()
                 .atMost(PATIENCE)

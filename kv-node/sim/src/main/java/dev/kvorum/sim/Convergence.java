@@ -2,9 +2,9 @@ package dev.kvorum.sim;
 
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;

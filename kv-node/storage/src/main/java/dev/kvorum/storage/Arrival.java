@@ -5,7 +5,9 @@ import java.util.Optional;
 /** Whether the cluster still has to learn that this volume has replaced another one of the same node. */
 public sealed interface Arrival {
 
-    /** Nothing to tell: the volume was created in an empty directory, or {@link NodeStorage#settled} was called. */
+    /**
+     * Nothing to tell: the volume was created in an empty directory, or {@link NodeStorage#forgetArrival} was called.
+     */
     record Kept() implements Arrival {}
 
     /**

@@ -1,9 +1,9 @@
 package dev.kvorum.storage;
 
 import dev.kvorum.storage.files.CommitMark;
+import dev.kvorum.storage.files.Completeness;
 import dev.kvorum.storage.files.LogScan;
 import dev.kvorum.storage.files.PageCache;
-import dev.kvorum.storage.files.Standing;
 import dev.kvorum.storage.files.Starts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,10 +41,10 @@ final class Inspection {
          * Nothing is missing that was acknowledged according to the small files.
          *
          * @param reached number of the last batch
-         * @param standing whether it is certain that nothing else is missing
+         * @param completeness whether it is certain that nothing else is missing
          * @param replay how RocksDB must read the logs to accept them
          */
-        record Sound(long reached, Standing standing, LogReplay replay) implements Finding {}
+        record Sound(long reached, Completeness completeness, LogReplay replay) implements Finding {}
 
         /** Something is missing or damaged, or a file belongs to another volume. */
         record Unsound(Damage damage) implements Finding {}
@@ -118,9 +118,11 @@ final class Inspection {
         if (Math.max(last.boot(), mark.boot()) > starts.boot()) {
             return unsound(StoreFiles.STARTS, oldCopy(starts.boot(), Math.max(last.boot(), mark.boot())));
         }
-        boolean complete =
-                mark.standing() == Standing.COMPLETE && cacheKept && !isMarkOld(last) && replay == LogReplay.VERIFIED;
-        return new Finding.Sound(last.number(), complete ? Standing.COMPLETE : Standing.OWES_MERGE, replay);
+        boolean complete = mark.completeness() == Completeness.COMPLETE
+                && cacheKept
+                && !isMarkOld(last)
+                && replay == LogReplay.VERIFIED;
+        return new Finding.Sound(last.number(), complete ? Completeness.COMPLETE : Completeness.OWES_MERGE, replay);
     }
 
     /**

@@ -1,17 +1,17 @@
 package dev.kvorum.storage;
 
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.CommitStats;
 import dev.kvorum.storage.commit.Committer;
-import dev.kvorum.storage.commit.Durability;
 import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.commit.Gate;
 import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.storage.files.CommitMark;
+import dev.kvorum.storage.files.Completeness;
 import dev.kvorum.storage.files.Identity;
-import dev.kvorum.storage.files.Standing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -65,8 +65,8 @@ public final class NodeStorage implements AutoCloseable {
      * Replaces a store that has lost or damaged data by an empty one. The old store is moved to {@code store.former}
      * inside the data directory; an earlier one there is deleted. Nothing in the old store changes but its count of
      * starts. The new store is another volume of the same node, as far as any file still tells the node's id. It
-     * remembers which volume it replaced ({@link #arrival}) until {@link #settled}, also over restarts, which find it
-     * {@link Recovery.Clean}.
+     * remembers which volume it replaced ({@link #arrival}) until {@link #forgetArrival}, also over restarts, which
+     * find it {@link Recovery.Clean}.
      *
      * @param verdict what {@link #open} has just returned for this directory
      * @return {@link Recovery.Fresh}, or why not; refused when the directory has changed since
@@ -96,7 +96,7 @@ public final class NodeStorage implements AutoCloseable {
      *
      * @throws IOException when it may or may not be durable
      */
-    public void settled() throws IOException {
+    public void forgetArrival() throws IOException {
         commitBlocking("the arrival of the volume", new Change.Delete(Family.META, RocksStore.ARRIVAL_KEY));
         arrival = new Arrival.Kept();
     }
@@ -105,7 +105,7 @@ public final class NodeStorage implements AutoCloseable {
      * Changes the id of this node to the one by which the cluster knows it. {@link #identity} returns it from now on,
      * also after restarts, and even if one of the volume's files is damaged later. Blocks until that is durable.
      *
-     * <p>The node had another volume before, so {@link #arrival} is {@link Arrival.Anew} until {@link #settled}.
+     * <p>The node had another volume before, so {@link #arrival} is {@link Arrival.Anew} until {@link #forgetArrival}.
      *
      * @throws IOException when it may or may not be durable
      */
@@ -114,7 +114,7 @@ public final class NodeStorage implements AutoCloseable {
         changeFiles(() -> open.volume().become(nodeId));
     }
 
-    /** Makes {@link #arrival} an {@link Arrival.Anew} until {@link #settled}. Blocks until that is durable. */
+    /** Makes {@link #arrival} an {@link Arrival.Anew} until {@link #forgetArrival}. Blocks until that is durable. */
     public void arriveAnew() throws IOException {
         if (arrival instanceof Arrival.Kept) {
             byte[] unknown = ArrivalRecord.anew(Optional.empty());
@@ -250,7 +250,7 @@ public final class NodeStorage implements AutoCloseable {
     public void merged() {
         if (reading.enter()) {
             try {
-                open.volume().commit().stand(Standing.COMPLETE);
+                open.volume().commit().stand(Completeness.COMPLETE);
             } finally {
                 reading.exit();
             }

@@ -4,12 +4,12 @@ import dev.kvorum.storage.commit.DiskSpace;
 import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.files.CommitFile;
 import dev.kvorum.storage.files.CommitMark;
+import dev.kvorum.storage.files.Completeness;
 import dev.kvorum.storage.files.DirectoryLock;
 import dev.kvorum.storage.files.DurableFiles;
 import dev.kvorum.storage.files.Identity;
 import dev.kvorum.storage.files.IdentityFile;
 import dev.kvorum.storage.files.PageCache;
-import dev.kvorum.storage.files.Standing;
 import dev.kvorum.storage.files.Starts;
 import dev.kvorum.storage.files.StartsFile;
 import java.io.IOException;
@@ -158,7 +158,7 @@ final class Opening {
     }
 
     private Recovery openMade(DirectoryLock lock, Identity identity) throws IOException, RocksDBException {
-        CommitMark nothing = new CommitMark(0, 0, cache(), Standing.COMPLETE, 1);
+        CommitMark nothing = new CommitMark(0, 0, cache(), Completeness.COMPLETE, 1);
         return new Recovery.Fresh(openForWriting(lock, Starts.none(identity), nothing, LogReplay.VERIFIED));
     }
 
@@ -217,9 +217,9 @@ final class Opening {
         long reached = found.reached();
         // When the database is open, RocksDB has written all that it replayed into tables and synced them. So
         // everything up to the last batch is on the disk.
-        CommitMark start = new CommitMark(reached, reached, cache, found.standing(), starts.boot() + 1);
+        CommitMark start = new CommitMark(reached, reached, cache, found.completeness(), starts.boot() + 1);
         NodeStorage storage = openForWriting(lock, starts, start, found.replay());
-        return switch (found.standing()) {
+        return switch (found.completeness()) {
             case COMPLETE -> new Recovery.Clean(storage);
             case OWES_MERGE -> new Recovery.AfterKernelRestart(storage, reached, synced);
         };

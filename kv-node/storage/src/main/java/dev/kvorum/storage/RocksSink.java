@@ -1,8 +1,8 @@
 package dev.kvorum.storage;
 
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.CommitSink;
-import dev.kvorum.storage.commit.Durability;
 import dev.kvorum.storage.commit.Family;
 import java.io.IOException;
 import java.io.UncheckedIOException;

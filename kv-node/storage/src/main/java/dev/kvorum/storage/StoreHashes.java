@@ -1,8 +1,8 @@
 package dev.kvorum.storage;
 
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.commit.Change;
-import dev.kvorum.storage.commit.Durability;
 import dev.kvorum.storage.commit.WriteOp;
 import java.util.List;
 import java.util.OptionalLong;

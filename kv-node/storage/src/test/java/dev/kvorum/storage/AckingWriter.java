@@ -1,7 +1,7 @@
 package dev.kvorum.storage;
 
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.storage.commit.CommitListener;
-import dev.kvorum.storage.commit.Durability;
 import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
 import java.io.FileDescriptor;

@@ -2,7 +2,7 @@ package dev.kvorum.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.storage.commit.Durability;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.storage.commit.RecordedAnswers;
 import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;

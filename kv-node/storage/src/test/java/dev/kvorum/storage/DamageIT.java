@@ -2,9 +2,9 @@ package dev.kvorum.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.storage.commit.Change;
-import dev.kvorum.storage.commit.Durability;
 import dev.kvorum.storage.commit.Family;
 import java.io.IOException;
 import java.nio.file.Files;

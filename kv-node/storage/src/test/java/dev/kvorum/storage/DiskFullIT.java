@@ -3,9 +3,9 @@ package dev.kvorum.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.storage.GroupRecords.Order;
 import dev.kvorum.storage.commit.Change;
-import dev.kvorum.storage.commit.Durability;
 import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.commit.RecordedAnswers;
 import dev.kvorum.storage.commit.Submitted;

@@ -2,8 +2,8 @@ package dev.kvorum.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.storage.commit.Durability;
 import dev.kvorum.storage.files.Identity;
 import dev.kvorum.storage.files.IdentityFile;
 import java.io.IOException;

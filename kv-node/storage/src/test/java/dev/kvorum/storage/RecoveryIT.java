@@ -2,7 +2,7 @@ package dev.kvorum.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.storage.commit.Durability;
+import dev.kvorum.core.ring.Durability;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

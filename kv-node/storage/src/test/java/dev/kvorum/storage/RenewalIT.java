@@ -2,9 +2,9 @@ package dev.kvorum.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.storage.Arrival.FormerVolume;
 import dev.kvorum.storage.Passage.Step;
-import dev.kvorum.storage.commit.Durability;
 import dev.kvorum.storage.files.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ class RenewalIT {
     }
 
     @Test
-    void anEmptyStoreTakesThePlaceAndRemembersTheFormerOneUntilThatIsSettled() throws IOException {
+    void anEmptyStoreTakesThePlaceAndRemembersTheFormerOneUntilTheClusterKnows() throws IOException {
         Recovery verdict = volume.renew(volume.recover());
         assertThat(verdict).isInstanceOf(Recovery.Fresh.class);
         Arrival anew = new Arrival.Anew(Optional.of(new FormerVolume(former.volumeId(), 3)));
@@ -64,7 +64,7 @@ class RenewalIT {
         }
         try (NodeStorage storage = volume.open()) {
             assertThat(storage.arrival()).as("after a restart").isEqualTo(anew);
-            storage.settled();
+            storage.forgetArrival();
             assertThat(storage.arrival()).isEqualTo(new Arrival.Kept());
         }
         try (NodeStorage storage = volume.open()) {

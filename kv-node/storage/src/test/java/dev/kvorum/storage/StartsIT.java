@@ -2,8 +2,8 @@ package dev.kvorum.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.storage.Passage.Step;
-import dev.kvorum.storage.commit.Durability;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

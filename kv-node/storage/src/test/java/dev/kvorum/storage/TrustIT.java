@@ -3,8 +3,8 @@ package dev.kvorum.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.storage.commit.Durability;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ class TrustIT {
         assertThat(nodeId()).isEqualTo(ADOPTED);
         try (NodeStorage storage = volume.open()) {
             assertThat(storage.arrival()).isEqualTo(new Arrival.Anew(Optional.empty()));
-            storage.settled();
+            storage.forgetArrival();
             assertThat(storage.arrival()).isEqualTo(new Arrival.Kept());
         }
         try (NodeStorage storage = volume.open()) {
@@ -119,7 +119,7 @@ class TrustIT {
         storage.close();
         assertThatThrownBy(() -> storage.forsake("late")).isInstanceOf(IOException.class);
         assertThatThrownBy(() -> storage.becomeNode(ADOPTED)).isInstanceOf(IOException.class);
-        assertThatThrownBy(storage::settled).isInstanceOf(IOException.class);
+        assertThatThrownBy(storage::forgetArrival).isInstanceOf(IOException.class);
     }
 
     // ---- how far others are -------------------------------------------------------------------------------------

@@ -3,10 +3,10 @@ package dev.kvorum.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.Upkeep.Table;
 import dev.kvorum.storage.commit.Change;
-import dev.kvorum.storage.commit.Durability;
 import dev.kvorum.storage.commit.Family;
 import java.io.IOException;
 import java.nio.file.Files;

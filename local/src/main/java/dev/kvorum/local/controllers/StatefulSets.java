@@ -129,8 +129,8 @@ final class StatefulSets implements Controller {
         long updated = pods.stream().filter(pod -> isUpdated(set, pod)).count();
         String update = PodTemplate.revision(set);
         String before = Json.text(set, "status", "currentRevision");
-        boolean settled = updated == pods.size() && ready == size(set);
-        String current = before.isEmpty() || settled ? update : before;
+        boolean isRolledOut = updated == pods.size() && ready == size(set);
+        String current = before.isEmpty() || isRolledOut ? update : before;
         long currentPods = current.equals(update) ? updated : pods.size() - updated;
         agent.editStatus("statefulsets.apps", set, now -> {
             Json.child(now, "status")

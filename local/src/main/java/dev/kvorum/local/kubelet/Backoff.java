@@ -10,12 +10,12 @@ final class Backoff {
 
     private static final Duration FIRST = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofSeconds(10);
-    private static final Duration SETTLED = Duration.ofMinutes(1);
+    private static final Duration HEALTHY_AFTER = Duration.ofMinutes(1);
 
     private Duration next = FIRST;
 
     Duration after(Duration ran) {
-        Duration pause = ran.compareTo(SETTLED) > 0 ? FIRST : next;
+        Duration pause = ran.compareTo(HEALTHY_AFTER) > 0 ? FIRST : next;
         Duration doubled = pause.multipliedBy(2);
         next = doubled.compareTo(LONGEST) > 0 ? LONGEST : doubled;
         return pause;

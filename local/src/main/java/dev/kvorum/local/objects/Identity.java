@@ -24,7 +24,7 @@ final class Identity {
 
     private Identity() {}
 
-    static void settleKind(ResourceType type, ObjectNode object) {
+    static void completeKind(ResourceType type, ObjectNode object) {
         expect("API version", type.groupVersion().toString(), Json.text(object, "apiVersion"));
         expect("kind", type.kind(), Json.text(object, "kind"));
         object.put("apiVersion", type.groupVersion().toString()).put("kind", type.kind());
@@ -37,7 +37,7 @@ final class Identity {
         }
     }
 
-    static void settleNamespace(ResourceType type, ObjectNode object, String namespace) {
+    static void completeNamespace(ResourceType type, ObjectNode object, String namespace) {
         String given = Meta.namespace(object);
         if (!type.isNamespaced()) {
             Meta.metadata(object).remove("namespace");
@@ -49,7 +49,7 @@ final class Identity {
         }
     }
 
-    static void settleName(ObjectNode object) {
+    static void completeName(ObjectNode object) {
         String prefix = Json.text(object, "metadata", "generateName");
         if (Meta.name(object).isEmpty() && !prefix.isEmpty()) {
             StringBuilder name = new StringBuilder(prefix);

@@ -85,9 +85,9 @@ public final class Objects {
 
     public Written create(ResourceType type, String namespace, ObjectNode input, WriteOptions options) {
         ObjectNode object = input.deepCopy();
-        Identity.settleKind(type, object);
-        Identity.settleNamespace(type, object, namespace);
-        Identity.settleName(object);
+        Identity.completeKind(type, object);
+        Identity.completeNamespace(type, object, namespace);
+        Identity.completeName(object);
         if (!Meta.resourceVersion(object).isEmpty()) {
             throw ApiProblem.badRequest("resourceVersion should not be set on objects to be created");
         }
@@ -105,8 +105,8 @@ public final class Objects {
         return store.exclusively(() -> {
             ObjectNode before = get(type, namespace, name);
             ObjectNode after = edit.apply(before.deepCopy());
-            Identity.settleKind(type, after);
-            Identity.settleNamespace(type, after, namespace);
+            Identity.completeKind(type, after);
+            Identity.completeNamespace(type, after, namespace);
             requireSame(type, before, after);
             return write(type, before, after, options);
         });
@@ -115,8 +115,8 @@ public final class Objects {
     /** Server-side apply: creates the object, or merges the given fields into the existing one. */
     public Written apply(ResourceType type, String namespace, ObjectNode config, Force force, WriteOptions options) {
         ObjectNode wanted = config.deepCopy();
-        Identity.settleKind(type, wanted);
-        Identity.settleNamespace(type, wanted, namespace);
+        Identity.completeKind(type, wanted);
+        Identity.completeNamespace(type, wanted, namespace);
         WriteOptions asApply = options.as(Operation.APPLY);
         return store.exclusively(() -> {
             Optional<ObjectNode> live = find(type, namespace, Meta.name(wanted));
@@ -161,7 +161,7 @@ public final class Objects {
         }
         Defaulting.apply(type.schema(), after);
         ofKind.prepare(after, before);
-        settleMetadata(type, before, after);
+        keepServerFields(type, before, after);
         validate(type, before, after, ofKind);
         if (options.operation() == Operation.UPDATE) {
             ObjectNode old = before == null ? Json.object() : before;
@@ -239,11 +239,11 @@ public final class Objects {
         }
     }
 
-    private void settleMetadata(ResourceType type, @Nullable ObjectNode before, ObjectNode after) {
+    private void keepServerFields(ResourceType type, @Nullable ObjectNode before, ObjectNode after) {
         ObjectNode metadata = Meta.metadata(after);
-        List<String> settled =
+        List<String> serverFields =
                 List.of("uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "generation");
-        metadata.remove(settled);
+        metadata.remove(serverFields);
         if (metadata.path("finalizers").isEmpty()) {
             metadata.remove("finalizers");
         }
@@ -254,7 +254,7 @@ public final class Objects {
             }
             return;
         }
-        settled.forEach(field -> {
+        serverFields.forEach(field -> {
             if (before.path("metadata").has(field)) {
                 metadata.set(field, before.path("metadata").path(field));
             }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Everything from which the Kubernetes objects of one KVCluster are made.
  *
  * @param spec that the operator follows; once the nodes hold data, this is always a valid one
- * @param settled settings from which the pods are made, by zone
+ * @param zoneSettings settings from which the pods are made, by zone
  * @param formerFiles settings files, by key in the ConfigMap, that pods of a former template still mount
  * @param topology the nodes that run, or are to run
  * @param factor copies of each shard in the ring
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public record Blueprint(
         ClusterRef cluster,
         KVClusterSpec spec,
-        SortedMap<String, Settled> settled,
+        SortedMap<String, ZoneSettings> zoneSettings,
         SortedMap<String, String> formerFiles,
         Topology topology,
         int factor,
@@ -35,18 +35,18 @@ public record Blueprint(
         Site site) {
 
     public Blueprint {
-        settled = new TreeMap<>(settled);
+        zoneSettings = new TreeMap<>(zoneSettings);
         formerFiles = new TreeMap<>(formerFiles);
         live = Collections.unmodifiableMap(new TreeMap<>(live));
     }
 
     /** The settings from which the pods of a zone are made. */
-    public Settled settled(String zone) {
-        return Objects.requireNonNull(settled.get(zone));
+    public ZoneSettings zoneSettings(String zone) {
+        return Objects.requireNonNull(zoneSettings.get(zone));
     }
 
     Zone zone(String name) {
-        return settled(name).zone(name);
+        return zoneSettings(name).zone(name);
     }
 
     /**

@@ -34,7 +34,7 @@ public record ClusterRef(String namespace, String name, String uid) {
     public static final String NODE_ID = "kvorum.dev/node-id";
     /**
      * Annotation of a volume claim: hash of the pod settings with which a node last ran on the volume, see {@link
-     * Settled#mark}.
+     * ZoneSettings#mark}.
      */
     public static final String RAN_AS = "kvorum.dev/ran-as";
 

@@ -23,14 +23,14 @@ public final class NodeConfigMap {
      * operator sends the same one.
      */
     public static final String DOCUMENT = "bootstrap.json";
-    /** Key of the {@link Settled} that is valid for all zones without a key of their own. */
-    public static final String SETTLED = "settled.json";
+    /** Key of the {@link ZoneSettings} that is valid for all zones without a key of their own. */
+    public static final String ZONE_SETTINGS = "settled.json";
     /** Key of the last valid spec. The operator follows it while the present spec breaks a rule. */
     public static final String ACCEPTED = "accepted.json";
 
     /**
      * Key of the settings that the nodes took without a restart. The settings files have them, too, and the {@link
-     * Settled} does not, because no pod was made from them.
+     * ZoneSettings} does not, because no pod was made from them.
      */
     public static final String LIVE = "live.json";
 
@@ -39,24 +39,25 @@ public final class NodeConfigMap {
 
     private NodeConfigMap() {}
 
-    /** Key of the {@link Settled} of this zone, used only if it differs from that of the first zone. */
-    public static String settledOf(String zone) {
+    /** Key of the {@link ZoneSettings} of this zone, used only if it differs from that of the first zone. */
+    public static String zoneSettingsKey(String zone) {
         return "settled." + zone + ".json";
     }
 
     static ConfigMap of(Blueprint blueprint) {
         ClusterRef cluster = blueprint.cluster();
         var contents = new TreeMap<>(blueprint.formerFiles());
-        Settled common = blueprint.settled(blueprint.settled().firstKey());
-        contents.put(SETTLED, common.json());
-        blueprint.settled().forEach((zone, settled) -> {
-            contents.put(settingsOf(settled), settings(blueprint, settled));
-            if (!settled.equals(common)) {
-                contents.put(settledOf(zone), settled.json());
+        ZoneSettings common = blueprint.zoneSettings(blueprint.zoneSettings().firstKey());
+        contents.put(ZONE_SETTINGS, common.json());
+        blueprint.zoneSettings().forEach((zone, zoneSettings) -> {
+            contents.put(settingsOf(zoneSettings), settings(blueprint, zoneSettings));
+            if (!zoneSettings.equals(common)) {
+                contents.put(zoneSettingsKey(zone), zoneSettings.json());
             }
         });
         contents.put(ACCEPTED, Stamp.text(blueprint.spec()));
-        if (blueprint.settled().values().stream().anyMatch(settled -> isChangedLive(blueprint, settled))) {
+        if (blueprint.zoneSettings().values().stream()
+                .anyMatch(zoneSettings -> isChangedLive(blueprint, zoneSettings))) {
             contents.put(LIVE, Stamp.text(blueprint.live()));
         }
         blueprint.document().ifPresent(document -> contents.put(DOCUMENT, document));
@@ -67,9 +68,9 @@ public final class NodeConfigMap {
     }
 
     /** Whether nodes took a setting without a restart that has another value in the settings of their pods. */
-    private static boolean isChangedLive(Blueprint blueprint, Settled settled) {
+    private static boolean isChangedLive(Blueprint blueprint, ZoneSettings zoneSettings) {
         return blueprint.live().entrySet().stream().anyMatch(each -> {
-            IntOrString made = settled.config().get(each.getKey());
+            IntOrString made = zoneSettings.config().get(each.getKey());
             return !Objects.equals(each.getValue(), made == null ? null : String.valueOf(made.getValue()));
         });
     }
@@ -83,28 +84,28 @@ public final class NodeConfigMap {
      * Key of the settings file for pods made from these settings. Each content has a key of its own, so a pod that
      * restarts finds the file with which it ran before, even if another zone already tries new settings.
      */
-    static String settingsOf(Settled settled) {
-        return settled.isFirstRendering()
+    static String settingsOf(ZoneSettings zoneSettings) {
+        return zoneSettings.isFirstRendering()
                 ? SETTINGS
-                : FILE + "-" + Stamp.hash(settled.config()).substring(0, DIGITS) + ".yaml";
+                : FILE + "-" + Stamp.hash(zoneSettings.config()).substring(0, DIGITS) + ".yaml";
     }
 
-    private static String settings(Blueprint blueprint, Settled settled) {
+    private static String settings(Blueprint blueprint, ZoneSettings zoneSettings) {
         var lines = new StringBuilder("# Written by the operator from spec.config.\n");
-        entries(blueprint, settled)
+        entries(blueprint, zoneSettings)
                 .forEach((key, value) ->
                         lines.append(key).append(": ").append(value).append('\n'));
         return lines.toString();
     }
 
-    private static Map<String, String> entries(Blueprint blueprint, Settled settled) {
+    private static Map<String, String> entries(Blueprint blueprint, ZoneSettings zoneSettings) {
         var settings = new TreeMap<String, String>();
         settings.put("httpPort", Integer.toString(Doors.HTTP.port()));
         settings.put("respPort", Integer.toString(Doors.RESP.port()));
         settings.put("peerPort", Integer.toString(Doors.PEER.port()));
         settings.put("membershipPort", Integer.toString(Doors.MEMBERSHIP.port()));
         settings.put("adminPort", Integer.toString(blueprint.site().adminPort()));
-        settled.config().forEach((key, value) -> settings.put(key, scalar(String.valueOf(value.getValue()))));
+        zoneSettings.config().forEach((key, value) -> settings.put(key, scalar(String.valueOf(value.getValue()))));
         blueprint.live().forEach((key, value) -> {
             if (value == null) {
                 settings.remove(key);

@@ -40,10 +40,10 @@ final class NodeContainer {
     private NodeContainer() {}
 
     static Container of(Blueprint blueprint, Zone zone) {
-        Settled settled = blueprint.settled(zone.name());
+        ZoneSettings zoneSettings = blueprint.zoneSettings(zone.name());
         return new ContainerBuilder()
                 .withName(ClusterRef.CONTAINER)
-                .withImage(settled.image())
+                .withImage(zoneSettings.image())
                 .withImagePullPolicy("IfNotPresent")
                 .withEnv(environment(blueprint.cluster(), zone))
                 .withPorts(Arrays.stream(Doors.values())
@@ -54,14 +54,14 @@ final class NodeContainer {
                         mount(ADMIN, ADMIN_PATH),
                         mount(DATA, DATA_PATH),
                         mount(SCRATCH, "/tmp"))
-                .withResources(resources(settled.resources()))
+                .withResources(resources(zoneSettings.resources()))
                 // The admin API answers before the store is open, so a process that is silent for 600 s hangs.
                 .withStartupProbe(probe("/health/started", 1, 600))
                 .withLivenessProbe(probe("/health/live", 10, 6))
                 .withReadinessProbe(probe("/health/ready", 1, 3))
                 .withLifecycle(lifecycle())
                 .withSecurityContext(locked())
-                .withTerminationMessagePolicy(settled.keepsLastWords() ? "FallbackToLogsOnError" : null)
+                .withTerminationMessagePolicy(zoneSettings.keepsLastWords() ? "FallbackToLogsOnError" : null)
                 .build();
     }
 

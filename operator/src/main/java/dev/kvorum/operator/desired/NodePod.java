@@ -32,15 +32,15 @@ final class NodePod {
 
     static PodTemplateSpec template(Blueprint blueprint, Zone zone) {
         ClusterRef cluster = blueprint.cluster();
-        Settled settled = blueprint.settled(zone.name());
-        PodSettings pod = settled.pod();
+        ZoneSettings zoneSettings = blueprint.zoneSettings(zone.name());
+        PodSettings pod = zoneSettings.pod();
         return new PodTemplateSpecBuilder()
                 .withNewMetadata()
                 .withLabels(pod.labels())
                 .addToLabels(cluster.labels())
                 .addToLabels(cluster.selector(zone.name()))
                 .withAnnotations(
-                        settled.isFirstRendering() ? Map.of() : Map.of(SCRATCH_IS_NO_DATA, NodeContainer.SCRATCH))
+                        zoneSettings.isFirstRendering() ? Map.of() : Map.of(SCRATCH_IS_NO_DATA, NodeContainer.SCRATCH))
                 .addToAnnotations(pod.annotations())
                 .endMetadata()
                 .withSpec(spec(blueprint, zone))
@@ -49,8 +49,8 @@ final class NodePod {
 
     private static PodSpec spec(Blueprint blueprint, Zone zone) {
         ClusterRef cluster = blueprint.cluster();
-        Settled settled = blueprint.settled(zone.name());
-        PodSettings pod = settled.pod();
+        ZoneSettings zoneSettings = blueprint.zoneSettings(zone.name());
+        PodSettings pod = zoneSettings.pod();
         return new PodSpecBuilder()
                 .withServiceAccountName(cluster.nodesService())
                 .withAutomountServiceAccountToken(false)
@@ -63,9 +63,9 @@ final class NodePod {
                 .withImagePullSecrets(pod.imagePullSecrets().stream()
                         .map(LocalObjectReference::new)
                         .toList())
-                .withSecurityContext(restricted(settled))
+                .withSecurityContext(restricted(zoneSettings))
                 .withContainers(NodeContainer.of(blueprint, zone))
-                .withVolumes(volumes(cluster, NodeConfigMap.settingsOf(settled)))
+                .withVolumes(volumes(cluster, NodeConfigMap.settingsOf(zoneSettings)))
                 .build();
     }
 
@@ -74,8 +74,8 @@ final class NodePod {
      * Kubernetes changes the group of the volume's files only if it is wrong, and not at each start, which would take
      * long for a large volume.
      */
-    private static PodSecurityContext restricted(Settled settled) {
-        boolean isOurs = settled.users() != Users.ASSIGNED;
+    private static PodSecurityContext restricted(ZoneSettings zoneSettings) {
+        boolean isOurs = zoneSettings.users() != Users.ASSIGNED;
         return new PodSecurityContextBuilder()
                 .withRunAsNonRoot(true)
                 .withRunAsUser(isOurs ? USER : null)

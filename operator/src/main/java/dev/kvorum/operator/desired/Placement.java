@@ -34,8 +34,8 @@ public final class Placement {
      * because two copies could otherwise share a host. Affinity from the spec is added.
      */
     static Affinity affinity(Blueprint blueprint, Zone zone) {
-        Map<String, Object> asked =
-                Objects.requireNonNullElse(blueprint.settled(zone.name()).pod().affinity(), Map.of());
+        Map<String, Object> asked = Objects.requireNonNullElse(
+                blueprint.zoneSettings(zone.name()).pod().affinity(), Map.of());
         Affinity affinity = JSON.convertValue(asked, Affinity.class);
         PodAntiAffinity apart = Objects.requireNonNullElseGet(affinity.getPodAntiAffinity(), PodAntiAffinity::new);
         PodAffinityTerm otherHost = new PodAffinityTermBuilder()

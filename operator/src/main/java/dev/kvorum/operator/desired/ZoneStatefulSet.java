@@ -22,7 +22,8 @@ final class ZoneStatefulSet {
         return Stamp.on(new StatefulSetBuilder()
                 .withMetadata(cluster.metadata(cluster.statefulSet(zone))
                         .addToLabels(ClusterRef.ZONE, zone)
-                        .addToAnnotations(Settled.KEY, blueprint.settled(zone).json())
+                        .addToAnnotations(
+                                ZoneSettings.KEY, blueprint.zoneSettings(zone).json())
                         .build())
                 .withSpec(spec(blueprint, zone))
                 .build());
@@ -51,19 +52,19 @@ final class ZoneStatefulSet {
 
     private static PersistentVolumeClaim claim(Blueprint blueprint, String zone) {
         ClusterRef cluster = blueprint.cluster();
-        Settled settled = blueprint.settled(zone);
+        ZoneSettings zoneSettings = blueprint.zoneSettings(zone);
         return new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .withName(NodeContainer.DATA)
-                .withLabels(settled.claimsNameTheirInstance() ? cluster.labels() : cluster.labelsOfClaims())
+                .withLabels(zoneSettings.claimsNameTheirInstance() ? cluster.labels() : cluster.labelsOfClaims())
                 .addToLabels(ClusterRef.ZONE, zone)
                 .endMetadata()
                 .withNewSpec()
                 .withAccessModes("ReadWriteOnce")
                 .withVolumeMode("Filesystem")
-                .withStorageClassName(settled.storageClassName())
+                .withStorageClassName(zoneSettings.storageClassName())
                 .withNewResources()
-                .withRequests(Map.of("storage", new Quantity(settled.volumeSize())))
+                .withRequests(Map.of("storage", new Quantity(zoneSettings.volumeSize())))
                 .endResources()
                 .endSpec()
                 .build();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param clusterId id of the cluster whose data the volume holds
  * @param nodeId id of the node whose data the volume holds
  * @param ranAs hash of the pod settings with which a node last ran on the volume, see {@link
- *     dev.kvorum.operator.desired.Settled#mark}
+ *     dev.kvorum.operator.desired.ZoneSettings#mark}
  * @param owners uids of the objects that own the claim
  */
 public record ClaimSeen(

@@ -5,7 +5,7 @@ import dev.kvorum.crds.status.KVClusterStatus;
 import dev.kvorum.operator.desired.AdminSecret;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.NodeConfigMap;
-import dev.kvorum.operator.desired.Settled;
+import dev.kvorum.operator.desired.ZoneSettings;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingReport;
@@ -165,14 +165,14 @@ public record Observed(
      * The settings from which the pods of a zone were last made. They are read from the ConfigMap, else from the
      * StatefulSet of the zone, else from the StatefulSet of another zone.
      */
-    public Optional<Settled> settled(String zone) {
+    public Optional<ZoneSettings> zoneSettings(String zone) {
         return Stream.of(
-                        contents(NodeConfigMap.settledOf(zone)).stream(),
-                        contents(NodeConfigMap.SETTLED).stream(),
+                        contents(NodeConfigMap.zoneSettingsKey(zone)).stream(),
+                        contents(NodeConfigMap.ZONE_SETTINGS).stream(),
                         statefulSet(zone).flatMap(Observed::annotated).stream(),
                         statefulSets().flatMap(set -> annotated(set).stream()))
                 .flatMap(texts -> texts)
-                .flatMap(json -> Settled.read(json).stream())
+                .flatMap(json -> ZoneSettings.read(json).stream())
                 .findFirst();
     }
 
@@ -180,12 +180,12 @@ public record Observed(
      * Whether every StatefulSet makes pods from the settings that the ConfigMap holds for its zone, and the StatefulSet
      * controller has seen its latest change.
      */
-    public boolean isSettledEverywhere() {
+    public boolean hasSettingsEverywhere() {
         return statefulSets().allMatch(set -> {
             String zone = set.getMetadata().getLabels().get(ClusterRef.ZONE);
             return zone == null
                     || (revision(set).isPresent()
-                            && settled(zone).equals(annotated(set).flatMap(Settled::read)));
+                            && zoneSettings(zone).equals(annotated(set).flatMap(ZoneSettings::read)));
         });
     }
 
@@ -205,11 +205,11 @@ public record Observed(
      * The settings from which this pod was made. Empty if the template of its StatefulSet has changed since, because
      * the former settings are not stored.
      */
-    public Optional<Settled> madeFrom(PodSeen pod) {
+    public Optional<ZoneSettings> madeFrom(PodSeen pod) {
         return statefulSet(pod.place().zone())
                 .filter(set -> pod.revision() != null && revision(set).equals(Optional.of(pod.revision())))
                 .flatMap(Observed::annotated)
-                .flatMap(Settled::read);
+                .flatMap(ZoneSettings::read);
     }
 
     /**
@@ -235,7 +235,7 @@ public record Observed(
 
     private static Optional<String> annotated(StatefulSet set) {
         return Optional.ofNullable(set.getMetadata().getAnnotations())
-                .flatMap(annotations -> Optional.ofNullable(annotations.get(Settled.KEY)));
+                .flatMap(annotations -> Optional.ofNullable(annotations.get(ZoneSettings.KEY)));
     }
 
     /**

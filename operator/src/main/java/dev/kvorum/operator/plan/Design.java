@@ -3,8 +3,8 @@ package dev.kvorum.operator.plan;
 import dev.kvorum.crds.spec.KVClusterSpec;
 import dev.kvorum.operator.desired.Blueprint;
 import dev.kvorum.operator.desired.ClusterObjects;
-import dev.kvorum.operator.desired.Settled;
 import dev.kvorum.operator.desired.Topology;
+import dev.kvorum.operator.desired.ZoneSettings;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.Observed;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * Decides from what the Kubernetes objects of a KVCluster are made. Once the nodes hold data, their number follows from
  * the ring ({@link Roster}), and a changed pod template reaches one zone after the other.
  *
- * @param wantedSettled the pod settings that the spec asks for
+ * @param wantedSettings the pod settings that the spec asks for
  * @param objects the desired objects, in the order in which they are needed
  * @param document the bootstrap document, decided now or earlier; empty until all nodes have answered, and for data
  *     that is older than the KVCluster
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 record Design(
         Identity identity,
         Roster roster,
-        Settled wantedSettled,
+        ZoneSettings wantedSettings,
         Optional<BootstrapDocument> document,
         LiveSettings live,
         Blueprint blueprint,
@@ -44,21 +44,22 @@ record Design(
         Identity identity = Identity.of(seen);
         var roster = new Roster(seen);
         Topology running = running(seen, identity, roster);
-        Settled wantedSettled = Settled.of(spec, site.nodeImage(), site.users());
+        ZoneSettings wantedSettings = ZoneSettings.of(spec, site.nodeImage(), site.users());
         Optional<BootstrapDocument> document = document(seen, identity, running, site);
         LiveSettings live = LiveSettings.of(seen, document);
-        SortedMap<String, Settled> settled = Rollout.settled(seen, identity, running, wantedSettled, live.names());
+        SortedMap<String, ZoneSettings> zoneSettings =
+                Rollout.zoneSettings(seen, identity, running, wantedSettings, live.names());
         var blueprint = new Blueprint(
                 seen.cluster(),
                 spec,
-                settled,
-                formerFiles(seen, settled),
+                zoneSettings,
+                formerFiles(seen, zoneSettings),
                 running,
                 factor(seen, document),
                 document.map(founding -> text(seen, founding)),
                 live.accepted(),
                 site.site());
-        return new Design(identity, roster, wantedSettled, document, live, blueprint, ClusterObjects.of(blueprint));
+        return new Design(identity, roster, wantedSettings, document, live, blueprint, ClusterObjects.of(blueprint));
     }
 
     Topology running() {
@@ -70,7 +71,7 @@ record Design(
      * after the other.
      */
     List<String> rolling() {
-        return differences(settled -> kept(settled).decidedAs(settled));
+        return differences(zoneSettings -> kept(zoneSettings).decidedAs(zoneSettings));
     }
 
     /**
@@ -78,8 +79,10 @@ record Design(
      * first.
      */
     boolean isWaiting(String zone) {
-        Settled settled = blueprint.settled(zone);
-        return !settled.mark(zone).equals(kept(settled).decidedAs(settled).mark(zone));
+        ZoneSettings zoneSettings = blueprint.zoneSettings(zone);
+        return !zoneSettings
+                .mark(zone)
+                .equals(kept(zoneSettings).decidedAs(zoneSettings).mark(zone));
     }
 
     /**
@@ -93,23 +96,23 @@ record Design(
                 .toList();
     }
 
-    private Settled kept(Settled settled) {
-        return wantedSettled.keeping(settled, live.names());
+    private ZoneSettings kept(ZoneSettings zoneSettings) {
+        return wantedSettings.keeping(zoneSettings, live.names());
     }
 
     /** Changes of the spec that this release cannot carry out, described for the status. */
     List<String> fixed() {
         return Stream.concat(
-                        blueprint.settled().values().stream()
-                                .flatMap(settled -> settled.size(wantedSettled).stream())
+                        blueprint.zoneSettings().values().stream()
+                                .flatMap(zoneSettings -> zoneSettings.size(wantedSettings).stream())
                                 .distinct(),
                         durability().stream())
                 .toList();
     }
 
-    private List<String> differences(UnaryOperator<Settled> asked) {
-        return blueprint.settled().values().stream()
-                .flatMap(settled -> settled.differences(asked.apply(settled)).stream())
+    private List<String> differences(UnaryOperator<ZoneSettings> asked) {
+        return blueprint.zoneSettings().values().stream()
+                .flatMap(zoneSettings -> zoneSettings.differences(asked.apply(zoneSettings)).stream())
                 .distinct()
                 .toList();
     }
@@ -118,11 +121,11 @@ record Design(
      * Settings files from which pods of a former template were made. They stay in the ConfigMap while such a pod
      * exists, because Kubernetes could not start the pod again without its file.
      */
-    private static SortedMap<String, String> formerFiles(Observed seen, SortedMap<String, Settled> settled) {
+    private static SortedMap<String, String> formerFiles(Observed seen, SortedMap<String, ZoneSettings> zoneSettings) {
         boolean isOver = Restarts.obsolete(seen).findAny().isEmpty()
-                && seen.isSettledEverywhere()
-                && settled.entrySet().stream()
-                        .allMatch(zone -> seen.settled(zone.getKey()).equals(Optional.of(zone.getValue())));
+                && seen.hasSettingsEverywhere()
+                && zoneSettings.entrySet().stream()
+                        .allMatch(zone -> seen.zoneSettings(zone.getKey()).equals(Optional.of(zone.getValue())));
         return isOver ? new TreeMap<>() : seen.settingsFiles();
     }
 

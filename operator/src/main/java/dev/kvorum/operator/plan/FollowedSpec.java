@@ -3,7 +3,7 @@ package dev.kvorum.operator.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.crds.spec.KVClusterSpec;
-import dev.kvorum.operator.desired.Settled;
+import dev.kvorum.operator.desired.ZoneSettings;
 import dev.kvorum.operator.observe.Observed;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 record FollowedSpec(Observed seen, List<String> broken, boolean isHopeless) {
 
-    private static final List<String> SETTLED = List.of("image", "resources", "config", "pod", "zones");
+    private static final List<String> ZONE_SETTINGS = List.of("image", "resources", "config", "pod", "zones");
 
     static FollowedSpec of(Observed seen) {
         List<String> broken = SpecCheck.broken(seen.spec());
@@ -50,17 +50,17 @@ record FollowedSpec(Observed seen, List<String> broken, boolean isHopeless) {
     private static Optional<ObjectNode> asItRuns(Observed seen, ObjectNode present) {
         return seen.claims().stream()
                 .findFirst()
-                .flatMap(claim -> seen.settled(claim.place().zone()))
-                .map(settled -> putBack(present.deepCopy(), settled));
+                .flatMap(claim -> seen.zoneSettings(claim.place().zone()))
+                .map(zoneSettings -> putBack(present.deepCopy(), zoneSettings));
     }
 
-    private static ObjectNode putBack(ObjectNode spec, Settled settled) {
-        ObjectNode runs = json(settled);
-        SETTLED.forEach(field -> spec.set(field, runs.path(field)));
-        spec.withObject("/storage").put("size", settled.volumeSize());
+    private static ObjectNode putBack(ObjectNode spec, ZoneSettings zoneSettings) {
+        ObjectNode runs = json(zoneSettings);
+        ZONE_SETTINGS.forEach(field -> spec.set(field, runs.path(field)));
+        spec.withObject("/storage").put("size", zoneSettings.volumeSize());
         // A valid spec has at least one node in each zone. This number only has to be valid, because the real number of
         // nodes comes from the ring.
-        int nodes = Math.max(spec.path("replicas").asInt(), settled.zones().size());
+        int nodes = Math.max(spec.path("replicas").asInt(), zoneSettings.zones().size());
         return spec.put("replicas", nodes);
     }
 

@@ -26,7 +26,7 @@ public final class Planner {
 
     /** The steps of a plan, in order. If a step waits or is blocked, the later ones do not run. */
     private static final List<BiFunction<Observed, Design, Step>> STEPS = List.of(
-            Charge::check,
+            AuthoritySteps::check,
             Planner::compareVolumes,
             Planner::makeObjects,
             Planner::removeObjects,
@@ -34,8 +34,8 @@ public final class Planner {
             Planner::found,
             Planner::invite,
             VolumeClaims::mark,
-            Charge::open,
-            Charge::declareBuckets,
+            AuthoritySteps::open,
+            AuthoritySteps::declareBuckets,
             LiveSettings::change,
             Scaling::step,
             VolumeClaims::release,
@@ -100,7 +100,7 @@ public final class Planner {
             }
         }
         return new Plan(
-                steps, Remarks.of(followed, design, now), design.running(), accepted(seen), lookAgain(seen, design));
+                steps, Findings.of(followed, design, now), design.running(), accepted(seen), lookAgain(seen, design));
     }
 
     /**
@@ -116,8 +116,8 @@ public final class Planner {
         if (!new Scaling(seen, design.roster()).findings().isEmpty()) {
             return Optional.of(RING_PATIENCE);
         }
-        if (!Remarks.unscheduled(seen).isEmpty()) {
-            return Optional.of(Remarks.SCHEDULING_PATIENCE);
+        if (!Findings.unscheduled(seen).isEmpty()) {
+            return Optional.of(Findings.SCHEDULING_PATIENCE);
         }
         // Nodes are being restarted. The disruption budget may have refused an eviction, so the next pass tries again
         // soon.
@@ -136,7 +136,7 @@ public final class Planner {
         Step refused = Step.blocked("check the spec", Reason.INVALID_SPEC, String.join("; ", followed.broken()));
         return new Plan(
                 List.of(refused),
-                Remarks.paused(followed.seen()),
+                Findings.paused(followed.seen()),
                 new Topology(List.of()),
                 Optional.empty(),
                 Optional.empty());

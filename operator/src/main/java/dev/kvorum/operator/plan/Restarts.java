@@ -101,7 +101,7 @@ final class Restarts {
                 || obsolete(seen).findAny().isPresent()
                 || isBeingChanged(seen, design)
                 || (Served.isRolling(seen.status())
-                        && (!seen.isSettledEverywhere()
+                        && (!seen.hasSettingsEverywhere()
                                 || Others.trouble(seen, pods).isPresent()));
         if (!isUnderWay) {
             return Optional.empty();
@@ -118,8 +118,8 @@ final class Restarts {
      * change, no pod counts as outdated, although there is work to do.
      */
     private static boolean isBeingChanged(Observed seen, Design design) {
-        return design.blueprint().settled().entrySet().stream()
-                .anyMatch(zone -> seen.settled(zone.getKey())
+        return design.blueprint().zoneSettings().entrySet().stream()
+                .anyMatch(zone -> seen.zoneSettings(zone.getKey())
                         .filter(present -> present.names(zone.getKey()))
                         .filter(present -> !present.mark(zone.getKey())
                                 .equals(zone.getValue().mark(zone.getKey())))
@@ -128,7 +128,7 @@ final class Restarts {
 
     private static boolean isMadeAsWanted(Observed seen, Design design, PodSeen pod) {
         String zone = pod.place().zone();
-        String wanted = design.blueprint().settled(zone).mark(zone);
+        String wanted = design.blueprint().zoneSettings(zone).mark(zone);
         return !design.isWaiting(zone)
                 && seen.madeFrom(pod)
                         .filter(made -> made.mark(zone).equals(wanted))

@@ -1,9 +1,9 @@
 package dev.kvorum.operator.plan;
 
-import dev.kvorum.operator.desired.Settled;
 import dev.kvorum.operator.desired.Topology;
 import dev.kvorum.operator.desired.Topology.Place;
 import dev.kvorum.operator.desired.Topology.ZoneSize;
+import dev.kvorum.operator.desired.ZoneSettings;
 import dev.kvorum.operator.observe.ClaimSeen;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
@@ -30,10 +30,10 @@ final class Rollout {
 
     private final Observed seen;
     private final Topology running;
-    private final Settled wanted;
+    private final ZoneSettings wanted;
     private final Set<String> live;
 
-    private Rollout(Observed seen, Topology running, Settled wanted, Set<String> live) {
+    private Rollout(Observed seen, Topology running, ZoneSettings wanted, Set<String> live) {
         this.seen = seen;
         this.running = running;
         this.wanted = wanted;
@@ -41,8 +41,8 @@ final class Rollout {
     }
 
     /** @param live names of the settings that nodes take without a restart */
-    static SortedMap<String, Settled> settled(
-            Observed seen, Identity identity, Topology running, Settled wanted, Set<String> live) {
+    static SortedMap<String, ZoneSettings> zoneSettings(
+            Observed seen, Identity identity, Topology running, ZoneSettings wanted, Set<String> live) {
         var rollout = new Rollout(seen, running, wanted, live);
         List<String> zones = running.zones().stream().map(ZoneSize::zone).toList();
         List<String> turn = switch (identity) {
@@ -50,9 +50,10 @@ final class Rollout {
             case Identity.Known _ -> rollout.next(zones).stream().toList();
             case Identity.Mixture _ -> List.of();
         };
-        var settled = new TreeMap<String, Settled>();
-        zones.forEach(zone -> settled.put(zone, turn.contains(zone) ? rollout.asked(zone) : rollout.lasting(zone)));
-        return settled;
+        var zoneSettings = new TreeMap<String, ZoneSettings>();
+        zones.forEach(
+                zone -> zoneSettings.put(zone, turn.contains(zone) ? rollout.asked(zone) : rollout.lasting(zone)));
+        return zoneSettings;
     }
 
     /** Whether no node of the zone ever ran from the template that the zone has now. */
@@ -71,7 +72,7 @@ final class Rollout {
      */
     private static boolean hasNotRun(Observed seen, String zone) {
         return pods(seen, zone).noneMatch(PodSeen::running)
-                && seen.settled(zone)
+                && seen.zoneSettings(zone)
                         .filter(present -> !marks(seen, zone).contains(Optional.of(present.mark(zone))))
                         .isPresent();
     }
@@ -152,32 +153,36 @@ final class Rollout {
         return !hasPodsOf(news(zone), zone);
     }
 
-    private boolean hasPodsOf(Settled other, String zone) {
+    private boolean hasPodsOf(ZoneSettings other, String zone) {
         return present(zone).mark(zone).equals(other.mark(zone));
     }
 
-    private Settled present(String zone) {
-        return seen.settled(zone).orElse(wanted);
+    private ZoneSettings present(String zone) {
+        return seen.zoneSettings(zone).orElse(wanted);
     }
 
     /**
      * The settings of a zone that is not to take the changed template yet: the new settings if they restart no node,
      * else its present ones. A new zone has no nodes to restart.
      */
-    private Settled lasting(String zone) {
+    private ZoneSettings lasting(String zone) {
         return isWaiting(zone) && present(zone).names(zone) ? present(zone) : news(zone);
     }
 
-    private Settled asked(String zone) {
-        return seen.settled(zone).map(present -> wanted.keeping(present, live)).orElse(wanted);
+    private ZoneSettings asked(String zone) {
+        return seen.zoneSettings(zone)
+                .map(present -> wanted.keeping(present, live))
+                .orElse(wanted);
     }
 
     /**
      * The settings that the spec asks for. Values that the operator itself once chose for this zone stay, such as its
      * default image, so that a newer operator does not restart nodes.
      */
-    private Settled news(String zone) {
-        return seen.settled(zone).map(present -> asked(zone).decidedAs(present)).orElse(wanted);
+    private ZoneSettings news(String zone) {
+        return seen.zoneSettings(zone)
+                .map(present -> asked(zone).decidedAs(present))
+                .orElse(wanted);
     }
 
     private static Stream<PodSeen> pods(Observed seen, String zone) {

@@ -75,7 +75,7 @@ record Scaling(Observed seen, Roster roster) {
 
     private boolean mayOrder() {
         return seen.leader().isPresent()
-                && Charge.door(seen).isPresent()
+                && AuthoritySteps.door(seen).isPresent()
                 && seen.transitions().isPresent();
     }
 

@@ -50,7 +50,7 @@ final class VolumeClaims {
         String zone = claim.place().zone();
         return seen.pod(seen.cluster().pod(zone, claim.place().ordinal()))
                 .flatMap(seen::madeFrom)
-                .map(settled -> settled.mark(zone));
+                .map(zoneSettings -> zoneSettings.mark(zone));
     }
 
     /** Deletes the claims of nodes that have left, once their pods are gone. */

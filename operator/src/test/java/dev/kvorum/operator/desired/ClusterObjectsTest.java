@@ -202,7 +202,7 @@ class ClusterObjectsTest {
                 spec.zones().stream()
                         .collect(Collectors.toMap(
                                 Zone::name,
-                                zone -> Settled.of(spec, "kvorum/kv-node:0.1.0", users),
+                                zone -> ZoneSettings.of(spec, "kvorum/kv-node:0.1.0", users),
                                 (one, other) -> one,
                                 TreeMap::new)),
                 new TreeMap<>(),

@@ -196,7 +196,7 @@ public final class Ground {
     }
 
     /** Runs controllers and passes in turn until a pass changes nothing any more; restarts an operator that crashes. */
-    public Ground settle() {
+    public Ground runUntilIdle() {
         for (int pass = 0; pass < MANY_PASSES; pass++) {
             controllers.step();
             api.takeWrites();
@@ -254,7 +254,7 @@ public final class Ground {
             sampledMs += 1_000;
             load.tick(sampledMs, Runnable::run, cluster -> {
                 wakes.incrementAndGet();
-                settle();
+                runUntilIdle();
             });
         }
         return wakes.get();

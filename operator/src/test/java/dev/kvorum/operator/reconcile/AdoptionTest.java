@@ -27,12 +27,12 @@ class AdoptionTest {
 
     @Test
     void clusterMadeAgainOverKeptVolumesFindsItsRing() {
-        Ground ground = Ground.of(THREE).settle();
+        Ground ground = Ground.of(THREE).runUntilIdle();
         var documents = ground.nodes.accepted();
 
         deleteCluster(ground);
         ground.ask("uid-second", THREE);
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
         assertThat(ground.cluster().getStatus().clusterId()).isEqualTo("uid-first");
@@ -41,7 +41,7 @@ class AdoptionTest {
 
     @Test
     void clusterMadeAgainWithAnotherSizeStartsTheNodesOfItsRing() {
-        Ground ground = Ground.of(THREE).settle();
+        Ground ground = Ground.of(THREE).runUntilIdle();
 
         deleteCluster(ground);
         ground.ask("uid-second", THREE.replace("replicas: 3", "replicas: 6"));
@@ -49,41 +49,41 @@ class AdoptionTest {
         ground.stopPods();
         assertThat(ground.api.all(Pod.class)).hasSize(3);
 
-        assertThat(ground.settle().cluster().getStatus().nodes()).isEqualTo("6/6");
+        assertThat(ground.runUntilIdle().cluster().getStatus().nodes()).isEqualTo("6/6");
     }
 
     @Test
     void clusterMadeAgainStartsJoinedNodesButNoRetiredOnes() {
-        Ground ground = Ground.of(THREE).settle();
+        Ground ground = Ground.of(THREE).runUntilIdle();
         ground.change("replicas: 6");
-        ground.settle().change("replicas: 4");
-        deleteCluster(ground.settle());
+        ground.runUntilIdle().change("replicas: 4");
+        deleteCluster(ground.runUntilIdle());
 
         ground.ask("uid-second", THREE);
         ground.runOnce();
         ground.stopPods();
 
         assertThat(ground.api.all(Pod.class)).hasSize(4);
-        assertThat(ground.settle().cluster().getStatus().nodes()).isEqualTo("3/3");
+        assertThat(ground.runUntilIdle().cluster().getStatus().nodes()).isEqualTo("3/3");
     }
 
     @Test
     void emptyVolumeAmongOldNodesGetsTheBootstrapDocument() {
-        Ground ground = Ground.of(THREE).settle();
+        Ground ground = Ground.of(THREE).runUntilIdle();
         int sent = ground.nodes.sent();
         ground.nodes.beOld();
 
         ground.nodes.empty(ground.claimUid("demo-zone-b-0"));
 
-        assertThat(ground.settle().nodes.sent()).isEqualTo(sent + 1);
+        assertThat(ground.runUntilIdle().nodes.sent()).isEqualTo(sent + 1);
     }
 
     @Test
     void lostStatusIsRebuilt() {
-        Ground ground = Ground.of(THREE).settle();
+        Ground ground = Ground.of(THREE).runUntilIdle();
 
         ground.api.edit(KVCluster.class, "demo", cluster -> cluster.setStatus(null));
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.cluster().getStatus().clusterId()).isEqualTo("uid-first");
         assertThat(ground.cluster().getStatus().phase()).isEqualTo("Ready");
@@ -91,7 +91,7 @@ class AdoptionTest {
 
     @Test
     void lostMemoryOfEverythingButTheNodesIsRebuilt() {
-        Ground ground = Ground.of(THREE).settle();
+        Ground ground = Ground.of(THREE).runUntilIdle();
         int sent = ground.nodes.sent();
 
         ground.api.edit(KVCluster.class, "demo", cluster -> cluster.setStatus(null));
@@ -101,7 +101,7 @@ class AdoptionTest {
                         PersistentVolumeClaim.class,
                         claim.getMetadata().getName(),
                         live -> live.getMetadata().setAnnotations(null)));
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
         assertThat(ground.nodes.sent()).isEqualTo(sent);
@@ -119,7 +119,7 @@ class AdoptionTest {
         ground.nodes.foreign(ground.claimUid("demo-zone-a-0"), "demo-zone-a-0", other);
         ground.nodes.foreign(ground.claimUid("demo-zone-b-0"), "demo-zone-b-0", document("uid-third", "demo-zone-b-0"));
 
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("ForeignVolumes");
         assertThat(ground.condition(ConditionType.DEGRADED).message())
@@ -132,21 +132,21 @@ class AdoptionTest {
 
     @Test
     void emptyVolumeInAFoundedRingIsToldItsPlace() {
-        Ground ground = Ground.of(THREE).settle();
+        Ground ground = Ground.of(THREE).runUntilIdle();
 
         ground.nodes.empty(ground.claimUid("demo-zone-b-0"));
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.nodes.accepted()).hasSize(3);
     }
 
     @Test
     void ringIsNotFoundedAgainOverVolumesThatAllCameBackEmpty() {
-        Ground ground = Ground.of(THREE).settle();
+        Ground ground = Ground.of(THREE).runUntilIdle();
 
         Stream.of("demo-zone-a-0", "demo-zone-b-0", "demo-zone-c-0")
                 .forEach(pod -> ground.nodes.empty(ground.claimUid(pod)));
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("NoDataToCopy");
         assertThat(ground.nodes.accepted()).isEmpty();
@@ -154,10 +154,10 @@ class AdoptionTest {
 
     @Test
     void fencedNodeIsNamedWithItsReason() {
-        Ground ground = Ground.of(THREE).settle();
+        Ground ground = Ground.of(THREE).runUntilIdle();
 
         ground.nodes.fence(ground.claimUid("demo-zone-c-0"), "000017.sst is damaged");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("NodeFenced");
         assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("demo-zone-c-0", "000017.sst");
@@ -165,13 +165,13 @@ class AdoptionTest {
 
     @Test
     void keptVolumesWaitForAQuorumOfTheirVoters() {
-        Ground ground = Ground.of(THREE).settle();
+        Ground ground = Ground.of(THREE).runUntilIdle();
         deleteCluster(ground);
         ground.ask("uid-second", THREE);
         ground.nodes.stop(ground.address("demo-zone-a-0"));
         ground.nodes.stop(ground.address("demo-zone-b-0"));
 
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.PROGRESSING).reason()).isEqualTo("VotersMissing");
         assertThat(ground.condition(ConditionType.PROGRESSING).message()).contains("demo-zone-a-0", "demo-zone-b-0");
@@ -184,7 +184,7 @@ class AdoptionTest {
         ground.runOnce();
         ground.nodes.empty(ground.claimUid("demo-zone-a-0"));
 
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
@@ -204,7 +204,7 @@ class AdoptionTest {
     }
 
     private static BootstrapDocument document(String clusterId, String pod) {
-        Ground other = Ground.of(THREE).settle();
+        Ground other = Ground.of(THREE).runUntilIdle();
         BootstrapDocument founding =
                 Objects.requireNonNull(other.nodes.accepted().get(other.claimUid(pod)));
         return new BootstrapDocument(

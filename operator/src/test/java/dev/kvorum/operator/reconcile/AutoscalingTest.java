@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how the autoscaler's decisions reach pods, status and Events in each mode. */
 class AutoscalingTest {
-    private final Ground ground = Ground.ofThree().settle();
+    private final Ground ground = Ground.ofThree().runUntilIdle();
 
     @Test
     void autoFollowsTheLoadAndLeavesTheSpecAlone() {
@@ -58,7 +58,7 @@ class AutoscalingTest {
 
         ground.restartOperator();
         ground.api.edit(KVCluster.class, "demo", cluster -> cluster.setStatus(null));
-        ground.settle().sample(5);
+        ground.runUntilIdle().sample(5);
 
         assertThat(status().nodes()).isEqualTo("6/6");
         assertThat(ground.nodes.authority().ring().orders()).hasSize(1);
@@ -68,7 +68,7 @@ class AutoscalingTest {
     void silentNodeMeansHold() {
         mode("Auto");
         ground.end("demo-zone-c-0");
-        ground.settle();
+        ground.runUntilIdle();
 
         serve(900);
 
@@ -91,7 +91,9 @@ class AutoscalingTest {
     void ignoredReplicasAndTheMaximumAreReported() {
         mode("Auto");
         ground.change("replicas: 9");
-        assertThat(ground.settle().condition(ConditionType.SCALING_LIMITED).reason())
+        assertThat(ground.runUntilIdle()
+                        .condition(ConditionType.SCALING_LIMITED)
+                        .reason())
                 .isEqualTo("ReplicasIgnored");
         assertThat(status().nodes()).isEqualTo("3/3");
 
@@ -104,7 +106,7 @@ class AutoscalingTest {
                 autoscaling: {mode: "%s", minReplicas: 3, maxReplicas: 6, targets: {opsPerNode: 100},
                   scaleUp: {stabilizationSeconds: 10}, scaleDown: {stabilizationSeconds: 20}}
                 """.formatted(mode));
-        ground.settle();
+        ground.runUntilIdle();
     }
 
     private int serve(double perSecond) {

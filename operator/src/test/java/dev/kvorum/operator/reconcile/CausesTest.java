@@ -27,14 +27,14 @@ class CausesTest {
     void quotaThatForbidsPodsIsNamed() {
         Ground ground = Ground.ofThree();
         ground.refusePods(QUOTA);
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("PodsRefused");
         assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("cannot be made: " + QUOTA);
         assertThat(ground.condition(ConditionType.PROGRESSING).message()).contains(QUOTA);
 
         ground.allowPods();
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
         assertThat(ground.condition(ConditionType.DEGRADED).status()).isEqualTo("False");
@@ -44,7 +44,7 @@ class CausesTest {
     void nodeThatEndsAtEachStartIsWrongBeforeTheClusterEverServed() {
         Ground ground = Ground.ofThree();
         ground.end("demo-zone-a-0");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("NodeFails");
         assertThat(ground.condition(ConditionType.DEGRADED).message())
@@ -79,14 +79,14 @@ class CausesTest {
                 - {name: zone-a, nodeSelector: {disktype: ssd}}
                 - {name: zone-b, nodeSelector: {disktype: ssd}}
                 - {name: zone-c, nodeSelector: {disktype: ssd}}
-                """).settle();
+                """).runUntilIdle();
         ground.api
                 .all(Pod.class)
                 .forEach(pod -> ground.api.edit(
                         Pod.class,
                         pod.getMetadata().getName(),
                         live -> live.getSpec().setNodeName("host-1")));
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.SCALING_LIMITED).reason()).isEqualTo("ZonesShareAHost");
         assertThat(ground.condition(ConditionType.SCALING_LIMITED).message())
@@ -95,10 +95,10 @@ class CausesTest {
 
     @Test
     void otherDurabilityIsNotTakenForWhatRuns() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
 
         ground.change("replication: {factor: 3, durability: os}");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).message())
                 .contains("replication.durability fsync → os");
@@ -107,13 +107,13 @@ class CausesTest {
     /** Such objects remain after {@code kubectl delete --cascade=orphan}. */
     @Test
     void objectsLeftByAnEarlierKVClusterOfThisNameAreTakenOver() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         List<String> pods = uids(ground);
         Observer.OWNED.forEach(type -> ground.api.all(type).forEach(object -> orphan(ground, object)));
         ground.api.delete(KVCluster.class, "demo");
 
         ground.ask("uid-second", "replicas: 3\nshards: 16\nzones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]\n");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
         assertThat(uids(ground)).isEqualTo(pods);

@@ -23,7 +23,7 @@ class ClusterLoopTest {
 
     @Test
     void newClusterBecomesReady() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
         assertThat(ground.condition(ConditionType.AVAILABLE).reason()).isEqualTo("EveryShardServes");
@@ -36,7 +36,7 @@ class ClusterLoopTest {
 
     @Test
     void everyConditionIsThereAndJudgesThePresentGeneration() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
 
         assertThat(ground.cluster().getStatus().conditions())
                 .extracting(Condition::type)
@@ -54,7 +54,7 @@ class ClusterLoopTest {
 
     @Test
     void whatWasDoneAndWhatChangedIsToldInEventsOfTheCluster() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
 
         assertThat(ground.api
                         .all(Event.class)
@@ -65,7 +65,7 @@ class ClusterLoopTest {
                 .contains("Created", "Founded", "ClaimsMarked", "AllNodesServe", "EveryShardServes");
 
         ground.nodes.stop(ground.address("demo-zone-a-0"));
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.api.all(Event.class).filter(event -> event.getType().equals("Warning")))
                 .extracting(Event::getReason)
                 .contains("NodeDown", "NodesMissing");
@@ -73,7 +73,7 @@ class ClusterLoopTest {
 
     @Test
     void claimsRememberWhoseDataTheyHold() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
 
         assertThat(ground.api.all(PersistentVolumeClaim.class)).hasSize(3).allSatisfy(claim -> {
             assertThat(claim.getMetadata().getAnnotations()).containsEntry(ClusterRef.CLUSTER_ID, "uid-first");
@@ -84,17 +84,17 @@ class ClusterLoopTest {
 
     @Test
     void claimsBelongToTheClusterExactlyWhileTheyAreToGoWithIt() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
 
         ground.change("storage: {whenDeleted: Delete}");
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.api.all(PersistentVolumeClaim.class))
                 .flatExtracting(claim -> claim.getMetadata().getOwnerReferences())
                 .extracting(OwnerReference::getUid)
                 .containsExactly("uid-first", "uid-first", "uid-first");
 
         ground.change("storage: {whenDeleted: Retain}");
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.api.all(PersistentVolumeClaim.class))
                 .flatExtracting(claim -> claim.getMetadata().getOwnerReferences())
                 .isEmpty();
@@ -106,13 +106,13 @@ class ClusterLoopTest {
     /** With this budget Kubernetes refuses a second eviction by itself, even while the operator is paused or down. */
     @Test
     void budgetKeepsAllNodesButOneAndNeedsNoWritingWhenOneIsDown() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         PodDisruptionBudgetSpec budget = budget(ground);
         assertThat(budget.getMinAvailable()).isEqualTo(new IntOrString(2));
         assertThat(budget.getMaxUnavailable()).isNull();
 
         ground.nodes.stop(ground.address("demo-zone-a-0"));
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(budget(ground)).isEqualTo(budget);
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("NodeDown");
@@ -121,17 +121,17 @@ class ClusterLoopTest {
 
     @Test
     void nodeThatDoesNotServeMayAlwaysLeaveItsHost() {
-        assertThat(budget(Ground.ofThree().settle()).getUnhealthyPodEvictionPolicy())
+        assertThat(budget(Ground.ofThree().runUntilIdle()).getUnhealthyPodEvictionPolicy())
                 .isEqualTo("AlwaysAllow");
     }
 
     @Test
     void withoutAQuorumTheClusterIsNotAvailable() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
 
         ground.nodes.stop(ground.address("demo-zone-a-0"));
         ground.nodes.stop(ground.address("demo-zone-b-0"));
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.AVAILABLE).reason()).isEqualTo("QuorumMissing");
     }
@@ -142,7 +142,7 @@ class ClusterLoopTest {
                 replicas: 1
                 zones: [{name: zone-a}]
                 replication: {factor: 1}
-                """).settle();
+                """).runUntilIdle();
 
         assertThat(ground.api.all(PodDisruptionBudget.class)).isEmpty();
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
@@ -157,7 +157,7 @@ class ClusterLoopTest {
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("ApiRefused");
         assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("services is forbidden");
 
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
 

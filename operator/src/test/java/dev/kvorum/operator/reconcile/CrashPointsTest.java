@@ -42,8 +42,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class CrashPointsTest {
 
-    private static final Ending UNDISTURBED = Ending.of(Ground.ofThree().settle());
-    private static final Calls MADE = Ground.ofThree().settle().calls();
+    private static final Ending UNDISTURBED = Ending.of(Ground.ofThree().runUntilIdle());
+    private static final Calls MADE = Ground.ofThree().runUntilIdle().calls();
     private static final int CALLS = MADE.count();
 
     @Test
@@ -87,13 +87,13 @@ class CrashPointsTest {
     void crashAtAnyCallOfARepairLeadsToTheSameEnd(Moment moment) {
         Ground calm = damaged();
         int first = calm.calls().count();
-        Ending repaired = Ending.of(calm.settle());
+        Ending repaired = Ending.of(calm.runUntilIdle());
         int last = calm.calls().count();
         assertThat(last - first).isGreaterThan(3);
         IntStream.range(first, last).parallel().forEach(call -> {
             Ground ground = damaged();
             ground.plan(new Trouble(call, moment, Crash::new));
-            assertThat(Ending.of(ground.settle())).as("call %d", call).isEqualTo(repaired);
+            assertThat(Ending.of(ground.runUntilIdle())).as("call %d", call).isEqualTo(repaired);
         });
     }
 
@@ -103,25 +103,25 @@ class CrashPointsTest {
     void crashAtAnyCallOfARollLeadsToTheSameEnd(Moment moment) {
         Ground calm = changed();
         int first = calm.calls().count();
-        Ending rolled = Ending.of(calm.settle());
+        Ending rolled = Ending.of(calm.runUntilIdle());
         int last = calm.calls().count();
         assertThat(last - first).isGreaterThan(3 + 3);
         assertThat(rolled.objects()).noneMatch(object -> object.contains("kv-node:0.1.0"));
         IntStream.range(first, last).parallel().forEach(call -> {
             Ground ground = changed();
             ground.plan(new Trouble(call, moment, Crash::new));
-            assertThat(Ending.of(ground.settle())).as("call %d", call).isEqualTo(rolled);
+            assertThat(Ending.of(ground.runUntilIdle())).as("call %d", call).isEqualTo(rolled);
         });
     }
 
     private static Ground changed() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.change("image: kvorum/kv-node:0.2.0\nconfig: {requestTimeoutMs: 500}");
         return ground;
     }
 
     private static Ground damaged() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.api.delete(StatefulSet.class, "demo-zone-b");
         ground.api.delete(Service.class, "demo-nodes");
         ground.api.edit(StatefulSet.class, "demo-zone-a", set -> set.getSpec().setReplicas(0));
@@ -141,7 +141,7 @@ class CrashPointsTest {
         }
 
         ground.change("replication: {factor: 3, write: all}");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.nodes.accepted()).hasSize(3);
         assertThat(ground.nodes.accepted().values().stream().distinct()).hasSize(1);
@@ -179,7 +179,7 @@ class CrashPointsTest {
         calls.parallelStream().forEach(call -> {
             Ground ground = Ground.ofThree();
             ground.plan(new Trouble(call, moment, what));
-            assertThat(Ending.of(ground.settle()))
+            assertThat(Ending.of(ground.runUntilIdle()))
                     .as("trouble %s call %d", moment, call)
                     .isEqualTo(UNDISTURBED);
         });

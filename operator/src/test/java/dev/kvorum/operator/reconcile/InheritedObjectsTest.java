@@ -32,7 +32,7 @@ class InheritedObjectsTest {
 
     @Test
     void clusterIsTakenOverWithoutAnotherTemplateOrPod() {
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(uids()).isEqualTo(pods);
         assertThat(templates()).isEqualTo(templates);
@@ -46,7 +46,7 @@ class InheritedObjectsTest {
     void clusterWhoseNodesAreAllDownTriesAChangeInOneZone() {
         ground.change("image: kvorum/kv-node:0.2.0");
         ground.end(ALL);
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(uids()).hasSize(3).endsWith(pods.get(1), pods.get(2));
         assertThat(templates()).hasSize(3).endsWith(templates.get(1), templates.get(2));
@@ -58,7 +58,7 @@ class InheritedObjectsTest {
                 PodDisruptionBudget.class, "demo", budget -> budget.getSpec().setMaxUnavailable(new IntOrString(0)));
         ground.change("paused: true");
 
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(budget().getMinAvailable()).isEqualTo(new IntOrString(2));
         assertThat(budget().getMaxUnavailable()).isNull();
@@ -70,13 +70,13 @@ class InheritedObjectsTest {
      */
     @Test
     void limitThatSomebodySetInPlaceOfOursGoes() {
-        ground.settle();
+        ground.runUntilIdle();
         ground.api.edit(PodDisruptionBudget.class, "demo", budget -> {
             budget.getSpec().setMinAvailable(null);
             budget.getSpec().setMaxUnavailable(new IntOrString(3));
         });
 
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(budget().getMinAvailable()).isEqualTo(new IntOrString(2));
         assertThat(budget().getMaxUnavailable()).isNull();

@@ -25,7 +25,7 @@ class LiveSettingsTest {
         ground.change("config: {requestTimeoutMs: 500}\nreplication: {factor: 3, durability: os}");
         ground.passOnce();
         assertThat(ground.condition(ConditionType.READY).reason()).isEqualTo("SpecWaits");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(uids(ground)).isEqualTo(before);
         assertThat(held(ground, "requestTimeoutMs")).containsOnly("500");
@@ -39,10 +39,10 @@ class LiveSettingsTest {
     void aSettingThatLeavesTheSpecGetsItsDefault() {
         Ground ground = ready();
         ground.change("config: {requestTimeoutMs: 500}");
-        ground.settle();
+        ground.runUntilIdle();
 
         ground.change("config: {}");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(held(ground, "requestTimeoutMs")).containsOnlyNulls();
         assertThat(files(ground)).doesNotContain("requestTimeoutMs");
@@ -70,7 +70,7 @@ class LiveSettingsTest {
         List<String> before = uids(ground);
 
         ground.change("config: {requestTimeoutMs: 500, respPipelineDepth: 64}");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(uids(ground)).hasSize(3).doesNotContainAnyElementsOf(before);
         assertThat(held(ground, "requestTimeoutMs")).containsOnly("500");
@@ -78,9 +78,9 @@ class LiveSettingsTest {
     }
 
     private static Ground ready() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.nodes.takeLive("requestTimeoutMs", "durability");
-        return ground.settle();
+        return ground.runUntilIdle();
     }
 
     private static List<String> uids(Ground ground) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class RebuildStatusTest {
     private static final String POD = "demo-zone-b-0";
 
-    private final Ground ground = Ground.ofThree().settle();
+    private final Ground ground = Ground.ofThree().runUntilIdle();
 
     @Test
     void progressIsShownUntilTheNodeServes() {
@@ -24,7 +24,7 @@ class RebuildStatusTest {
 
         ground.nodes.copy(ground.address(POD), null);
         ground.passOnce();
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.cluster().getStatus().rebuilds()).isEmpty();
         assertThat(ground.cluster().getStatus().phase()).isEqualTo("Ready");
@@ -48,7 +48,7 @@ class RebuildStatusTest {
         copy(16);
 
         ground.nodes.stop(ground.address("demo-zone-c-0"));
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("NodeDown");
         assertThat(ground.cluster().getStatus().rebuilds()).hasSize(1);
@@ -56,6 +56,6 @@ class RebuildStatusTest {
 
     private void copy(int shards) {
         ground.nodes.copy(ground.address(POD), new CopyReport(shards, 64 - shards, 1_000, 50_000, 5_000, 30L));
-        ground.settle();
+        ground.runUntilIdle();
     }
 }

@@ -46,14 +46,14 @@ class RefusedSpecTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = BAD_CHANGES)
     void whatRunsIsRepairedAndOnlyTheChangeIsRefused(String change) {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         List<String> before = running(ground);
 
         ground.change(change);
-        ground.settle();
+        ground.runUntilIdle();
         ground.api.delete(Service.class, "demo-kv");
         ground.api.delete(StatefulSet.class, "demo-zone-b");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.api.has(Service.class, "demo-kv")).isTrue();
         assertThat(ground.condition(ConditionType.READY).reason()).isEqualTo("SpecWaits");
@@ -65,13 +65,13 @@ class RefusedSpecTest {
 
     @Test
     void correctedSpecIsTakenUpAgain() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.change("service: {type: NodePort}\nresources: {requests: {memory: much}}");
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.api.get(Service.class, "demo-kv").getSpec().getType()).isEqualTo("ClusterIP");
 
         ground.change("resources: {}");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.api.get(Service.class, "demo-kv").getSpec().getType()).isEqualTo("NodePort");
         assertThat(ground.condition(ConditionType.DEGRADED).status()).isEqualTo("False");
@@ -92,12 +92,12 @@ class RefusedSpecTest {
                 BAD_AFFINITY
             })
     void specThatBrokeNoRuleBeforeTheOperatorWasUpdatedStopsNoRepair(String change) {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.api.edit(ConfigMap.class, "demo-config", map -> map.getData().remove("accepted.json"));
         ground.change(change);
         ground.api.delete(Service.class, "demo-kv");
 
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.api.has(Service.class, "demo-kv")).isTrue();
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("InvalidSpec");
@@ -106,7 +106,7 @@ class RefusedSpecTest {
     /** The KVCluster was deleted with its objects, so nobody knows how its nodes ran. */
     @Test
     void nothingIsMadeFromABadSpecOverKeptVolumes() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         Observer.OWNED.forEach(type -> ground.api
                 .all(type)
                 .toList()
@@ -115,7 +115,7 @@ class RefusedSpecTest {
         ground.stopPods();
 
         ground.ask("uid-second", "replicas: 1\nzones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]\n");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("InvalidSpec");
         assertThat(ground.api.all(StatefulSet.class)).isEmpty();
@@ -123,12 +123,12 @@ class RefusedSpecTest {
 
     @Test
     void brokenNodeIsStillNamedBesideARefusedSpec() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.change("resources: {requests: {memory: much}}");
-        ground.settle();
+        ground.runUntilIdle();
 
         ground.end("demo-zone-a-0");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("demo-zone-a-0", "memory much");
     }
@@ -139,7 +139,7 @@ class RefusedSpecTest {
         Ground ground = Ground.of("replicas: 3\nzones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]\n");
         ground.change(field);
 
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("InvalidSpec");
         assertThat(ground.api.all(StatefulSet.class)).isEmpty();

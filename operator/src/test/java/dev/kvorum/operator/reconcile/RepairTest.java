@@ -25,10 +25,10 @@ class RepairTest {
     @ParameterizedTest
     @ValueSource(strings = {"demo-kv", "demo-nodes"})
     void deletedServiceComesBack(String name) {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
 
         ground.api.delete(Service.class, name);
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.api.has(Service.class, name)).isTrue();
         assertThat(ground.cluster().getStatus().journal()).anyMatch(line -> line.contains("Created: Service " + name));
@@ -36,14 +36,14 @@ class RepairTest {
 
     @Test
     void deletedPodComesBackOnItsVolumeWithoutAnyWordToTheNodes() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         var documents = ground.nodes.accepted();
         int sent = ground.nodes.sent();
 
         ground.api.delete(Pod.class, "demo-zone-b-0");
         ground.passOnce();
         assertThat(ground.condition(ConditionType.READY).reason()).isEqualTo("NodesMissing");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
         assertThat(ground.nodes.accepted()).isEqualTo(documents);
@@ -52,11 +52,11 @@ class RepairTest {
 
     @Test
     void deletedStatefulSetComesBackWithTheSameRingAndVolumes() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         var documents = ground.nodes.accepted();
 
         ground.api.delete(StatefulSet.class, "demo-zone-b");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
         assertThat(ground.nodes.accepted()).isEqualTo(documents);
@@ -64,20 +64,20 @@ class RepairTest {
 
     @Test
     void deletedStatefulSetComesBackAsItRanAndNotAsTheSpecNowWishes() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.end("demo-zone-c-0");
         ground.change("image: kvorum/kv-node:9.9.9");
-        ground.settle();
+        ground.runUntilIdle();
 
         ground.api.delete(StatefulSet.class, "demo-zone-b");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(image(ground, "demo-zone-b")).isEqualTo("kvorum/kv-node:0.1.0");
     }
 
     @Test
     void handEditsOfStatefulSetsAreUndone() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
 
         ground.api.edit(StatefulSet.class, "demo-zone-a", set -> set.getSpec().setReplicas(5));
         ground.api.edit(
@@ -98,7 +98,7 @@ class RepairTest {
 
     @Test
     void handEditsOfServiceAndConfigAreUndone() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
 
         ground.api.edit(
                 Service.class, "demo-nodes", service -> service.getSpec().setPublishNotReadyAddresses(false));
@@ -117,7 +117,7 @@ class RepairTest {
     /** The server takes a selector as one value: a key added to it would turn clients away for good. */
     @Test
     void keyAddedToASelectorIsTakenAway() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         Map<String, String> selector =
                 ground.api.get(Service.class, "demo-kv").getSpec().getSelector();
 
@@ -125,7 +125,7 @@ class RepairTest {
                 Service.class,
                 "demo-kv",
                 service -> service.getSpec().setSelector(Map.of("team", "shop", ClusterRef.CLUSTER, "demo")));
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.api.get(Service.class, "demo-kv").getSpec().getSelector())
                 .isEqualTo(selector);
@@ -136,13 +136,13 @@ class RepairTest {
     /** The number is the key of a port: an apply alone would leave the moved one beside ours, under the same name. */
     @Test
     void portThatWasMovedIsPutBack() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
 
         ground.api.edit(
                 Service.class,
                 "demo-kv",
                 service -> service.getSpec().getPorts().getFirst().setPort(80));
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.api.get(Service.class, "demo-kv").getSpec().getPorts())
                 .extracting(ServicePort::getPort)
@@ -151,14 +151,14 @@ class RepairTest {
 
     @Test
     void whatOthersAddWhereTheServerMergesStays() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         int calls = ground.calls().count();
 
         ground.api.edit(
                 Service.class,
                 "demo-kv",
                 service -> service.getMetadata().getAnnotations().put("team", "shop"));
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.calls().count() - calls).isZero();
         assertThat(ground.api.get(Service.class, "demo-kv").getMetadata().getAnnotations())
@@ -167,12 +167,12 @@ class RepairTest {
 
     @Test
     void tokenIsMadeOnceAndNeverRewritten() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         String token = token(ground);
 
         ground.api.edit(
                 Secret.class, "demo-admin", secret -> secret.getMetadata().setAnnotations(null));
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(token(ground)).isEqualTo(token);
         assertThat(token).hasSizeGreaterThan(60);
@@ -191,7 +191,7 @@ class RepairTest {
                 .endSpec()
                 .build());
 
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("NameTaken");
         assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("Service demo-kv");
@@ -201,11 +201,11 @@ class RepairTest {
 
     @Test
     void journalKeepsTheLastTwentyShortLines() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
 
         for (int round = 0; round < 30; round++) {
             ground.api.delete(Service.class, "demo-kv");
-            ground.settle();
+            ground.runUntilIdle();
         }
 
         assertThat(ground.cluster().getStatus().journal())

@@ -22,7 +22,7 @@ class RestTest {
 
     @Test
     void nothingIsWrittenAtRest() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         int calls = ground.calls().count();
 
         for (int pass = 0; pass < 200; pass++) {
@@ -35,14 +35,14 @@ class RestTest {
 
     @Test
     void nothingIsWrittenWhileWishesWaitOrANodeIsDown() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.change("""
                 replicas: 6
                 image: kvorum/kv-node:9.9.9
                 buckets: [{name: orders}]
                 """);
         ground.nodes.stop(ground.address("demo-zone-a-0"));
-        ground.settle();
+        ground.runUntilIdle();
         int calls = ground.calls().count();
 
         for (int pass = 0; pass < 200; pass++) {
@@ -61,7 +61,7 @@ class RestTest {
                 shards: 16
                 zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
                 """));
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.nodes.accepted().values().stream().distinct()).hasSize(MANY);
         int calls = ground.calls().count();
 
@@ -74,7 +74,7 @@ class RestTest {
 
     @Test
     void restartOfTheOperatorWritesNothingAndOpensASession() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         int calls = ground.calls().count();
 
         ground.restartOperator();
@@ -97,7 +97,7 @@ class RestTest {
         List<String> before = running(ground);
 
         ground.restartOperator();
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(running(ground)).containsAll(before);
         assertThat(ground.nodes.accepted().values().stream().distinct()).hasSize(1);

@@ -33,7 +33,7 @@ class RollingTest {
 
     @Test
     void oneZoneAfterTheOtherAndOneNodeAtATime() {
-        Ground ground = Ground.of(OF_SIX).settle();
+        Ground ground = Ground.of(OF_SIX).runUntilIdle();
         ground.change("image: " + NEXT);
 
         List<String> order = new ArrayList<>();
@@ -63,11 +63,11 @@ class RollingTest {
                 "pod: {annotations: {restarted: today}}"
             })
     void whateverNeedsARestartReachesAllNodes(String change) {
-        Ground ground = Ground.of(OF_SIX).settle();
+        Ground ground = Ground.of(OF_SIX).runUntilIdle();
         Set<String> before = uids(ground);
 
         ground.change(change);
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(uids(ground)).hasSize(6).doesNotContainAnyElementsOf(before);
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
@@ -75,7 +75,7 @@ class RollingTest {
 
     @Test
     void readyWaitsForTheSpecAndTheStatusSaysHowFarItIs() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
 
         ground.change("image: " + NEXT);
         ground.passOnce();
@@ -93,7 +93,7 @@ class RollingTest {
      */
     @Test
     void readyIsNotTrueBeforeTheLastNodeServesFromTheChangedTemplate() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.change("image: " + NEXT);
         int passes = 0;
         do {
@@ -108,30 +108,30 @@ class RollingTest {
 
     @Test
     void imageThatDoesNotWorkCostsOneNodeUntilItIsMended() {
-        Ground ground = Ground.of(OF_SIX).settle();
+        Ground ground = Ground.of(OF_SIX).runUntilIdle();
         ground.breakImage(TYPO);
 
         ground.change("image: " + TYPO);
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(images(ground).values()).containsOnlyOnce(TYPO);
         assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("demo-zone-a-0 cannot pull image");
 
         ground.change("image: " + NEXT);
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(images(ground).values()).containsOnly(NEXT);
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
 
     @Test
     void changeThatIsTakenBackIsUndoneWhereItHadCome() {
-        Ground ground = Ground.of(OF_SIX).settle();
+        Ground ground = Ground.of(OF_SIX).runUntilIdle();
         ground.breakImage(TYPO);
         ground.change("image: " + TYPO);
-        ground.settle();
+        ground.runUntilIdle();
         Set<String> untouched = uids(ground);
 
         ground.change("image: " + PRESENT);
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(images(ground).values()).containsOnly(PRESENT);
         untouched.removeAll(uids(ground));
@@ -140,35 +140,35 @@ class RollingTest {
 
     @Test
     void noNodeGoesWhileAnotherIsAway() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.end("demo-zone-c-0");
-        ground.settle();
+        ground.runUntilIdle();
         Set<String> before = uids(ground);
 
         ground.change("image: " + NEXT);
-        ground.settle();
+        ground.runUntilIdle();
         Map<String, String> images = images(ground);
         assertThat(images).containsEntry("demo-zone-a-0", PRESENT).containsEntry("demo-zone-b-0", PRESENT);
         assertThat(uids(ground)).hasSize(3).containsAnyElementsOf(before);
 
         ground.start("demo-zone-c-0");
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(images(ground).values()).containsOnly(NEXT);
     }
 
     @Test
     void updateOfTheOperatorRestartsNothingByItself() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         Set<String> before = uids(ground);
 
         ground.updateOperator(NEXT);
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(uids(ground)).isEqualTo(before);
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("OperatorChanged");
 
         ground.change("config: {requestTimeoutMs: 500}");
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(images(ground).values()).containsOnly(NEXT);
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).status()).isEqualTo("False");
     }
@@ -176,14 +176,14 @@ class RollingTest {
     /** An image that the spec no longer names is a change of the spec, though the operator chooses the next one. */
     @Test
     void imageThatIsNoLongerNamedIsThatOfTheOperator() {
-        Ground ground = Ground.of(OF_SIX).settle();
+        Ground ground = Ground.of(OF_SIX).runUntilIdle();
         ground.updateOperator(NEXT);
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(images(ground).values()).containsOnly(PRESENT);
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).status()).isEqualTo("False");
 
         ground.change("image: null");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(images(ground).values()).containsOnly(NEXT);
     }
@@ -191,7 +191,7 @@ class RollingTest {
     /** The test edits the StatefulSet as {@code kubectl rollout restart} does. */
     @Test
     void restartThatAPersonAsksOfAStatefulSetIsDone() {
-        Ground ground = Ground.of(OF_SIX).settle();
+        Ground ground = Ground.of(OF_SIX).runUntilIdle();
         Set<String> before = uids(ground);
 
         ground.api.edit(
@@ -202,7 +202,7 @@ class RollingTest {
                         .getMetadata()
                         .getAnnotations()
                         .put("kubectl.kubernetes.io/restartedAt", "2026-01-01T00:00:00Z"));
-        ground.settle();
+        ground.runUntilIdle();
 
         before.removeAll(uids(ground));
         assertThat(before).hasSize(2);
@@ -215,7 +215,7 @@ class RollingTest {
                 replicas: 3
                 shards: 16
                 zones: [{name: zone-a}]
-                """).settle();
+                """).runUntilIdle();
         Set<String> before = files(ground);
 
         ground.change("config: {requestTimeoutMs: 500}");
@@ -223,7 +223,7 @@ class RollingTest {
         ground.runOnce();
         assertThat(files(ground)).containsAll(before).hasSizeGreaterThan(before.size());
 
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(files(ground)).hasSameSizeAs(before).isNotEqualTo(before);
     }
 

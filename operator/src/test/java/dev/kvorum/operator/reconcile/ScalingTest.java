@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ScalingTest {
     private static final String FOURTH = "demo-zone-a-1";
 
-    private final Ground ground = Ground.ofThree().settle();
+    private final Ground ground = Ground.ofThree().runUntilIdle();
     private final FakeRing ring = ground.nodes.authority().ring();
 
     @Test
@@ -270,7 +270,7 @@ class ScalingTest {
 
     private void change(String fragment) {
         ground.change(fragment);
-        ground.settle();
+        ground.runUntilIdle();
     }
 
     private List<String> podUids() {
@@ -284,7 +284,7 @@ class ScalingTest {
     }
 
     private void assertRestsWith(int nodes) {
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.condition(ConditionType.READY).reason()).isEqualTo("AllNodesServe");
         assertThat(ground.condition(ConditionType.RING_STABLE).status()).isEqualTo("True");
         assertThat(ring.members()).hasSize(nodes);

@@ -17,13 +17,13 @@ class SloppyTest {
     @Test
     void bucketsAreFoundedDeclaredAndAlteredWithIt() {
         ground.change(SLOPPY);
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.nodes.accepted().values())
                 .hasSize(3)
                 .allMatch(document -> document.buckets().getFirst().sloppy());
 
         ground.change("buckets: [{name: default}, {name: carts, sloppy: true}]");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.nodes.authority().buckets())
                 .filteredOn(Bucket::sloppy)
@@ -33,7 +33,7 @@ class SloppyTest {
 
     @Test
     void refusalHoldsUpNoUpdateAndEndsWithTheFeatureLevel() {
-        ground.settle().nodes.authority().lowerFeatureLevel();
+        ground.runUntilIdle().nodes.authority().lowerFeatureLevel();
 
         ground.change(SLOPPY + "\nimage: kvorum/kv-node:9.9.9");
         for (int pass = 0; pass < 40; pass++) {
@@ -46,7 +46,7 @@ class SloppyTest {
                         pod.getSpec().getContainers().getFirst().getImage().endsWith("9.9.9"));
 
         ground.nodes.authority().raiseFeatureLevel();
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.nodes.authority().buckets()).allMatch(Bucket::sloppy);
         assertThat(ground.cluster().getStatus().phase()).isEqualTo("Ready");
     }

@@ -25,12 +25,12 @@ class TemplatesTest {
     /** The kubelet sorts containers by name, so that of a mesh comes before the node's. */
     @Test
     void failingContainerOfAMeshCostsNoServingNodeWhileAChangeWaits() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.change("image: " + NEXT);
         List<String> before = uids(ground);
 
         ground.putBeside("istio-proxy", Beside.FAILS);
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(uids(ground)).isEqualTo(before);
         assertThat(images(ground)).containsOnly(PRESENT);
@@ -46,27 +46,27 @@ class TemplatesTest {
                 """);
         ground.putBeside("istio-proxy", Beside.RUNS);
         ground.breakImage(TYPO);
-        ground.settle();
+        ground.runUntilIdle();
 
         ground.change("image: " + PRESENT);
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
 
     @Test
     void nodesThatAllFailAtOnceTryAChangeInOneZone() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         List<String> before = uids(ground);
 
         ground.end(ALL);
         ground.change("image: " + NEXT);
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(uids(ground)).endsWith(before.get(1), before.get(2));
         assertThat(images(ground)).containsExactly(NEXT, PRESENT, PRESENT);
 
         ground.start(ALL);
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(images(ground)).containsOnly(NEXT);
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
@@ -74,15 +74,15 @@ class TemplatesTest {
     /** This happens after {@code kubectl delete pods --all}, or when every host was lost. */
     @Test
     void podsThatAreAllMadeAnewAreMadeAsTheyRanThoughAChangeWaits() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.end("demo-zone-a-0");
         ground.change("image: " + NEXT);
-        ground.settle();
+        ground.runUntilIdle();
 
         Stream.of(ALL).forEach(pod -> ground.api.delete(Pod.class, pod));
         ground.passOnce();
         ground.passOnce();
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(images(ground)).containsSubsequence(PRESENT, PRESENT);
         assertThat(ground.condition(ConditionType.PROGRESSING).reason()).isEqualTo("Rolling");
@@ -90,20 +90,20 @@ class TemplatesTest {
 
     @Test
     void overKeptVolumesACorrectedImageIsTriedInOneZoneFirst() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         deleteCluster(ground);
         ground.breakImage(TYPO);
         ground.breakImage("kvorum/kv-node:typo-too");
         ground.ask("uid-second", spec(TYPO));
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(images(ground)).containsOnly(TYPO);
 
         ground.change("image: kvorum/kv-node:typo-too");
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(images(ground)).containsExactly("kvorum/kv-node:typo-too", TYPO, TYPO);
 
         ground.change("image: " + PRESENT);
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(images(ground)).containsOnly(PRESENT);
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
@@ -111,15 +111,15 @@ class TemplatesTest {
     /** An unknown setting makes a node exit at its start, so the other zones must keep their former settings file. */
     @Test
     void settingsThatOneZoneTriesAreNotThoseOfTheOthers() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         deleteCluster(ground);
         ground.breakImage(TYPO);
         ground.ask("uid-second", spec(TYPO));
-        ground.settle();
+        ground.runUntilIdle();
         List<String> before = settingsKeys(ground);
 
         ground.change("config: {requestTimeoutMs: 500}");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(settingsKeys(ground).getFirst()).isNotEqualTo(before.getFirst());
         assertThat(settingsKeys(ground).subList(1, 3)).isEqualTo(before.subList(1, 3));
@@ -132,7 +132,7 @@ class TemplatesTest {
     void passOnAnOldCacheLeavesThePodAloneThatHasTheNameByNow() {
         Ground ground = Ground.of(spec(TYPO));
         ground.breakImage(TYPO);
-        ground.settle();
+        ground.runUntilIdle();
         ground.change("image: " + PRESENT);
         ground.passOnce();
         ground.stopPods();

@@ -20,12 +20,12 @@ class WaitingChangesTest {
 
     @Test
     void oldNodesKeepTheirNumber() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.nodes.beOld();
         List<String> before = running(ground);
 
         ground.change("replicas: 6");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(running(ground)).isEqualTo(before);
         assertThat(ground.condition(ConditionType.SCALING_LIMITED).reason()).isEqualTo("RingChangeUnavailable");
@@ -34,18 +34,18 @@ class WaitingChangesTest {
         assertThat(ground.condition(ConditionType.READY).message()).contains("zone-a 2, zone-b 2, zone-c 2");
 
         ground.change("replicas: 3");
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.condition(ConditionType.SCALING_LIMITED).status()).isEqualTo("False");
     }
 
     @Test
     void oldNodesKeepTheirZones() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.nodes.beOld();
         List<String> before = running(ground);
 
         ground.change("zones: [{name: zone-a}, {name: zone-b}, {name: zone-d}]");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(running(ground)).isEqualTo(before);
         assertThat(ground.condition(ConditionType.SCALING_LIMITED).reason()).isEqualTo("RingChangeUnavailable");
@@ -57,17 +57,17 @@ class WaitingChangesTest {
         ground.passOnce();
 
         ground.change("replicas: 6");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.cluster().getStatus().nodes()).isEqualTo("6/6");
     }
 
     @Test
     void writeLevelThatRisesWaits() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
 
         ground.change("buckets: [{name: default, read: one, write: all}]");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("BucketsFixed");
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).message())
@@ -77,11 +77,11 @@ class WaitingChangesTest {
     @ParameterizedTest
     @ValueSource(strings = {"storage: {size: 20Gi}", "replication: {factor: 3, durability: os}"})
     void whatThisReleaseCannotChangeStays(String change) {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         List<String> before = running(ground);
 
         ground.change(change);
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("TemplateChanged");
         assertThat(ground.condition(ConditionType.READY).reason()).isEqualTo("SpecWaits");
@@ -96,28 +96,28 @@ class WaitingChangesTest {
                 zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
                 """);
         ground.breakImage("kvorum/kv-node:typo");
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.condition(ConditionType.PROGRESSING).message()).contains("cannot pull image");
 
         ground.change("image: kvorum/kv-node:0.1.0");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
 
     @Test
     void pausedOperatorLooksOn() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.change("paused: true");
-        ground.settle();
+        ground.runUntilIdle();
 
         ground.api.delete(Service.class, "demo-kv");
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.api.has(Service.class, "demo-kv")).isFalse();
         assertThat(ground.condition(ConditionType.PAUSED).reason()).isEqualTo("PausedBySpec");
 
         ground.change("paused: false");
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.api.has(Service.class, "demo-kv")).isTrue();
     }
 
@@ -126,7 +126,7 @@ class WaitingChangesTest {
         Ground ground = Ground.of("""
                 replicas: 2
                 zones: [{name: zone-a}, {name: zone-b}]
-                """).settle();
+                """).runUntilIdle();
 
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("InvalidSpec");
         assertThat(ground.api.all(StatefulSet.class)).isEmpty();

@@ -1,7 +1,7 @@
 package dev.kvorum.core.authority;
 
 import dev.kvorum.core.ring.Bootstrap;
-import dev.kvorum.core.ring.Bootstrap.Durability;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;

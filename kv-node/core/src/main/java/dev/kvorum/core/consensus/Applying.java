@@ -33,7 +33,7 @@ final class Applying {
 
     void onApplied(long index, Consumer<? super ConsensusEffect> out) {
         applied = Math.max(applied, index);
-        own.configurations.settle(Math.min(applied, own.commit()));
+        own.configurations.forgetReplaced(Math.min(applied, own.commit()));
         var limits = own.config.compaction();
         if (applied - own.log.base().index() >= limits.compactEntries() && applied <= handedOut) {
             long through = applied - limits.keepEntries();

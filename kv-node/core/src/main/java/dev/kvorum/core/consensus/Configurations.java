@@ -55,7 +55,7 @@ final class Configurations {
      * Forgets the configurations that were replaced at or before this index. The log is committed up to it, so the
      * entries that replaced them cannot be cut off any more.
      */
-    void settle(long index) {
+    void forgetReplaced(long index) {
         while (known.size() > 1 && known.get(1).index <= index) {
             known.removeFirst();
         }

@@ -134,7 +134,7 @@ public final class Consensus implements Machine<ConsensusInput, ConsensusEffect>
             case ChunkLoaded loaded -> onChunkLoaded(nowMs, loaded, out);
             case ChunkFailed(long transferId) -> onChunkFailed(transferId, out);
         }
-        settle(nowMs, out);
+        makeProgress(nowMs, out);
         own.storeTerm(out);
     }
 
@@ -326,7 +326,7 @@ public final class Consensus implements Machine<ConsensusInput, ConsensusEffect>
      * Runs after each input, which may have made more possible: to commit entries, answer reads, hand leadership over,
      * step down, or apply entries.
      */
-    private void settle(long nowMs, Consumer<? super ConsensusEffect> out) {
+    private void makeProgress(long nowMs, Consumer<? super ConsensusEffect> out) {
         if (leadership != null) {
             leadership.advance();
             leadership.serveReads(applying.applied(), out);

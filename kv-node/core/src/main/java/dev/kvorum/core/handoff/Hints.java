@@ -14,7 +14,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Look;
 import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class Hints {
      */
     private record Writing(Hint hint, NodeId asker, long askerId) {}
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final LocalObjects objects;
     private final Lane lane;
     private final LateWrites late = new LateWrites();
@@ -50,7 +50,7 @@ public final class Hints {
     private volatile int count;
     private volatile long bytes;
 
-    public Hints(Surroundings here, LocalObjects objects, Lane lane) {
+    public Hints(MachineContext here, LocalObjects objects, Lane lane) {
         this.here = here;
         this.objects = objects;
         this.lane = lane;

@@ -12,14 +12,14 @@ import dev.kvorum.core.lane.ReplicationMessage.HandOver;
 import dev.kvorum.core.lane.ReplicationMessage.HintsDropped;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
-import dev.kvorum.core.request.Durability;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Look;
-import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -44,7 +44,7 @@ final class Mailbox {
         DELETING
     }
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final LocalObjects objects;
     private final NodeId replica;
     private final Note.Range all;
@@ -72,7 +72,7 @@ final class Mailbox {
     int count;
     long bytes;
 
-    Mailbox(Surroundings here, LocalObjects objects, Lane lane, NodeId replica) {
+    Mailbox(MachineContext here, LocalObjects objects, Lane lane, NodeId replica) {
         this.here = here;
         this.objects = objects;
         this.replica = replica;

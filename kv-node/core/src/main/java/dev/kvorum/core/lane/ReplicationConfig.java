@@ -8,18 +8,19 @@ package dev.kvorum.core.lane;
  * @param holdMs how long the answer "unknown" to a forwarded write is held back after the home (write coordinator)
  *     disappeared. The other nodes notice that within about 100 ms, so a client that then retries on another node finds
  *     a new home
- * @param settledKeys how many keys a home remembers as read since it took over, a power of two; a forgotten key is read
- *     again
+ * @param rememberedKeys how many keys a home remembers as read since it took over, a power of two; a forgotten key is
+ *     read again
  * @param maxOperations requests in progress per machine before further ones are refused as overloaded
  */
-public record ReplicationConfig(int hedgeAfterMs, int holdMs, int settledKeys, int maxOperations, RepairLimits repair) {
+public record ReplicationConfig(
+        int hedgeAfterMs, int holdMs, int rememberedKeys, int maxOperations, RepairLimits repair) {
 
     public ReplicationConfig {
         if (hedgeAfterMs < 1 || holdMs < 0 || maxOperations < 1) {
             throw new IllegalArgumentException("replication limits must be positive");
         }
-        if (Integer.bitCount(settledKeys) != 1) {
-            throw new IllegalArgumentException("settledKeys must be a power of two, not " + settledKeys);
+        if (Integer.bitCount(rememberedKeys) != 1) {
+            throw new IllegalArgumentException("settledKeys must be a power of two, not " + rememberedKeys);
         }
     }
 
@@ -29,6 +30,6 @@ public record ReplicationConfig(int hedgeAfterMs, int holdMs, int settledKeys, i
     }
 
     public ReplicationConfig with(RepairLimits limits) {
-        return new ReplicationConfig(hedgeAfterMs, holdMs, settledKeys, maxOperations, limits);
+        return new ReplicationConfig(hedgeAfterMs, holdMs, rememberedKeys, maxOperations, limits);
     }
 }

@@ -1,7 +1,7 @@
 package dev.kvorum.core.lane;
 
 import dev.kvorum.core.request.ClientReply;
-import dev.kvorum.core.request.Durability;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;

@@ -122,7 +122,7 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
         toldApplied = saved.applied().index();
         marks.put(saved.applied().index(), saved.applied());
         toLog.add(new ConsensusInput.Recovered(saved, damage));
-        settle(nowMs);
+        exchange(nowMs);
     }
 
     @Override
@@ -140,7 +140,7 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
             case MembersChanged(var members) -> toAuthority.add(members);
             case AuthorityGroupInput.Introduced(var nodes) -> toAuthority.add(nodes);
         }
-        settle(nowMs);
+        exchange(nowMs);
     }
 
     private void onTick(long nowMs) {
@@ -164,7 +164,7 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
     }
 
     /** Passes requests and answers between log and authority until neither has any left. */
-    private void settle(long nowMs) {
+    private void exchange(long nowMs) {
         while (!toLog.isEmpty() || !toAuthority.isEmpty()) {
             ConsensusInput next = toLog.poll();
             if (next != null) {

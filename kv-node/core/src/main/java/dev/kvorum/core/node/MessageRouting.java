@@ -26,7 +26,7 @@ import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Yield;
 import dev.kvorum.core.lane.ReplicationMessage.Yielded;
 import dev.kvorum.core.removal.Removal;
-import dev.kvorum.core.repair.Pulls;
+import dev.kvorum.core.repair.MissingShards;
 import dev.kvorum.core.repair.Repair;
 import dev.kvorum.core.replication.Coordinator;
 import dev.kvorum.core.ring.NodeId;
@@ -34,18 +34,18 @@ import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.shard.Claim;
 import dev.kvorum.core.shard.Claims;
 import dev.kvorum.core.shard.Links;
+import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Replica;
-import dev.kvorum.core.shard.Surroundings;
 
 /** Passes the messages of other nodes on to those parts of the machine that they concern. */
 final class MessageRouting {
-    private final Surroundings here;
+    private final MachineContext here;
     private final Links links;
     private final Claims claims;
     private final Coordinator coordinator;
     private final Replica replica;
     private final Repair repair;
-    private final Pulls pulls;
+    private final MissingShards missingShards;
     private final Hints hints;
     private final Removal removal;
 
@@ -56,7 +56,7 @@ final class MessageRouting {
         coordinator = machine.coordinator;
         replica = machine.replica;
         repair = machine.repair;
-        pulls = machine.pulls;
+        missingShards = machine.missingShards;
         hints = machine.hints;
         removal = machine.removal;
     }
@@ -88,7 +88,7 @@ final class MessageRouting {
             case Probe probe -> links.onProbe(from, probe);
             case ProbeAnswer answer -> links.onProbeAnswer(from, answer);
             case PageRequest request -> replica.onPageRequest(from, request);
-            case PageAnswer page -> pulls.onPage(from, page);
+            case PageAnswer page -> missingShards.onPage(from, page);
             case Upkeep upkeep -> onUpkeep(from, upkeep);
         }
     }

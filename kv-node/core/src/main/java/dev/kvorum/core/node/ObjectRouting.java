@@ -71,7 +71,7 @@ final class ObjectRouting implements LocalObjects.Listener {
             case AfterStore.AckTo ack -> machine.replica.onDurable(ack);
             case AfterStore.CountSelf(long operationId) -> machine.coordinator.onWriteDurable(operationId);
             case AfterStore.CountRepair(long operationId) -> machine.coordinator.onRepairDurable(operationId);
-            case AfterStore.CountPage(long pullId) -> machine.pulls.onObjectMerged(pullId);
+            case AfterStore.CountPage(long pullId) -> machine.missingShards.onObjectMerged(pullId);
             case AfterStore.CountFetched(long fetchId) -> machine.repair.onFetchedMerged(fetchId);
             case AfterStore.CountSwept(long stepId) -> machine.removal.steps.onDurable(stepId);
         }
@@ -82,7 +82,7 @@ final class ObjectRouting implements LocalObjects.Listener {
         switch (after) {
             case AfterStore.AckTo ack -> machine.replica.onNotDurable(ack);
             case AfterStore.CountRepair(long operationId) -> machine.coordinator.onRepairNotDurable(operationId);
-            case AfterStore.CountPage(long pullId) -> machine.pulls.onFailed(pullId);
+            case AfterStore.CountPage(long pullId) -> machine.missingShards.onFailed(pullId);
             case AfterStore.CountFetched(long fetchId) -> machine.repair.onFailed(fetchId);
             case AfterStore.CountSwept(long stepId) -> machine.removal.steps.onFailed(stepId);
             case AfterStore.CountSelf(long operationId) -> machine.coordinator.onWriteNotDurable(operationId);

@@ -33,7 +33,7 @@ import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.rebalance.Departures;
 import dev.kvorum.core.removal.Obstacle;
 import dev.kvorum.core.removal.Removal;
-import dev.kvorum.core.repair.Pulls;
+import dev.kvorum.core.repair.MissingShards;
 import dev.kvorum.core.repair.Repair;
 import dev.kvorum.core.repair.RepairProgress;
 import dev.kvorum.core.replication.Coordinator;
@@ -43,9 +43,9 @@ import dev.kvorum.core.shard.Claims;
 import dev.kvorum.core.shard.Links;
 import dev.kvorum.core.shard.LiveView;
 import dev.kvorum.core.shard.LocalObjects;
+import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Replica;
 import dev.kvorum.core.shard.Settling;
-import dev.kvorum.core.shard.Surroundings;
 import dev.kvorum.core.shard.Table;
 import dev.kvorum.core.shard.Timers;
 import dev.kvorum.core.step.Machine;
@@ -64,7 +64,7 @@ import java.util.random.RandomGenerator;
  */
 public final class Replication implements Machine<ReplicationInput, ReplicationEffect> {
 
-    final Surroundings here;
+    final MachineContext here;
     private final LocalObjects objects;
 
     final Links links;
@@ -72,7 +72,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     final Coordinator coordinator;
     final Replica replica;
     final Repair repair;
-    final Pulls pulls;
+    final MissingShards missingShards;
     private final Settling settling;
     final Hints hints;
     final Removal removal;
@@ -84,7 +84,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
      *     processes must never share a seed
      */
     public Replication(NodeId self, ReplicationConfig config, Lane lane, RandomGenerator random) {
-        here = new Surroundings(self, config, lane, random);
+        here = new MachineContext(self, config, lane, random);
         objects = new LocalObjects(here, new ObjectRouting(this));
 
         links = new Links(here);
@@ -93,7 +93,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         hints = new Hints(here, objects, lane);
         coordinator = new Coordinator(here, objects, replica, hints::onAnswered);
         repair = new Repair(here, objects, replica, lane);
-        pulls = repair.pulls();
+        missingShards = repair.missingShards();
         settling = new Settling(here, coordinator, objects, replica);
         removal = new Removal(here, objects, settling, repair, lane);
         departures = new Departures(here, settling, lane);
@@ -230,7 +230,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             case HOLD -> coordinator.onHeldLongEnough(id);
             case RETRY -> {
                 if (!coordinator.onRetry(id)) {
-                    pulls.onRetry(id);
+                    missingShards.onRetry(id);
                 }
             }
         }
@@ -251,17 +251,17 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
 
         if (former != null && former.ring().shards() < table.ring().shards()) {
             claims.onSplit(former.ring().shards());
-            pulls.startOver();
+            missingShards.startOver();
         }
         claims.onChanged();
         changed.forEach(this::onEntryChanged);
         if (former != null && table.hasWeakerWrites(former)) {
-            pulls.startOver();
+            missingShards.startOver();
         }
         settling.begin(changed);
         departures.onRingChanged();
         replica.onRingChanged(messages::takeMessage);
-        pulls.reconsider();
+        missingShards.reconsider();
     }
 
     private void onEntryChanged(int shard) {
@@ -282,12 +282,12 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         here.becomeView(view);
         claims.onChanged();
         coordinator.onViewChanged(former);
-        pulls.reconsider();
+        missingShards.reconsider();
     }
 
     private void onStandingChanged(Standing standing) {
         here.becomeStanding(standing);
         links.probeAll();
-        pulls.reconsider();
+        missingShards.reconsider();
     }
 }

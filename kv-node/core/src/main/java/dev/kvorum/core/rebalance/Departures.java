@@ -6,8 +6,8 @@ import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Settling;
-import dev.kvorum.core.shard.Surroundings;
 import java.util.BitSet;
 import java.util.TreeMap;
 
@@ -33,14 +33,14 @@ public final class Departures {
         }
     }
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final Settling settling;
     private final Lane lane;
     private final TreeMap<Integer, Departure> departures = new TreeMap<>();
     /** The slots that this lane has deleted since it last took a new actor id (under which it numbers its writes). */
     private final BitSet forgotten = new BitSet();
 
-    public Departures(Surroundings here, Settling settling, Lane lane) {
+    public Departures(MachineContext here, Settling settling, Lane lane) {
         this.here = here;
         this.settling = settling;
         this.lane = lane;

@@ -15,8 +15,8 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.shard.Fetching;
 import dev.kvorum.core.shard.LocalObjects;
+import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Settling;
-import dev.kvorum.core.shard.Surroundings;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class Removal {
     }
 
     public final Steps steps;
-    private final Surroundings here;
+    private final MachineContext here;
     private final Lane lane;
     private final Settling settling;
     private final TreeMap<Integer, Shard> shards = new TreeMap<>();
@@ -59,7 +59,7 @@ public final class Removal {
     private long nextLookMs = Long.MIN_VALUE;
     private volatile List<Obstacle> obstacles = List.of();
 
-    public Removal(Surroundings here, LocalObjects objects, Settling settling, Fetching fetching, Lane lane) {
+    public Removal(MachineContext here, LocalObjects objects, Settling settling, Fetching fetching, Lane lane) {
         this.here = here;
         this.lane = lane;
         this.settling = settling;

@@ -7,15 +7,15 @@ import dev.kvorum.core.lane.ReplicationMessage.DeadKey;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ReplicationMessage.SweepDone;
 import dev.kvorum.core.lane.ReplicationMessage.SweepStep;
-import dev.kvorum.core.request.Durability;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.AfterStore;
 import dev.kvorum.core.shard.Fetching;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Sweeper;
 import dev.kvorum.core.shard.LongMap;
+import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Settling;
-import dev.kvorum.core.shard.Surroundings;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,14 +55,14 @@ public final class Steps {
         }
     }
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final LocalObjects objects;
     private final Settling settling;
     private final Fetching fetching;
     private final Answers answers;
     private final LongMap<Step> steps = new LongMap<>();
 
-    Steps(Surroundings here, LocalObjects objects, Settling settling, Fetching fetching, Answers answers) {
+    Steps(MachineContext here, LocalObjects objects, Settling settling, Fetching fetching, Answers answers) {
         this.here = here;
         this.objects = objects;
         this.settling = settling;

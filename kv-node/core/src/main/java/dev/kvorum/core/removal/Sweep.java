@@ -9,8 +9,8 @@ import dev.kvorum.core.lane.ReplicationMessage.SweepStep;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Settling;
-import dev.kvorum.core.shard.Surroundings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +24,7 @@ final class Sweep {
     private static final int BATCH_KEYS = 1_024;
 
     final int shard;
-    private final Surroundings here;
+    private final MachineContext here;
     private final Steps own;
     private final Settling settling;
     private final long horizonMs;
@@ -49,7 +49,7 @@ final class Sweep {
     /** The earliest time of deletion or expiry among the keys that this sweep leaves. It schedules the next sweep. */
     long nextDeathMs = Long.MAX_VALUE;
 
-    Sweep(Surroundings here, Steps own, Settling settling, int shard, long horizonMs) {
+    Sweep(MachineContext here, Steps own, Settling settling, int shard, long horizonMs) {
         this.here = here;
         this.own = own;
         this.settling = settling;

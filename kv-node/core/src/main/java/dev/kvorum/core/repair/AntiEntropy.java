@@ -9,7 +9,7 @@ import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.MachineContext;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -27,7 +27,7 @@ final class AntiEntropy {
 
     private static final int BETWEEN_ROUNDS_MS = 1_000;
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final LocalObjects objects;
     private final Lane lane;
 
@@ -47,7 +47,7 @@ final class AntiEntropy {
     private long nextRoundMs = Long.MIN_VALUE;
     private long comparisons;
 
-    AntiEntropy(Surroundings here, LocalObjects objects, Lane lane, Rehashes rehashes) {
+    AntiEntropy(MachineContext here, LocalObjects objects, Lane lane, Rehashes rehashes) {
         this.here = here;
         this.objects = objects;
         this.lane = lane;

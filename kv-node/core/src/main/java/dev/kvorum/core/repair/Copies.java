@@ -11,7 +11,7 @@ import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.PageRequest;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.Standing;
-import dev.kvorum.core.request.Durability;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Move;
@@ -22,7 +22,7 @@ import dev.kvorum.core.shard.AfterStore;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Merge;
 import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Timers;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ final class Copies {
         }
     }
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final LocalObjects objects;
 
     private final IntConsumer copied;
@@ -99,7 +99,7 @@ final class Copies {
     private long lastTickMs;
 
     /** @param copied is told each shard that was merged from enough replicas */
-    Copies(Surroundings here, LocalObjects objects, IntConsumer copied) {
+    Copies(MachineContext here, LocalObjects objects, IntConsumer copied) {
 
         this.here = here;
         this.objects = objects;

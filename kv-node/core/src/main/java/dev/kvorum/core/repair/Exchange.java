@@ -1,7 +1,7 @@
 package dev.kvorum.core.repair;
 
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.MachineContext;
 
 /** One step of anti-entropy with another replica. It waits for one answer at a time, from that node or the store. */
 abstract sealed class Exchange permits Descent, Fetch {
@@ -9,14 +9,14 @@ abstract sealed class Exchange permits Descent, Fetch {
     /** The timeout for an answer. Without it, a request lost on a broken connection would stall anti-entropy. */
     static final int PATIENCE_MS = 10_000;
 
-    final Surroundings here;
+    final MachineContext here;
     final NodeId peer;
 
     private long id;
     private long askedMs;
     private boolean waits;
 
-    Exchange(Surroundings here, NodeId peer) {
+    Exchange(MachineContext here, NodeId peer) {
         this.here = here;
         this.peer = peer;
     }

@@ -5,14 +5,14 @@ import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.FetchRequest;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
-import dev.kvorum.core.request.Durability;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.AfterStore;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Merge;
-import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.MachineContext;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -41,7 +41,7 @@ final class Fetch extends Exchange {
     private long bytes;
     private int unmerged;
 
-    Fetch(Surroundings here, NodeId peer, LocalObjects objects, Work work) {
+    Fetch(MachineContext here, NodeId peer, LocalObjects objects, Work work) {
         super(here, peer);
         this.objects = objects;
 

@@ -15,36 +15,36 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.Fetching;
 import dev.kvorum.core.shard.LocalObjects;
+import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Replica;
-import dev.kvorum.core.shard.Surroundings;
 
 /** All repair work of one lane (group of shards), under one throttle: copying whole shards, anti-entropy and checks. */
 public final class Repair implements Fetching {
 
     private static final int PROGRESS_EVERY_MS = 250;
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final Lane lane;
 
-    private final Pulls pulls;
+    private final MissingShards missingShards;
     private final Rehashes rehashes;
     private final AntiEntropy antiEntropy;
     private final Answers answers;
     private volatile RepairProgress progress = RepairProgress.NONE;
     private long nextProgressMs = Long.MIN_VALUE;
 
-    public Repair(Surroundings here, LocalObjects objects, Replica replica, Lane lane) {
+    public Repair(MachineContext here, LocalObjects objects, Replica replica, Lane lane) {
         this.here = here;
         this.lane = lane;
 
-        pulls = new Pulls(here, objects, lane);
+        missingShards = new MissingShards(here, objects, lane);
         rehashes = new Rehashes(here, here.throttle);
         antiEntropy = new AntiEntropy(here, objects, lane, rehashes);
         answers = new Answers(here, replica);
     }
 
-    public Pulls pulls() {
-        return pulls;
+    public MissingShards missingShards() {
+        return missingShards;
     }
 
     /** The progress of this lane's repair work, at most 250 ms old. May be called from any thread. */
@@ -75,9 +75,9 @@ public final class Repair implements Fetching {
 
     public void onNotes(OfNotes answer) {
         if (answer instanceof NotesWritten) {
-            pulls.onObjectMerged(answer.id());
+            missingShards.onObjectMerged(answer.id());
         } else {
-            pulls.onFailed(answer.id());
+            missingShards.onFailed(answer.id());
         }
     }
 
@@ -85,7 +85,7 @@ public final class Repair implements Fetching {
         if (!here.hasRing()) {
             return;
         }
-        pulls.copies.onTick();
+        missingShards.copies.onTick();
         antiEntropy.onTick();
         rehashes.onTick();
         if (here.nowMs() >= nextProgressMs) {
@@ -95,7 +95,7 @@ public final class Repair implements Fetching {
 
     private void showProgress() {
         nextProgressMs = here.nowMs() + PROGRESS_EVERY_MS;
-        progress = new RepairProgress(pulls.copies.progress(), antiEntropy.progress());
+        progress = new RepairProgress(missingShards.copies.progress(), antiEntropy.progress());
     }
 
     public void onCheckAsked() {
@@ -106,7 +106,7 @@ public final class Repair implements Fetching {
     }
 
     public void onEntryChanged(int shard) {
-        pulls.onEntryChanged(shard);
+        missingShards.onEntryChanged(shard);
         antiEntropy.onEntryChanged(shard);
     }
 
@@ -117,7 +117,7 @@ public final class Repair implements Fetching {
             case FetchRequest request -> answers.onFetchRequest(from, request);
             case FetchAnswer answer -> {
                 antiEntropy.onFetchAnswer(answer);
-                pulls.copies.onAnswer(from, answer);
+                missingShards.copies.onAnswer(from, answer);
             }
         }
     }
@@ -130,7 +130,7 @@ public final class Repair implements Fetching {
     public void onScanned(Scanned page) {
         answers.onScanned(page);
         antiEntropy.onScanned(page);
-        pulls.copies.onOwnPage(page);
+        missingShards.copies.onOwnPage(page);
     }
 
     public void onRehashed(Rehashed done) {
@@ -145,7 +145,7 @@ public final class Repair implements Fetching {
     public void onFailed(long id) {
         answers.onScanFailed(id);
         rehashes.onFailed(id);
-        pulls.onFailed(id);
+        missingShards.onFailed(id);
         antiEntropy.onFailed(id);
     }
 }

@@ -7,7 +7,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.MachineContext;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +34,11 @@ final class Admission {
 
     private record Early(Origin origin, ClientRequest request, long deadlineMs) {}
 
-    private final Surroundings here;
+    private final MachineContext here;
     final LongMap<ClientOperation> operations;
     private final List<Early> early = new ArrayList<>();
 
-    Admission(Surroundings here, LongMap<ClientOperation> operations) {
+    Admission(MachineContext here, LongMap<ClientOperation> operations) {
         this.here = here;
         this.operations = operations;
     }

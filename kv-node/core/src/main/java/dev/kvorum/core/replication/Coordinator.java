@@ -18,9 +18,9 @@ import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.ClientWrite;
 import dev.kvorum.core.shard.LocalObjects.Look;
 import dev.kvorum.core.shard.LongMap;
+import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Replica;
 import dev.kvorum.core.shard.Settling;
-import dev.kvorum.core.shard.Surroundings;
 import dev.kvorum.core.version.KvObject;
 import java.util.List;
 
@@ -35,7 +35,7 @@ public final class Coordinator implements Settling.Requests {
         void onAnswered(long id, Key key, List<NodeId> acked);
     }
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final Replica replica;
     private final LongMap<ClientOperation> operations = new LongMap<>();
     private final Admission admission;
@@ -45,7 +45,7 @@ public final class Coordinator implements Settling.Requests {
     private final Forwards forwards;
     private final Requests requests;
 
-    public Coordinator(Surroundings here, LocalObjects objects, Replica replica, Unacknowledged unacknowledged) {
+    public Coordinator(MachineContext here, LocalObjects objects, Replica replica, Unacknowledged unacknowledged) {
         this.here = here;
         this.replica = replica;
         admission = new Admission(here, operations);

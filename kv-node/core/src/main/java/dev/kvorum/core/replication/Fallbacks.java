@@ -2,7 +2,7 @@ package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.ReplicationMessage.KeepHint;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.MachineContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,9 +24,9 @@ final class Fallbacks {
         }
     }
 
-    private final Surroundings here;
+    private final MachineContext here;
 
-    Fallbacks(Surroundings here) {
+    Fallbacks(MachineContext here) {
         this.here = here;
     }
 

@@ -13,7 +13,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Timers;
 import java.util.List;
 import java.util.TreeMap;
@@ -34,14 +34,14 @@ final class Forwards {
     /** How much longer than the coordinator this node waits, so that the coordinator's own answer can still arrive. */
     private static final int GRACE_MS = 50;
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final Gathers gathers;
     private final LongMap<ClientOperation> operations;
     private final Admission admission;
     private final TreeMap<NodeId, Long> numbers = new TreeMap<>();
     private final TreeMap<NodeId, ReplayWindow> taken = new TreeMap<>();
 
-    Forwards(Surroundings here, Gathers gathers, LongMap<ClientOperation> operations, Admission admission) {
+    Forwards(MachineContext here, Gathers gathers, LongMap<ClientOperation> operations, Admission admission) {
         this.here = here;
         this.gathers = gathers;
         this.operations = operations;
@@ -111,8 +111,8 @@ final class Forwards {
 
     private void redirect(ForwardOperation forward, NodeId home) {
         operations.remove(forward.id);
-        boolean settled = !home.equals(here.self) && forward.redirections < MOST_REDIRECTIONS;
-        if (!settled || here.remainingMs(forward.deadlineMs) == 0) {
+        boolean mayRedirect = !home.equals(here.self) && forward.redirections < MOST_REDIRECTIONS;
+        if (!mayRedirect || here.remainingMs(forward.deadlineMs) == 0) {
             admission.hold(forward.origin, forward.request, forward.deadlineMs);
             return;
         }

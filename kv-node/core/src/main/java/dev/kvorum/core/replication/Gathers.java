@@ -11,7 +11,7 @@ import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Look;
 import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Timers;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
@@ -32,13 +32,13 @@ final class Gathers {
         void onGatherFailed(Gather gather);
     }
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final LocalObjects objects;
     private final Listener listener;
     private final LongMap<Gather> gathers = new LongMap<>();
     private final TreeMap<NodeId, Integer> outstanding = new TreeMap<>();
 
-    Gathers(Surroundings here, LocalObjects objects, Listener listener) {
+    Gathers(MachineContext here, LocalObjects objects, Listener listener) {
         this.here = here;
         this.objects = objects;
         this.listener = listener;

@@ -8,7 +8,7 @@ import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
-import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
@@ -41,9 +41,9 @@ final class Mutations {
      */
     private static final long MAX_AHEAD_MS = 3_600_000L * 3;
 
-    private final Surroundings here;
+    private final MachineContext here;
 
-    Mutations(Surroundings here) {
+    Mutations(MachineContext here) {
         this.here = here;
     }
 

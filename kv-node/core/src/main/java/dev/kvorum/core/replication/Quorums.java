@@ -4,17 +4,17 @@ import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Row;
-import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.MachineContext;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether enough nodes hold a write, or can be reached for it: W of them, in as many zones as asked. */
 final class Quorums {
-    private final Surroundings here;
+    private final MachineContext here;
     private final Fallbacks fallbacks;
 
-    Quorums(Surroundings here) {
+    Quorums(MachineContext here) {
         this.here = here;
         this.fallbacks = new Fallbacks(here);
     }

@@ -7,8 +7,8 @@ import dev.kvorum.core.replication.ReadOperation.Phase;
 import dev.kvorum.core.request.Achieved.Repair;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
-import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Move;
 import dev.kvorum.core.ring.NodeId;
@@ -17,7 +17,7 @@ import dev.kvorum.core.shard.AfterStore;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Merge;
 import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Timers;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
@@ -37,13 +37,13 @@ import java.util.stream.Stream;
  */
 final class Reads {
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final LocalObjects objects;
     private final Gathers gathers;
     private final LongMap<ClientOperation> operations;
     private final Map<Key, ArrayDeque<ReadOperation>> repairs = new HashMap<>();
 
-    Reads(Surroundings here, LocalObjects objects, Gathers gathers, LongMap<ClientOperation> operations) {
+    Reads(MachineContext here, LocalObjects objects, Gathers gathers, LongMap<ClientOperation> operations) {
         this.here = here;
         this.objects = objects;
         this.gathers = gathers;

@@ -9,19 +9,19 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.shard.Claim;
-import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.MachineContext;
 
 /** Decides which node coordinates a request: this one, the shard's home, or another replica. */
 final class Requests {
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final Admission admission;
     private final Quorums quorums;
     private final Writes writes;
     private final Reads reads;
     private final Forwards forwards;
 
-    Requests(Surroundings here, Admission admission, Writes writes, Reads reads, Forwards forwards) {
+    Requests(MachineContext here, Admission admission, Writes writes, Reads reads, Forwards forwards) {
         this.here = here;
         this.admission = admission;
         this.quorums = new Quorums(here);

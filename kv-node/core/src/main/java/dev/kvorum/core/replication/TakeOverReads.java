@@ -1,17 +1,17 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.ring.Row;
-import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.MachineContext;
 
 /** Decides how many other replicas a home (write coordinator) must read before it overwrites a key. */
 final class TakeOverReads {
 
-    private final Surroundings here;
-    private final SettledKeys settled;
+    private final MachineContext here;
+    private final KeysReadSinceTakeOver readKeys;
 
-    TakeOverReads(Surroundings here) {
+    TakeOverReads(MachineContext here) {
         this.here = here;
-        this.settled = new SettledKeys(here.config.settledKeys(), here.session());
+        this.readKeys = new KeysReadSinceTakeOver(here.config.rememberedKeys(), here.session());
     }
 
     /**
@@ -25,7 +25,7 @@ final class TakeOverReads {
                 && Mutations.isUnconditional(write.operation)
                 && !here.table().keepsLastWrite(write.key());
         boolean knowsNewest =
-                here.homes.isSelf(write.shard) && here.votes() && settled.contains(write.key(), write.takeOver);
+                here.homes.isSelf(write.shard) && here.votes() && readKeys.contains(write.key(), write.takeOver);
         write.askedHlc = knowsNewest ? 0 : here.nextHlc(0);
         if (saysWhatItOverwrites || knowsNewest) {
             return 0;
@@ -48,9 +48,9 @@ final class TakeOverReads {
      * Notes that this write was applied on top of everything acknowledged so far, so the key's next write needs no
      * read.
      */
-    void settle(WriteOperation write) {
+    void remember(WriteOperation write) {
         if (write.hasTakenOver) {
-            settled.add(write.key(), write.takeOver);
+            readKeys.add(write.key(), write.takeOver);
         }
     }
 }

@@ -17,7 +17,7 @@ import dev.kvorum.core.shard.LiveView;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Look;
 import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Timers;
 import dev.kvorum.core.version.KvObject;
 import java.util.List;
@@ -35,7 +35,7 @@ final class Writes {
      */
     private static final int GROUP_MOST = 256;
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final LocalObjects objects;
     private final Gathers gathers;
     private final LongMap<ClientOperation> operations;
@@ -47,7 +47,7 @@ final class Writes {
     private final Coordinator.Unacknowledged unacknowledged;
 
     Writes(
-            Surroundings here,
+            MachineContext here,
             LocalObjects objects,
             Gathers gathers,
             Admission admission,
@@ -182,7 +182,7 @@ final class Writes {
             case Mutations.Result.Written(KvObject object, ClientReply.Written reply) -> {
                 write.phase = Phase.ACKING;
                 write.reply = reply;
-                takeOverReads.settle(write);
+                takeOverReads.remember(write);
                 (lead == null ? write : lead).isDependent |= !Mutations.isUnconditional(write.operation);
                 if (lead == null) {
                     write.written = object;

@@ -1,5 +1,7 @@
 package dev.kvorum.core.request;
 
+import dev.kvorum.core.ring.Durability;
+
 /**
  * What a request achieved. The client is told this with the answer.
  *

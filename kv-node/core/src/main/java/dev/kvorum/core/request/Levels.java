@@ -1,5 +1,6 @@
 package dev.kvorum.core.request;
 
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;

@@ -44,30 +44,6 @@ public record Bootstrap(
     private static final int FORM = 1;
     static final int LEAST_NODE_BYTES = NodeId.BYTES + 17;
 
-    /** When a replica acknowledges a write to the node that coordinates it. */
-    public enum Durability {
-        /** When the operating system has the write: it survives a crash of the process, but not of the machine. */
-        OS,
-        /** When the write is synced to disk: it survives a crash of the machine. */
-        FSYNC;
-
-        public static Durability parse(String text) {
-            return switch (text) {
-                case "os" -> OS;
-                case "fsync" -> FSYNC;
-                default -> throw new IllegalArgumentException("durability is \"" + text + "\"; use os or fsync");
-            };
-        }
-
-        @Override
-        public String toString() {
-            return switch (this) {
-                case OS -> "os";
-                case FSYNC -> "fsync";
-            };
-        }
-    }
-
     public Bootstrap {
         nodes = nodes.stream().sorted(RingNode.ORDER).toList();
         voters = voters.stream().sorted().toList();

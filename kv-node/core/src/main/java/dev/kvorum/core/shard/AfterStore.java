@@ -14,7 +14,8 @@ public sealed interface AfterStore {
     record CountRepair(long operationId) implements AfterStore {}
 
     /**
-     * For a page of objects that this node copies from another replica: count one object as merged ({@code Pulls}).
+     * For a page of objects that this node copies from another replica: count one object as merged ({@code
+     * MissingShards}).
      */
     record CountPage(long pullId) implements AfterStore {}
 

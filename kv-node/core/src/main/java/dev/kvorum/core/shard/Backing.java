@@ -35,7 +35,7 @@ final class Backing {
      */
     private record Asked(Yield claim, @Nullable NodeId told, long sinceMs, long untilMs) {}
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final Links links;
     private final TreeMap<Integer, Backed> backed = new TreeMap<>();
     private final TreeMap<Question, Asked> asked = new TreeMap<>();
@@ -43,7 +43,7 @@ final class Backing {
     /** By shard: the time by which a home that was replaced without its consent must have noticed that. */
     private final TreeMap<Integer, Long> stoppedMs = new TreeMap<>();
 
-    Backing(Surroundings here, Links links) {
+    Backing(MachineContext here, Links links) {
         this.here = here;
         this.links = links;
     }

@@ -37,7 +37,7 @@ public final class Claims {
 
     static final int ASK_AGAIN_MS = 100;
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final Links links;
     private final Lane lane;
     private final Backing backing;
@@ -50,7 +50,7 @@ public final class Claims {
 
     private boolean begun;
 
-    public Claims(Surroundings here, Links links, Lane lane) {
+    public Claims(MachineContext here, Links links, Lane lane) {
         this.here = here;
         this.links = links;
         this.lane = lane;

@@ -64,7 +64,7 @@ public final class Homes {
 
     /**
      * Counts the events after which another node may have written to the shard as its home. If this node has read a key
-     * before the latest of them, it must read the key again before it overwrites it ({@code SettledKeys}).
+     * before the latest of them, it must read the key again before it overwrites it ({@code KeysReadSinceTakeOver}).
      */
     public long takeOver(int shard) {
         return takeOvers[shard];

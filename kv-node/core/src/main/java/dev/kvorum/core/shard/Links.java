@@ -39,7 +39,7 @@ public final class Links {
         long waitingSinceMs = -1;
     }
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
     private TreeSet<NodeId> alive = new TreeSet<>();
     private long lastProbeMs = Long.MIN_VALUE / 2;
@@ -47,7 +47,7 @@ public final class Links {
     private Pace toldPace = Pace.WARMING_UP;
     private boolean changed;
 
-    public Links(Surroundings here) {
+    public Links(MachineContext here) {
         this.here = here;
     }
 

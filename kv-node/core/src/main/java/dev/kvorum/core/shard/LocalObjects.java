@@ -3,7 +3,7 @@ package dev.kvorum.core.shard;
 import dev.kvorum.core.lane.HashTree;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
-import dev.kvorum.core.request.Durability;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.version.KvObject;
@@ -105,7 +105,7 @@ public final class LocalObjects {
         }
     }
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final Listener listener;
     private final LongMap<Submitted> submitted = new LongMap<>();
     private final Map<Key, Submitted> pending = new HashMap<>();
@@ -115,7 +115,7 @@ public final class LocalObjects {
     private final LongMap<Look> loadingLooks = new LongMap<>();
     private long newestUnsynced;
 
-    public LocalObjects(Surroundings here, Listener listener) {
+    public LocalObjects(MachineContext here, Listener listener) {
         this.here = here;
         this.listener = listener;
     }

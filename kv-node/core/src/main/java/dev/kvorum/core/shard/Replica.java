@@ -45,13 +45,13 @@ public final class Replica {
 
     private record PageFor(NodeId node, long id, int shard) {}
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final LocalObjects objects;
     private final LongMap<PageFor> scans = new LongMap<>();
     private final TreeMap<Integer, ArrayDeque<Parked>> parked = new TreeMap<>();
     private int parkedCount;
 
-    public Replica(Surroundings here, LocalObjects objects) {
+    public Replica(MachineContext here, LocalObjects objects) {
         this.here = here;
         this.objects = objects;
     }

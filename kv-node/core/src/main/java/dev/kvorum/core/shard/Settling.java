@@ -69,13 +69,13 @@ public final class Settling {
         boolean hasAny(Round round, long lastId);
     }
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final Requests requests;
     private final LocalObjects objects;
     private final Replica replica;
     private final Deque<Round> rounds = new ArrayDeque<>();
 
-    public Settling(Surroundings here, Requests requests, LocalObjects objects, Replica replica) {
+    public Settling(MachineContext here, Requests requests, LocalObjects objects, Replica replica) {
         this.here = here;
         this.requests = requests;
         this.objects = objects;

@@ -4,6 +4,7 @@ import dev.kvorum.core.authority.Command.Found;
 import dev.kvorum.core.authority.Command.Register;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
@@ -111,7 +112,7 @@ final class Cluster {
                 Math.min(3, nodes),
                 Level.QUORUM,
                 Level.QUORUM,
-                Bootstrap.Durability.FSYNC,
+                Durability.FSYNC,
                 places,
                 voters,
                 List.of(BucketSettings.named("default")));

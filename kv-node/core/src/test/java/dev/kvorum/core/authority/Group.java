@@ -107,7 +107,7 @@ final class Group {
             case 7, 8 -> commit();
             case 9, 10, 11 -> host.catchUp();
             case 12, 13, 14 -> host.finishStore();
-            case 15 -> host.settle();
+            case 15 -> host.runUntilIdle();
             case 16 -> host.take(new MembersChanged(alive()));
             case 17 -> elect();
             case 18 -> {
@@ -248,7 +248,7 @@ final class Group {
             }
         }
 
-        void settle() {
+        void runUntilIdle() {
             if (toldEpoch > settledEpoch) {
                 settledEpoch = random.nextBoolean() ? toldEpoch : random.nextLong(settledEpoch, toldEpoch) + 1;
                 take(new Settled(settledEpoch));

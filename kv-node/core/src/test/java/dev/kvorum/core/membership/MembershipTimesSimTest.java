@@ -121,7 +121,7 @@ class MembershipTimesSimTest {
         for (long seed = 0; seed < 6; seed++) {
             World world = new World(seed, config, 16);
             world.checks.lenient = true;
-            settle(world);
+            runUntilIdle(world);
             world.checks.victims = number -> number > 4;
             SplittableRandom random = new SplittableRandom(seed);
             for (int slow = 0; slow < 4; slow++) {
@@ -196,11 +196,11 @@ class MembershipTimesSimTest {
 
     private static World settled(long seed, int size) {
         World world = new World(seed, MembershipConfig.standard(), size);
-        settle(world);
+        runUntilIdle(world);
         return world;
     }
 
-    private static void settle(World world) {
+    private static void runUntilIdle(World world) {
         for (SimNode node : world.nodes) {
             world.at(world.nowMs + node.number % 7 * 150L, () -> world.start(node));
         }

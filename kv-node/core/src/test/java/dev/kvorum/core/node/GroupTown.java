@@ -30,6 +30,7 @@ import dev.kvorum.core.node.AuthorityGroupWrite.SnapshotWrite;
 import dev.kvorum.core.node.AuthorityGroupWrite.StateWrite;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
@@ -73,7 +74,7 @@ final class GroupTown {
                 3,
                 Level.QUORUM,
                 Level.QUORUM,
-                Bootstrap.Durability.FSYNC,
+                Durability.FSYNC,
                 places,
                 voters,
                 List.of(BucketSettings.named("default")));

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.ReplicationInput.Submit;
 import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import org.junit.jupiter.api.Test;
 

@@ -148,7 +148,7 @@ class ClaimsTest {
 
     @Test
     void homeThatIsLeftByItsBackersWritesNothingMore() {
-        node.settle();
+        node.runUntilIdle();
         Yield claim = node.claim();
         node.yielding = false;
         node.step(new Received(id(1), new NotHome(claim.id(), id(1))));

@@ -29,7 +29,7 @@ class ForwardsTest {
 
     @Test
     void forwardThatComesTwiceIsCarriedOutOnce() {
-        home.settle();
+        home.runUntilIdle();
         Forward forward = deletion();
         home.step(new Received(id(1), forward));
         Dot dot = home.stored().siblings().getFirst().dot();
@@ -41,7 +41,7 @@ class ForwardsTest {
 
     @Test
     void secondCopyOfAForwardIsNotRefusedInPlaceOfTheFirst() {
-        home.settle();
+        home.runUntilIdle();
         Forward forward = deletion();
         home.step(new Received(id(1), forward));
         home.step(new ReplicationInput.StandingChanged(Standing.DRAINING));

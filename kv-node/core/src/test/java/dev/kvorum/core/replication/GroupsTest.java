@@ -12,12 +12,12 @@ import dev.kvorum.core.request.ClientReply.ConditionFailed;
 import dev.kvorum.core.request.ClientReply.Written;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
-import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.ExpiryRule;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
@@ -42,7 +42,7 @@ class GroupsTest {
      */
     @BeforeEach
     void keepStoresWaiting() {
-        home.settle();
+        home.runUntilIdle();
         home.storesWait = true;
         home.put("9", null);
         home.put("10", null);

@@ -26,7 +26,7 @@ class HintsTest {
 
     @Test
     void replicaThatWasAwayIsSentWhatItMissedOnceItIsBack() {
-        home.settle();
+        home.runUntilIdle();
         home.step(new ReplicationInput.LinkClosed(id(2)));
         home.put("value", Version.EMPTY);
         acknowledge(1);
@@ -48,7 +48,7 @@ class HintsTest {
 
     @Test
     void replicaThatDoesNotAnswerIsSentTheObjectAgain() {
-        home.settle();
+        home.runUntilIdle();
         home.put("value", Version.EMPTY);
         acknowledge(1);
         home.effects.clear();
@@ -61,7 +61,7 @@ class HintsTest {
 
     @Test
     void nothingIsSentAgainToWhoHasIt() {
-        home.settle();
+        home.runUntilIdle();
         home.put("value", Version.EMPTY);
         acknowledge(1);
         acknowledge(2);
@@ -72,7 +72,7 @@ class HintsTest {
 
     @Test
     void whatWasKeptForANodeThatIsNoReplicaAnyMoreIsForgotten() {
-        home.settle();
+        home.runUntilIdle();
         home.step(new ReplicationInput.LinkClosed(id(2)));
         home.put("value", Version.EMPTY);
         acknowledge(1);
@@ -85,7 +85,7 @@ class HintsTest {
 
     @Test
     void nextProcessHandsOverWhatAFallbackWasAskedToKeep() {
-        home.settle();
+        home.runUntilIdle();
         home.step(new ReplicationInput.LinkClosed(id(2)));
         keep(1);
         assertThat(home.sent(HintKept.class)).hasSize(1);
@@ -103,7 +103,7 @@ class HintsTest {
 
     @Test
     void hintsAreBoundedInBytesAndAgeAndTheReplicaHearsWhereSomeWereDropped() {
-        home.settle();
+        home.runUntilIdle();
         home.features.add(Feature.FALLBACKS);
         home.restart(new RepairLimits(1 << 20, 500, 1_000, 60_000));
         keep(20);

@@ -19,7 +19,7 @@ class LastWriteWinsTest {
     @Test
     void aWriteAlsoReplacesWhatItsClientHasNotSeen() {
         keep(Conflict.LWW);
-        home.settle();
+        home.runUntilIdle();
         home.put("second", Version.EMPTY);
         assertThat(home.stored().siblings())
                 .singleElement()
@@ -29,7 +29,7 @@ class LastWriteWinsTest {
     @Test
     void elsewhereSuchAWriteLeavesBoth() {
         keep(Conflict.SIBLINGS);
-        home.settle();
+        home.runUntilIdle();
         home.put("second", Version.EMPTY);
         assertThat(home.stored().siblingCount()).isEqualTo(2);
     }

@@ -24,11 +24,11 @@ import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
-import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Level;
@@ -323,7 +323,7 @@ final class OneOfThree {
     }
 
     /** Makes the new home read the key from the other replicas, so that later writes need no such read. */
-    void settle() {
+    void runUntilIdle() {
         put("first", null);
         answerReads(KvObject.ABSENT);
         acknowledgeWrites();

@@ -22,10 +22,10 @@ import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Condition;
-import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.shard.WarmUp;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
@@ -62,7 +62,7 @@ class ReplicationTest {
 
     @Test
     void keyThatItReadOnceIsOverwrittenAtOnce() {
-        home.settle();
+        home.runUntilIdle();
         home.put("second", null);
         assertThat(home.sent(ReadReplica.class)).isEmpty();
         assertThat(home.sent(WriteReplica.class)).hasSize(2);
@@ -70,7 +70,7 @@ class ReplicationTest {
 
     @Test
     void homeThatStoodStillReadsAgainAndOneThatWasShortlyBusyDoesNot() {
-        home.settle();
+        home.runUntilIdle();
         home.pass(390);
         home.put("second", null);
         assertThat(home.sent(ReadReplica.class)).isEmpty();
@@ -87,7 +87,7 @@ class ReplicationTest {
     void homeThatStoodStillLeavesItsShardsToSteadyReplicas() {
         home.peers = Pace.STEADY;
         home.run(WarmUp.SHORTEST_MS);
-        home.settle();
+        home.runUntilIdle();
         home.put("at home", null);
         assertThat(home.sent(WriteReplica.class)).hasSize(2);
         home.effects.clear();
@@ -105,7 +105,7 @@ class ReplicationTest {
     void homeThatOthersHeldForDeadTakesItsShardsBackWhenItHasWarmedUp() {
         home.peers = Pace.STEADY;
         home.run(WarmUp.SHORTEST_MS);
-        home.settle();
+        home.runUntilIdle();
         home.step(new ReplicationInput.WasAway());
         home.put("elsewhere", null);
         assertThat(home.sent(Forward.class)).hasSize(1);
@@ -129,7 +129,7 @@ class ReplicationTest {
 
     @Test
     void replicaThatIsLiveAgainMayHaveBeenTheHomeMeanwhile() {
-        home.settle();
+        home.runUntilIdle();
         home.step(new ReplicationInput.LinkClosed(id(2)));
         home.put("second", null);
         assertThat(home.sent(ReadReplica.class)).isEmpty();
@@ -205,7 +205,7 @@ class ReplicationTest {
         home.peersAheadMs = 5_000;
         home.run(200);
         home.step(new ReplicationInput.LinkClosed(id(1)));
-        home.settle();
+        home.runUntilIdle();
         long stampMs = Hlc.millis(home.stored().highestHlc());
         assertThat(stampMs).isGreaterThanOrEqualTo(5_000 + 1_000 + Admission.PATIENCE_MS);
     }
@@ -277,7 +277,7 @@ class ReplicationTest {
         assertThat(outcome(early)).isEqualTo(Outcome.NOT_APPLIED);
         assertThat(home.stored().isAbsent()).isTrue();
 
-        home.settle();
+        home.runUntilIdle();
         long late = home.put("value", Version.EMPTY);
         home.run(2_100);
         assertThat(outcome(late)).isEqualTo(Outcome.UNKNOWN);
@@ -292,7 +292,7 @@ class ReplicationTest {
 
     @Test
     void dotsAfterAFailedStoreAreAnotherActors() {
-        home.settle();
+        home.runUntilIdle();
         Dot before = home.stored().siblings().getFirst().dot();
         home.storesFail = true;
         home.put("lost here", Version.EMPTY);

@@ -24,11 +24,11 @@ import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Loss;
 import dev.kvorum.core.ring.NodeId;
@@ -259,7 +259,7 @@ class RowsTest {
 
     @Test
     void homeReadsAgainOnceWritesMayBeOnFewerReplicas() {
-        home.settle();
+        home.runUntilIdle();
         home.buckets = List.of(OneOfThree.bucket("default", 1));
         home.become(1, Loss.NONE);
         home.put("value", null);

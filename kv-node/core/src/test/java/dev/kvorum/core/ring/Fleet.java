@@ -35,7 +35,7 @@ final class Fleet {
                 factor,
                 Level.QUORUM,
                 Level.QUORUM,
-                Bootstrap.Durability.FSYNC,
+                Durability.FSYNC,
                 nodes,
                 List.of(nodes.getFirst().id()),
                 List.of(BucketSettings.named("default")));

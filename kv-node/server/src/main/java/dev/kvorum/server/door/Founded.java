@@ -1,11 +1,10 @@
 package dev.kvorum.server.door;
 
 import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.Charter;
-import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.Row;
 import java.util.HashMap;
@@ -39,7 +38,7 @@ public final class Founded {
     }
 
     public Founded(AuthorityState state, Ring ring) {
-        this(state, ring, standard(state.charter()));
+        this(state, ring, state.charter().durability());
     }
 
     private Founded(AuthorityState state, Ring ring, Durability durability) {
@@ -98,18 +97,10 @@ public final class Founded {
      */
     public Founded with(@Nullable String wanted) {
         Durability next = switch (wanted) {
-            case "os" -> Durability.OS;
-            case "fsync" -> Durability.FSYNC;
-            case null, default -> standard(state.charter());
+            case "os", "fsync" -> Durability.parse(wanted);
+            case null, default -> state.charter().durability();
         };
         return next == durability ? this : new Founded(state, ring, next);
-    }
-
-    private static Durability standard(Charter charter) {
-        return switch (charter.durability()) {
-            case OS -> Durability.OS;
-            case FSYNC -> Durability.FSYNC;
-        };
     }
 
     private Levels levels(BucketSettings settings) {

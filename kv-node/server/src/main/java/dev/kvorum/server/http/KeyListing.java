@@ -51,7 +51,7 @@ record KeyListing(HttpServerRequest request, Founded.Bucket bucket, Requests req
         cluster.page(wanted)
                 .onSuccess(listing -> loop.runOnContext(here -> {
                     switch (listing) {
-                        case ClusterKeys.Found found -> settle(found, 0, new LinkedHashSet<>(found.keys()));
+                        case ClusterKeys.Found found -> readDisputed(found, 0, new LinkedHashSet<>(found.keys()));
                         case ClusterKeys.Unavailable(var failed) -> Answers.problem(request, Problem.of(failed));
                     }
                 }));
@@ -82,7 +82,7 @@ record KeyListing(HttpServerRequest request, Founded.Bucket bucket, Requests req
     }
 
     /** Reads the keys on which the replicas disagree, some at a time, and then answers. */
-    private void settle(ClusterKeys.Found found, int from, Set<Key> live) {
+    private void readDisputed(ClusterKeys.Found found, int from, Set<Key> live) {
         if (from >= found.disputed().size()) {
             Answers.json(request, document(live, found.reached()));
             return;
@@ -92,7 +92,7 @@ record KeyListing(HttpServerRequest request, Founded.Bucket bucket, Requests req
                         .limit(READS_AT_ONCE)
                         .map(key -> check(key, live))
                         .toList())
-                .onSuccess(read -> settle(found, from + READS_AT_ONCE, live))
+                .onSuccess(read -> readDisputed(found, from + READS_AT_ONCE, live))
                 .onFailure(failure -> Answers.problem(request, ((Refused) failure).problem()));
     }
 

@@ -1,7 +1,7 @@
 package dev.kvorum.server.http;
 
-import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.request.Levels;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.web.Query;

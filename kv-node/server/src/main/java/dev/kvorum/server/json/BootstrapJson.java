@@ -3,6 +3,7 @@ package dev.kvorum.server.json;
 import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
@@ -33,7 +34,7 @@ public final class BootstrapJson {
                     fields.integer("factor"),
                     fields.parsed("read", Level::parse),
                     fields.parsed("write", Level::parse),
-                    fields.parsed("durability", Bootstrap.Durability::parse),
+                    fields.parsed("durability", Durability::parse),
                     fields.objects("nodes", BootstrapJson::node),
                     fields.texts("voters", NodeId::parse),
                     fields.objects("buckets", BootstrapJson::bucket));

@@ -1,9 +1,9 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.CommitListener;
-import dev.kvorum.storage.commit.Durability;
 import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;

@@ -56,7 +56,7 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
     /** The rest of the node, which carries out what the enrolment machine decides. */
     interface Node extends NodeView {
         /** The node may serve: it starts its membership and replication machines with this ring and state. */
-        void join(Introduction introduction, Founded founded);
+        void join(Greetings greetings, Founded founded);
 
         /** The node uses this ring and state from now on. */
         void adopt(Founded founded);
@@ -72,25 +72,26 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
     private final Context context;
     private final AuthorityStart start;
     private final Node node;
-    private final Fate fate;
-    private final Introduction introduction;
+    private final ProcessEnd processEnd;
+    private final Greetings greetings;
     private final ControlLinks links;
     private final AuthorityShell shell;
     private final Enrolment machine;
     private volatile boolean registered;
     private volatile boolean retired;
 
-    EnrolmentShell(Context context, AuthorityStart start, AuthorityShell.Parts parts, Node node, Fate fate) {
+    EnrolmentShell(
+            Context context, AuthorityStart start, AuthorityShell.Parts parts, Node node, ProcessEnd processEnd) {
         this.context = context;
         this.start = start;
         this.node = node;
-        this.fate = fate;
+        this.processEnd = processEnd;
         this.machine = new Enrolment(
                 start.id(),
                 start.volumeId(),
                 start.keepsContent() ? Enrolment.Volume.KEPT : Enrolment.Volume.ANEW,
                 start.generation());
-        this.introduction = new Introduction(
+        this.greetings = new Greetings(
                 start, verdict -> context.runOnContext(here -> step(new EnrolmentInput.WordOfOthers(verdict))));
         this.links = new ControlLinks(context.owner(), this);
         this.shell = new AuthorityShell(context, parts, links, this);
@@ -161,14 +162,14 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
 
     private void perform(EnrolmentEffect effect) {
         switch (effect) {
-            case EnrolmentEffect.Join(Ring ring, AuthorityState state) -> node.join(introduction, adopted(ring, state));
+            case EnrolmentEffect.Join(Ring ring, AuthorityState state) -> node.join(greetings, adopted(ring, state));
             case EnrolmentEffect.Adopt(Ring ring, AuthorityState state) -> node.adopt(adopted(ring, state));
             case EnrolmentEffect.ToNode(NodeInput input) -> node.take(input);
-            case EnrolmentEffect.Known() -> fate.settle();
+            case EnrolmentEffect.Known() -> processEnd.forgetArrival();
             case EnrolmentEffect.ProposeRecovery(long generation) -> proposeRecovery(generation);
-            case EnrolmentEffect.Forsake(String why) -> fate.forsake(why);
-            case EnrolmentEffect.Supersede(long generation) -> fate.supersede(generation);
-            case EnrolmentEffect.Rename(NodeId id) -> fate.rename(id);
+            case EnrolmentEffect.Forsake(String why) -> processEnd.forsake(why);
+            case EnrolmentEffect.Supersede(long generation) -> processEnd.supersede(generation);
+            case EnrolmentEffect.Rename(NodeId id) -> processEnd.rename(id);
             case EnrolmentEffect.Stay() -> stayOut();
         }
     }
@@ -178,14 +179,14 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
         if (!retired) {
             LOG.error("this node stays out of the cluster until a person helps");
         } else if (registered) {
-            fate.retire();
+            processEnd.retire();
         } else {
-            fate.startOver();
+            processEnd.startOver();
         }
     }
 
     private Founded adopted(Ring ring, AuthorityState state) {
-        introduction.adopt(ring, state);
+        greetings.adopt(ring, state);
         links.judgeAgain();
         node.take(new NodeInput.Rebuilds(state.rebuilds(start.id())));
         return new Founded(state, ring);
@@ -287,29 +288,29 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
 
     @Override
     public void onBug() {
-        fate.halt();
+        processEnd.halt();
     }
 
     // ---- what other nodes say
 
     @Override
     public Greeting greeting(@Nullable NodeId other, @Nullable Greeting shown) {
-        return introduction.greeting(other, shown);
+        return greetings.greeting(other, shown);
     }
 
     @Override
     public GreetingVerdict judge(Greeting other) {
-        return introduction.judge(other);
+        return greetings.judge(other);
     }
 
     @Override
     public GreetingVerdict judgeAgain(Greeting other) {
-        return introduction.judgeAgain(other);
+        return greetings.judgeAgain(other);
     }
 
     @Override
     public @Nullable RingNode place(NodeId other) {
-        return introduction.place(other);
+        return greetings.place(other);
     }
 
     @Override
@@ -324,7 +325,7 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
 
     @Override
     public @Nullable ControlMessage newsFor(Greeting other) {
-        return introduction.newsFor(other);
+        return greetings.newsFor(other);
     }
 
     @Override
@@ -338,7 +339,7 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
 
     @Override
     public void onNeighbours(List<RingNode> nodes) {
-        introduction.meet(nodes);
+        greetings.meet(nodes);
         shell.step(new AuthorityGroupInput.Introduced(
                 new AuthorityInput.Introduced(nodes.stream().map(RingNode::id).toList())));
     }

@@ -56,9 +56,9 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private final PeerLinks links;
     private final Contexts contexts;
     private final SelfWatch selfWatch;
-    private final Fate fate;
+    private final ProcessEnd processEnd;
     private final ControlLoop control;
-    private final Belonging belonging;
+    private final OwnCluster ownCluster;
     private volatile NodeStanding standing;
     private volatile boolean fenced;
 
@@ -87,8 +87,8 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         this.links = new PeerLinks(new Addresses(vertx), PeerLinks.SILENCE, loops);
         this.control = new ControlLoop(vertx, new Addresses(vertx), this::tellLoops, this::onBug);
         this.contexts = contexts;
-        this.fate = new Fate(vertx, this::store, halt);
-        this.belonging = new Belonging(config, contexts.control(), control, this, fate);
+        this.processEnd = new ProcessEnd(vertx, this::store, halt);
+        this.ownCluster = new OwnCluster(config, contexts.control(), control, this, processEnd);
         this.selfWatch = new SelfWatch(vertx, contexts, () -> storage);
     }
 
@@ -98,8 +98,8 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     }
 
     /** Whether this node belongs to a cluster, and its part in the authority (the cluster's Raft group). */
-    Belonging belonging() {
-        return belonging;
+    OwnCluster ownCluster() {
+        return ownCluster;
     }
 
     Context controlContext() {
@@ -134,7 +134,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         homeScan = new HomeScan(vertx, opened, this);
         volumeWatch = new VolumeWatch(vertx, config.repair(), opened, this).begin();
         identity = new Identity(opened.identity().nodeId(), opened.identity().volumeId());
-        return belonging
+        return ownCluster
                 .load(opened)
                 .compose(belongs -> belongs
                         ? Future.succeededFuture()
@@ -162,7 +162,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
             case NodeEffect.Shows(NodeStanding now) -> show(now);
             case NodeEffect.TellLanes(var replicas) -> tellLoops(new ReplicationInput.StandingChanged(replicas));
             case NodeEffect.KeepMerge() -> keepMerge();
-            case NodeEffect.Settled(long epoch) -> belonging.tellAuthority(new AuthorityGroupInput.Settled(epoch));
+            case NodeEffect.Settled(long epoch) -> ownCluster.tellAuthority(new AuthorityGroupInput.Settled(epoch));
         }
     }
 
@@ -189,29 +189,29 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     // ---- what the authority says, on the control context
 
     @Override
-    public void join(Introduction introduction, Founded first) {
+    public void join(Greetings greetings, Founded first) {
         founded = first.with(config.doors().now().durability());
         if (machine.isFenced()) {
             return;
         }
-        control.begin(introduction.membershipConfig(), introduction.member(), first);
-        List<Replication> machines = LaneMachines.of(introduction.id(), lanes, config.repair(), horizons);
+        control.begin(greetings.membershipConfig(), greetings.member(), first);
+        List<Replication> machines = LaneMachines.of(greetings.id(), lanes, config.repair(), horizons);
         LaneMachines.begin(loops, machines, store(), config.store().objectCacheBytes(), first)
-                .onSuccess(all -> onAllBegun(introduction));
+                .onSuccess(all -> onAllBegun(greetings));
         LOG.info(
                 "node {} belongs to cluster {} at epoch {}",
-                introduction.id(),
+                greetings.id(),
                 first.clusterId(),
                 first.ring().epoch());
     }
 
     /** Opens the node only when all loops run: a request that one loop takes may be for a shard of another loop. */
-    private void onAllBegun(Introduction introduction) {
+    private void onAllBegun(Greetings greetings) {
         tell(new NodeInput.Joined());
         if (store().tree().wasUnknown()) {
             tellLoops(new ReplicationInput.CheckAsked());
         }
-        onFirstLoop(() -> links.begin(Objects.requireNonNull(founded).ring(), introduction));
+        onFirstLoop(() -> links.begin(Objects.requireNonNull(founded).ring(), greetings));
     }
 
     private void onFirstLoop(Runnable task) {
@@ -271,7 +271,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     @Override
     public void onRebuilt(int shard, long epoch) {
         var rebuilt = new AuthorityGroupInput.Rebuilt(shard, epoch);
-        contexts.control().runOnContext(here -> belonging.tellAuthority(rebuilt));
+        contexts.control().runOnContext(here -> ownCluster.tellAuthority(rebuilt));
     }
 
     @Override
@@ -288,7 +288,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         StoreTrouble.of(store).ifPresent(trouble -> {
             fenced = true;
             tell(new NodeInput.Fenced(trouble.why()));
-            trouble.end(fate);
+            trouble.end(processEnd);
         });
     }
 
@@ -296,12 +296,12 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     @Override
     public Future<Founding> found(Bootstrap sent) {
-        return belonging.found(sent);
+        return ownCluster.found(sent);
     }
 
     @Override
     public Future<Recovery> recover(String clusterId, long generation) {
-        return belonging.recover(clusterId, generation);
+        return ownCluster.recover(clusterId, generation);
     }
 
     @Override
@@ -330,7 +330,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         Stopping stopping = new Stopping(vertx, config, loops);
         return stopping.told(Contexts.on(contexts.control(), control::leave))
                 .eventually(() -> Contexts.on(loops.getFirst().context(), links::close))
-                .eventually(() -> Contexts.on(contexts.control(), belonging::close))
+                .eventually(() -> Contexts.on(contexts.control(), ownCluster::close))
                 .eventually(() -> Contexts.on(contexts.control(), control::close))
                 .eventually(() -> Future.join(loops.stream().map(Loop::end).toList()))
                 .eventually(() -> stopping.closed(homeScan, storage, volumeWatch));
@@ -375,7 +375,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     @Override
     public List<Reading> readings() {
-        List<Reading> readings = NodeReadings.of(loops, links, storage, founded, belonging);
+        List<Reading> readings = NodeReadings.of(loops, links, storage, founded, ownCluster);
         readings.addAll(selfWatch.readings());
         return readings;
     }
@@ -387,7 +387,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     @Override
     public ClusterKeys clusterKeys() {
-        return belonging.clusterKeys();
+        return ownCluster.clusterKeys();
     }
 
     @Override

@@ -30,7 +30,7 @@ final class NodeReadings {
             PeerLinks links,
             @Nullable NodeStorage store,
             @Nullable Founded founded,
-            Belonging belonging) {
+            OwnCluster ownCluster) {
         NodeReadings all = new NodeReadings();
         all.add(
                 "ring_epoch",
@@ -45,7 +45,7 @@ final class NodeReadings {
             all.addStorage(store.metrics());
             all.addCaches(loops);
         }
-        all.readings.addAll(belonging.readings());
+        all.readings.addAll(ownCluster.readings());
         return all.readings;
     }
 

@@ -63,7 +63,7 @@ public final class NodeServer {
         this.contexts = Contexts.create(vertx, sockets, loops);
         this.process = new NodeProcess(vertx, config, contexts, halt);
         this.adminDoor =
-                new AdminDoor(vertx, config, new AdminDoor.Node(process, process, process.belonging()), metrics);
+                new AdminDoor(vertx, config, new AdminDoor.Node(process, process, process.ownCluster()), metrics);
         if (!Epoll.isAvailable()) {
             LOG.info("no native transport on this machine: {}", String.valueOf(Epoll.unavailabilityCause()));
         }
@@ -104,7 +104,7 @@ public final class NodeServer {
                 .compose(visible -> process.listen())
                 .compose(listening -> process.openStore())
                 .compose(opened -> openClientDoors())
-                .onSuccess(open -> process.belonging().retired().onSuccess(retired -> dismissClients()));
+                .onSuccess(open -> process.ownCluster().retired().onSuccess(retired -> dismissClients()));
     }
 
     private Future<Void> openClientDoors() {

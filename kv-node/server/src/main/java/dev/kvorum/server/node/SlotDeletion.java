@@ -4,11 +4,11 @@ import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput.NotesFailed;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.cache.ObjectCache;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.CommitListener;
-import dev.kvorum.storage.commit.Durability;
 import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
 

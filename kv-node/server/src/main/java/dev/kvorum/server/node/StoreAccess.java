@@ -21,7 +21,6 @@ import dev.kvorum.storage.Scan;
 import dev.kvorum.storage.StoredKey;
 import dev.kvorum.storage.cache.ObjectCache;
 import dev.kvorum.storage.commit.Change;
-import dev.kvorum.storage.commit.Durability;
 import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
 import io.vertx.core.Future;
@@ -71,7 +70,7 @@ final class StoreAccess {
         Change change = write.object().isAbsent()
                 ? new Change.DeleteObject(key, write.hashChange())
                 : new Change.PutObject(key, value, write.hashChange());
-        Submitted submitted = storage.queue(new WriteOp(change, durability(write), write.storeId(), loop));
+        Submitted submitted = storage.queue(new WriteOp(change, write.durability(), write.storeId(), loop));
         if (submitted != Submitted.ACCEPTED) {
             loop.take(new StoreFailed(write.storeId()));
             return;
@@ -94,13 +93,6 @@ final class StoreAccess {
     private void wake() {
         waking = false;
         storage.wake();
-    }
-
-    private static Durability durability(ReplicationEffect.Store write) {
-        return switch (write.durability()) {
-            case OS -> Durability.OS;
-            case FSYNC -> Durability.FSYNC;
-        };
     }
 
     /** After a failed write nobody knows what is on the disk, so no read may be answered from the cache. */

@@ -32,10 +32,10 @@ record StoreTrouble(String why, Next next) {
     }
 
     /** Ends the process. A volume that is given up is marked first, so that the next process does not use it. */
-    void end(Fate fate) {
+    void end(ProcessEnd processEnd) {
         switch (next) {
-            case NEW_VOLUME -> fate.forsake(why);
-            case SAME_VOLUME -> fate.leave(why);
+            case NEW_VOLUME -> processEnd.forsake(why);
+            case SAME_VOLUME -> processEnd.leave(why);
         }
     }
 }

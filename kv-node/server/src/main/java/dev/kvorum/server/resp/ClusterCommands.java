@@ -57,7 +57,7 @@ final class ClusterCommands {
         }
         SlotView view = SlotView.of(founded.ring(), node);
         List<String> names = founded.ring().nodes().stream().map(RingNode::host).toList();
-        Slot.Later slot = connection.replyLater();
+        PendingReply.Later slot = connection.replyLater();
         hosts.addresses(names)
                 .onSuccess(addresses -> connection.answered(slot, shown.apply(view, addresses)))
                 .onFailure(failure -> connection.answered(slot, Reply.error("ERR host names: " + failure)));

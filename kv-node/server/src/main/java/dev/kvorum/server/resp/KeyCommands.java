@@ -54,15 +54,15 @@ final class KeyCommands {
     }
 
     void mget(RespConnection connection, Arguments arguments) {
-        many(connection, arguments, READ, ManySlot.Total.VALUES);
+        many(connection, arguments, READ, ManyKeysReply.Total.VALUES);
     }
 
     void exists(RespConnection connection, Arguments arguments) {
-        many(connection, arguments, READ, ManySlot.Total.LIVE);
+        many(connection, arguments, READ, ManyKeysReply.Total.LIVE);
     }
 
     void del(RespConnection connection, Arguments arguments) {
-        many(connection, arguments, DELETE, ManySlot.Total.LIVE);
+        many(connection, arguments, DELETE, ManyKeysReply.Total.LIVE);
     }
 
     void set(RespConnection connection, Arguments arguments) {
@@ -101,7 +101,7 @@ final class KeyCommands {
             byte[] value = arguments.value(2 * i + 2, keys[i].length);
             writes[i] = new Operation.Put(Kind.BYTES, CONTENT_TYPE, value, Expiry.NEVER, Condition.NONE);
         }
-        submitAll(connection, bucket, keys, writes, ManySlot.Total.OK);
+        submitAll(connection, bucket, keys, writes, ManyKeysReply.Total.OK);
     }
 
     void one(RespConnection connection, Arguments arguments, Operation operation, KeyShape shape) {
@@ -123,7 +123,7 @@ final class KeyCommands {
         connection.submit(bucket, key, put, shape);
     }
 
-    private void many(RespConnection connection, Arguments arguments, Operation operation, ManySlot.Total total) {
+    private void many(RespConnection connection, Arguments arguments, Operation operation, ManyKeysReply.Total total) {
         Founded.Bucket bucket = bucket();
         byte[][] keys = new byte[arguments.count() - 1][];
         for (int i = 0; i < keys.length; i++) {
@@ -139,9 +139,9 @@ final class KeyCommands {
             Founded.Bucket bucket,
             byte[][] keys,
             Operation[] operations,
-            ManySlot.Total total) {
+            ManyKeysReply.Total total) {
         if (connection.pipeline().admit(operations[0])) {
-            connection.submitAll(new ManySlot(connection, bucket, total, keys, operations));
+            connection.submitAll(new ManyKeysReply(connection, bucket, total, keys, operations));
         }
     }
 }

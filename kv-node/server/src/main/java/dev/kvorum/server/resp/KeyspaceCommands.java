@@ -100,10 +100,10 @@ final class KeyspaceCommands {
     }
 
     private static void answer(RespConnection connection, Future<Answer> asked) {
-        Slot.Later slot = connection.replyLater();
-        asked.onSuccess(answer -> connection.answered(slot, reply(answer)))
+        PendingReply.Later pending = connection.replyLater();
+        asked.onSuccess(answer -> connection.answered(pending, reply(answer)))
                 .onFailure(failure -> connection.answered(
-                        slot, Reply.error("ERR this node cannot read its keys: " + failure.getMessage())));
+                        pending, Reply.error("ERR this node cannot read its keys: " + failure.getMessage())));
     }
 
     private static Reply reply(Answer answer) {

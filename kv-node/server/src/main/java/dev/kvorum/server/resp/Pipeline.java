@@ -23,7 +23,7 @@ final class Pipeline {
     private final KeyOrder order = new KeyOrder();
 
     /** A command on several keys that has yet to begin some of its requests. Until then no further command is read. */
-    private @Nullable ManySlot unfinished;
+    private @Nullable ManyKeysReply unfinished;
 
     private int open;
     private boolean closed;
@@ -56,8 +56,8 @@ final class Pipeline {
         return false;
     }
 
-    void submitAll(ManySlot slot) {
-        unfinished = slot;
+    void submitAll(ManyKeysReply pending) {
+        unfinished = pending;
         beginUnfinished();
     }
 

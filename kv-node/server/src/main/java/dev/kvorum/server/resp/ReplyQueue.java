@@ -6,29 +6,29 @@ import org.jspecify.annotations.Nullable;
 /** The pending replies of a connection, in the order of their commands. */
 final class ReplyQueue {
 
-    private @Nullable Slot first;
-    private @Nullable Slot last;
+    private @Nullable PendingReply first;
+    private @Nullable PendingReply last;
     private int size;
 
-    void add(Slot slot) {
+    void add(PendingReply pending) {
         if (last == null) {
-            first = slot;
+            first = pending;
         } else {
-            last.next = slot;
+            last.next = pending;
         }
-        last = slot;
+        last = pending;
         size++;
     }
 
     /** The reply to be written next. */
     @Nullable
-    Slot first() {
+    PendingReply first() {
         return first;
     }
 
     /** Removes the first reply. */
     void removeFirst() {
-        Slot done = Objects.requireNonNull(first);
+        PendingReply done = Objects.requireNonNull(first);
         first = done.next;
         if (first == null) {
             last = null;

@@ -86,22 +86,22 @@ final class RespConnection {
         if (owed.isEmpty()) {
             reply.writeTo(output.writer());
         } else {
-            owed.add(new Slot.Ready(reply));
+            owed.add(new PendingReply.Ready(reply));
         }
     }
 
     /**
-     * Reserves the place for a reply to the present command that follows later, by {@link #answered(Slot.Later,
+     * Reserves the place for a reply to the present command that follows later, by {@link #answered(PendingReply.Later,
      * Reply)}.
      */
-    Slot.Later replyLater() {
-        Slot.Later slot = new Slot.Later();
-        owed.add(slot);
-        return slot;
+    PendingReply.Later replyLater() {
+        PendingReply.Later pending = new PendingReply.Later();
+        owed.add(pending);
+        return pending;
     }
 
-    void answered(Slot.Later slot, Reply reply) {
-        slot.set(reply);
+    void answered(PendingReply.Later pending, Reply reply) {
+        pending.set(reply);
         advance();
     }
 
@@ -111,15 +111,15 @@ final class RespConnection {
             return;
         }
         Key named = new Key(bucket.number(), key);
-        KeySlot slot = new KeySlot(this, named, operation, shape, turnNs);
-        owed.add(slot);
-        pipeline.submit(bucket, named, operation, slot);
+        KeyReply pending = new KeyReply(this, named, operation, shape, turnNs);
+        owed.add(pending);
+        pipeline.submit(bucket, named, operation, pending);
     }
 
     /** Submits an admitted command on several keys, with one reply for all. */
-    void submitAll(ManySlot slot) {
-        owed.add(slot);
-        pipeline.submitAll(slot);
+    void submitAll(ManyKeysReply pending) {
+        owed.add(pending);
+        pipeline.submitAll(pending);
         advance();
     }
 
@@ -269,7 +269,7 @@ final class RespConnection {
     /** Writes the replies that are complete, in the order of their commands, as far as the output limit allows. */
     void advance() {
         boolean wrote = false;
-        for (Slot first = owed.first(); first != null && first.isDone(); first = owed.first()) {
+        for (PendingReply first = owed.first(); first != null && first.isDone(); first = owed.first()) {
             if (!closed) {
                 if (output.isFull()) {
                     break;

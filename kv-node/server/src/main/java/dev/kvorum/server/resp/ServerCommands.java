@@ -113,8 +113,8 @@ final class ServerCommands {
             }
         }
         if (all || wanted.contains("keyspace")) {
-            Slot.Later slot = connection.replyLater();
-            size.line().onSuccess(line -> connection.answered(slot, verbatim(text + line)));
+            PendingReply.Later pending = connection.replyLater();
+            size.line().onSuccess(line -> connection.answered(pending, verbatim(text + line)));
         } else {
             connection.reply(verbatim(text.toString()));
         }

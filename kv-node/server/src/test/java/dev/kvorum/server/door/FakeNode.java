@@ -4,6 +4,7 @@ import dev.kvorum.core.authority.AuthorityState;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
@@ -56,7 +57,7 @@ public final class FakeNode implements NodeView {
                 3,
                 Level.QUORUM,
                 Level.QUORUM,
-                Bootstrap.Durability.FSYNC,
+                Durability.FSYNC,
                 nodes,
                 List.of(id(0)),
                 List.of(defaultBucket, BucketSettings.named("orders")));

@@ -9,6 +9,7 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.server.door.RawSocket;
@@ -187,14 +188,14 @@ class HttpDoorIT extends HttpTalk {
         String query = "?r=1&w=all&durability=os&zones=2&timeout=300ms";
         send(client, request("PUT", "/v1/buckets/orders/keys/k" + query, "v", "Kvorum-TTL", "5m"));
         fixture.run(() -> {
-            assertThat(last().levels()).isEqualTo(new Levels(1, 3, dev.kvorum.core.request.Durability.OS, 2));
+            assertThat(last().levels()).isEqualTo(new Levels(1, 3, Durability.OS, 2));
             assertThat(last().timeoutMs()).isEqualTo(300);
             assertThat(last().key().bucket()).isEqualTo(1);
             assertThat(((Operation.Put) last().operation()).expiry()).isEqualTo(new Expiry.After(300_000));
         });
         get(KEYS + "k");
         fixture.run(() -> {
-            assertThat(last().levels()).isEqualTo(new Levels(2, 2, dev.kvorum.core.request.Durability.FSYNC, 1));
+            assertThat(last().levels()).isEqualTo(new Levels(2, 2, Durability.FSYNC, 1));
             assertThat(last().timeoutMs()).isEqualTo(2_000);
             assertThat(last().context()).isNull();
         });

@@ -91,13 +91,13 @@ class AuthorityIT {
 
     static Answer decide(LoopbackNodes nodes, int node, long session, Command command) throws Exception {
         Decision decision =
-                LoopbackNodes.await(nodes.server(node).process().belonging().decide(session, command));
+                LoopbackNodes.await(nodes.server(node).process().ownCluster().decide(session, command));
         assertThat(decision).isInstanceOf(Decision.Answered.class);
         return ((Decision.Answered) decision).answer();
     }
 
     static AuthorityView view(LoopbackNodes nodes, int node) {
-        return nodes.server(node).process().belonging().authority();
+        return nodes.server(node).process().ownCluster().authority();
     }
 
     static void awaitRegistered(LoopbackNodes nodes, int node) {

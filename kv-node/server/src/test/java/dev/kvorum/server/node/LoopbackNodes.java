@@ -4,6 +4,7 @@ import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
@@ -144,7 +145,7 @@ final class LoopbackNodes implements AutoCloseable {
     /** Stops the authority (the cluster's Raft group) on this node; the rest of the node keeps running. */
     void endAuthority(int node) throws Exception {
         NodeProcess process = servers.get(node).process();
-        await(Contexts.on(process.controlContext(), process.belonging()::close));
+        await(Contexts.on(process.controlContext(), process.ownCluster()::close));
     }
 
     /** A stopped node begins again. */
@@ -183,8 +184,7 @@ final class LoopbackNodes implements AutoCloseable {
             nodes.add(new RingNode(
                     id, "node-" + node, "zone-" + node % 3, 1, host(node), new Ports(8080, 6379, 7600, 7601, 9600)));
         }
-        return new Bootstrap(
-                clusterId, 1, 64, 3, Level.QUORUM, Level.QUORUM, Bootstrap.Durability.FSYNC, nodes, voters, buckets);
+        return new Bootstrap(clusterId, 1, 64, 3, Level.QUORUM, Level.QUORUM, Durability.FSYNC, nodes, voters, buckets);
     }
 
     ClusterControl.Founding found(int node, Bootstrap document) throws Exception {

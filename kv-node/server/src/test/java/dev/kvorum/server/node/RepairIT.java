@@ -2,6 +2,7 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Recovery;
@@ -9,7 +10,6 @@ import dev.kvorum.storage.StorageConfig;
 import dev.kvorum.storage.StoredKey;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.CommitListener;
-import dev.kvorum.storage.commit.Durability;
 import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.commit.WriteOp;
 import java.io.IOException;

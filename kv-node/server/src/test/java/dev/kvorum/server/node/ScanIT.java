@@ -3,6 +3,7 @@ package dev.kvorum.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Slots;
 import dev.kvorum.server.json.JsonText;
@@ -11,7 +12,6 @@ import dev.kvorum.storage.Read;
 import dev.kvorum.storage.StoredKey;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.CommitListener;
-import dev.kvorum.storage.commit.Durability;
 import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.commit.WriteOp;
 import io.vertx.core.json.JsonArray;

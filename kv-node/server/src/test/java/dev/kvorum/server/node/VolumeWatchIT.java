@@ -50,7 +50,7 @@ class VolumeWatchIT {
 
             var weak = new BucketSettings(
                     "weak", BucketSettings.Mode.QUORUM, BucketSettings.Conflict.SIBLINGS, Level.ONE, Level.ONE, false);
-            LoopbackNodes.await(node.belonging().decide(0, new Command.DeclareBucket(weak)));
+            LoopbackNodes.await(node.ownCluster().decide(0, new Command.DeclareBucket(weak)));
 
             LoopbackNodes.awaitTrue("the others may lack a write", () -> !others.holdEverything());
             assertThat(others.canStandIn()).isFalse();

@@ -9,6 +9,7 @@ import dev.kvorum.core.consensus.ConsensusPacket;
 import dev.kvorum.core.node.AuthorityGroup;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
@@ -94,7 +95,7 @@ final class AuthorityWorld {
                 3,
                 Level.QUORUM,
                 Level.QUORUM,
-                Bootstrap.Durability.FSYNC,
+                Durability.FSYNC,
                 places,
                 voters,
                 List.of(BucketSettings.named("default")));

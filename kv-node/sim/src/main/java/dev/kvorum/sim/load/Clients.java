@@ -38,7 +38,7 @@ public final class Clients {
     private static final int BURST_MOST = 12;
 
     /** Virtual time from which every node has started once. A retry that fails after this time counts as an error. */
-    private static final long SETTLED_US = 3_000_000;
+    private static final long WARMED_UP_US = 3_000_000;
 
     /** One client. It sends a request, waits for the answer and remembers the context that came with it. */
     private final class Client {
@@ -166,7 +166,7 @@ public final class Clients {
         }
 
         private void onFailedForGood(@Nullable ClientReply reply) {
-            if (!forgiving && attempt.startedUs() >= SETTLED_US) {
+            if (!forgiving && attempt.startedUs() >= WARMED_UP_US) {
                 throw new Violation("availability: " + attempt + " failed at each attempt, at last with " + reply);
             }
         }

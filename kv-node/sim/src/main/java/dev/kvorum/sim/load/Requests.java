@@ -2,11 +2,11 @@ package dev.kvorum.sim.load;
 
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
-import dev.kvorum.core.request.Durability;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.ExpiryRule;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Version;

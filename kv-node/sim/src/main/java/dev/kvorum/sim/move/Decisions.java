@@ -13,6 +13,7 @@ import dev.kvorum.core.authority.VolumeId;
 import dev.kvorum.core.authority.VolumeStart;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
@@ -66,7 +67,7 @@ final class Decisions {
                 FACTOR,
                 Level.QUORUM,
                 Level.QUORUM,
-                Bootstrap.Durability.FSYNC,
+                Durability.FSYNC,
                 NODES.subList(0, FACTOR),
                 List.of(id(0)),
                 List.of(BucketSettings.named(Bootstrap.DEFAULT_BUCKET)));

@@ -7,6 +7,7 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
@@ -79,7 +80,7 @@ public final class World {
                 settings.factor(),
                 bucket.read(),
                 bucket.write(),
-                Bootstrap.Durability.FSYNC,
+                Durability.FSYNC,
                 nodes,
                 List.of(nodes.getFirst().id()),
                 List.of(bucket));
@@ -162,7 +163,7 @@ public final class World {
         return new ReplicationConfig(
                 standard.hedgeAfterMs(),
                 standard.holdMs(),
-                settings.settledKeys(),
+                settings.rememberedKeys(),
                 standard.maxOperations(),
                 healing.limits());
     }

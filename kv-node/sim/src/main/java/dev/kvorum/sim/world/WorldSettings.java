@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param write number of replicas that a write waits for (W)
  * @param lanes groups of shards; every node runs one replication state machine for each
  * @param mostLoops each node has between one and this many event loops
- * @param settledKeys for how many keys a node remembers that it need not read them again before it overwrites them;
+ * @param rememberedKeys for how many keys a node remembers that it need not read them again before it overwrites them;
  *     few, so that it forgets some
  */
 public record WorldSettings(
@@ -22,7 +22,7 @@ public record WorldSettings(
         int shards,
         int lanes,
         int mostLoops,
-        int settledKeys,
+        int rememberedKeys,
         NetworkSettings network,
         DiskSettings disk,
         Clocks clocks,

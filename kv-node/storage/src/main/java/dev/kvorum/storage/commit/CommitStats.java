@@ -1,5 +1,7 @@
 package dev.kvorum.storage.commit;
 
+import dev.kvorum.core.ring.Durability;
+
 /**
  * What the committer has done since it started. Immutable; replaced with each batch.
  *

@@ -1,5 +1,6 @@
 package dev.kvorum.storage.commit;
 
+import dev.kvorum.core.ring.Durability;
 import java.io.IOException;
 import java.lang.invoke.VarHandle;
 import java.util.Optional;

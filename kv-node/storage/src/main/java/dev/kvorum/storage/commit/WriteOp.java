@@ -1,5 +1,7 @@
 package dev.kvorum.storage.commit;
 
+import dev.kvorum.core.ring.Durability;
+
 /**
  * One operation on its way to the committer.
  *

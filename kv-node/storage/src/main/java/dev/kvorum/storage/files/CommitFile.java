@@ -36,7 +36,7 @@ public final class CommitFile implements AutoCloseable {
      */
     private static final Comparator<CommitMark> NEWEST = Comparator.comparingLong(CommitMark::committed)
             .thenComparingLong(CommitMark::synced)
-            .thenComparing(CommitMark::standing);
+            .thenComparing(CommitMark::completeness);
 
     private final Arena arena;
     private final MemorySegment mapped;
@@ -56,7 +56,7 @@ public final class CommitFile implements AutoCloseable {
 
     /** Writes a new file that says that nothing was committed yet. */
     public static void create(Path file, Identity owner, PageCache cache) throws IOException {
-        replace(file, owner, new CommitMark(0, 0, cache.holding(PageCache.NOTHING), Standing.COMPLETE, 0));
+        replace(file, owner, new CommitMark(0, 0, cache.holding(PageCache.NOTHING), Completeness.COMPLETE, 0));
     }
 
     private static void replace(Path file, Identity owner, CommitMark mark) throws IOException {
@@ -141,8 +141,8 @@ public final class CommitFile implements AutoCloseable {
     }
 
     /** Records whether the volume is complete; durable on return. */
-    public synchronized void stand(Standing standing) {
-        writeDurably(mark.judged(standing));
+    public synchronized void stand(Completeness completeness) {
+        writeDurably(mark.judged(completeness));
     }
 
     /** Writes the mark to both sectors and syncs after each, so that no older mark can come back. */
@@ -172,7 +172,7 @@ public final class CommitFile implements AutoCloseable {
                 .putLong(mark.synced())
                 .putLong(mark.cache().kernel().getMostSignificantBits())
                 .putLong(mark.cache().kernel().getLeastSignificantBits())
-                .put(mark.standing() == Standing.COMPLETE ? COMPLETE : OWES_MERGE)
+                .put(mark.completeness() == Completeness.COMPLETE ? COMPLETE : OWES_MERGE)
                 .putLong(mark.boot())
                 .putLong(mark.cache().mount());
         return Sector.seal(sector);
@@ -186,9 +186,9 @@ public final class CommitFile implements AutoCloseable {
         long committed = in.getLong();
         long synced = in.getLong();
         UUID kernel = new UUID(in.getLong(), in.getLong());
-        Standing standing = in.get() == COMPLETE ? Standing.COMPLETE : Standing.OWES_MERGE;
+        Completeness completeness = in.get() == COMPLETE ? Completeness.COMPLETE : Completeness.OWES_MERGE;
         long boot = in.getLong();
-        return new CommitMark(committed, synced, new PageCache(kernel, in.getLong()), standing, boot);
+        return new CommitMark(committed, synced, new PageCache(kernel, in.getLong()), completeness, boot);
     }
 
     @Override

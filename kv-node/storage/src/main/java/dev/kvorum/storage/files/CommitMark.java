@@ -8,17 +8,17 @@ package dev.kvorum.storage.files;
  * @param cache the page cache that holds the batches between the two
  * @param boot the start of the volume in which this was written, as {@link Starts#boot} counts them
  */
-public record CommitMark(long committed, long synced, PageCache cache, Standing standing, long boot) {
+public record CommitMark(long committed, long synced, PageCache cache, Completeness completeness, long boot) {
 
     CommitMark reached(long nowCommitted, long nowSynced) {
-        return new CommitMark(nowCommitted, nowSynced, cache, standing, boot);
+        return new CommitMark(nowCommitted, nowSynced, cache, completeness, boot);
     }
 
     CommitMark heldBy(PageCache other) {
-        return new CommitMark(committed, synced, other, standing, boot);
+        return new CommitMark(committed, synced, other, completeness, boot);
     }
 
-    CommitMark judged(Standing now) {
+    CommitMark judged(Completeness now) {
         return new CommitMark(committed, synced, cache, now, boot);
     }
 }

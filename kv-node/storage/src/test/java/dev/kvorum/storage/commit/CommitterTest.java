@@ -2,6 +2,7 @@ package dev.kvorum.storage.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.ring.Durability;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

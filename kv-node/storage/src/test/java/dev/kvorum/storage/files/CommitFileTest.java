@@ -30,7 +30,7 @@ class CommitFileTest {
     @Test
     void aNewFileSaysWhoseItIsAndThatNothingWasCommitted() throws IOException {
         assertThat(CommitFile.read(file))
-                .contains(new CommitFile.Content(owner, new CommitMark(0, 0, SYNCED, Standing.COMPLETE, 0)));
+                .contains(new CommitFile.Content(owner, new CommitMark(0, 0, SYNCED, Completeness.COMPLETE, 0)));
     }
 
     @Test
@@ -71,23 +71,24 @@ class CommitFileTest {
 
     @Test
     void theStandingOutlivesTheProcessAndKeepsTheMark() throws IOException {
-        CommitMark start = new CommitMark(9, 8, CACHE, Standing.OWES_MERGE, BOOTS);
+        CommitMark start = new CommitMark(9, 8, CACHE, Completeness.OWES_MERGE, BOOTS);
         try (CommitFile open = CommitFile.open(file, owner, start)) {
             open.reach(10);
-            assertThat(mark().standing()).isEqualTo(Standing.OWES_MERGE);
-            open.stand(Standing.COMPLETE);
+            assertThat(mark().completeness()).isEqualTo(Completeness.OWES_MERGE);
+            open.stand(Completeness.COMPLETE);
         }
         assertThat(mark()).isEqualTo(mark(10, 10));
     }
 
     @Test
     void theFirstUnsyncedBatchNamesTheCacheThatHoldsItUntilItIsSynced() throws IOException {
-        try (CommitFile open = CommitFile.open(file, owner, new CommitMark(9, 9, CACHE, Standing.COMPLETE, BOOTS))) {
+        try (CommitFile open =
+                CommitFile.open(file, owner, new CommitMark(9, 9, CACHE, Completeness.COMPLETE, BOOTS))) {
             assertThat(open.isAhead()).isFalse();
             open.reachUnsynced(10);
             open.reachUnsynced(11);
             assertThat(open.isAhead()).isTrue();
-            assertThat(mark()).isEqualTo(new CommitMark(11, 9, CACHE, Standing.COMPLETE, BOOTS));
+            assertThat(mark()).isEqualTo(new CommitMark(11, 9, CACHE, Completeness.COMPLETE, BOOTS));
             open.catchUp();
             assertThat(open.isAhead()).isFalse();
         }
@@ -102,7 +103,7 @@ class CommitFileTest {
     }
 
     private static CommitMark mark(long committed, long synced) {
-        return new CommitMark(committed, synced, SYNCED, Standing.COMPLETE, BOOTS);
+        return new CommitMark(committed, synced, SYNCED, Completeness.COMPLETE, BOOTS);
     }
 
     private void reach(int last) throws IOException {

@@ -7,7 +7,7 @@ import dev.kvorum.server.door.ReplySink;
 import org.jspecify.annotations.Nullable;
 
 /** The pending reply to a command on one key. */
-final class KeySlot extends Slot implements ReplySink {
+final class KeyReply extends PendingReply implements ReplySink {
 
     private final RespConnection connection;
     private final Key key;
@@ -17,7 +17,7 @@ final class KeySlot extends Slot implements ReplySink {
     private final long startNs;
     private @Nullable ClientReply answer;
 
-    KeySlot(RespConnection connection, Key key, Operation operation, KeyShape shape, long startNs) {
+    KeyReply(RespConnection connection, Key key, Operation operation, KeyShape shape, long startNs) {
         this.connection = connection;
         this.key = key;
         this.operation = operation;

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param imageNamed true if the spec names the image; null if the operator chose it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record Settled(
+public record ZoneSettings(
         int rendering,
         String image,
         Resources resources,
@@ -59,13 +59,13 @@ public record Settled(
 
     private static final int CLAIMS = 2;
 
-    public Settled {
+    public ZoneSettings {
         config = new TreeMap<>(config);
         zones = List.copyOf(zones);
     }
 
-    public static Settled of(KVClusterSpec spec, String standardImage, Users users) {
-        return new Settled(
+    public static ZoneSettings of(KVClusterSpec spec, String standardImage, Users users) {
+        return new ZoneSettings(
                 RENDERING,
                 Objects.requireNonNullElse(spec.image(), standardImage),
                 spec.resources(),
@@ -83,9 +83,9 @@ public record Settled(
      * Settings from the JSON text of an annotation or ConfigMap. Empty if the text cannot be parsed, for example after
      * an edit by hand.
      */
-    public static Optional<Settled> read(@Nullable String json) {
+    public static Optional<ZoneSettings> read(@Nullable String json) {
         try {
-            return json == null ? Optional.empty() : Optional.of(Serialization.unmarshal(json, Settled.class));
+            return json == null ? Optional.empty() : Optional.of(Serialization.unmarshal(json, ZoneSettings.class));
         } catch (RuntimeException e) {
             return Optional.empty();
         }
@@ -105,7 +105,7 @@ public record Settled(
      *
      * @param live names of the settings that nodes take without a restart
      */
-    public Settled keeping(Settled other, Set<String> live) {
+    public ZoneSettings keeping(ZoneSettings other, Set<String> live) {
         var settings = new TreeMap<>(config);
         settings.keySet().removeAll(live);
         other.config.forEach((name, value) -> {
@@ -114,7 +114,7 @@ public record Settled(
             }
         });
         var known = zones.stream().map(Zone::name).toList();
-        return new Settled(
+        return new ZoneSettings(
                 rendering,
                 image,
                 resources,
@@ -133,9 +133,9 @@ public record Settled(
      * These settings, but with the values that the operator itself chose for {@code other}, such as its default image.
      * So a new default does not restart nodes.
      */
-    public Settled decidedAs(Settled other) {
+    public ZoneSettings decidedAs(ZoneSettings other) {
         boolean isChosen = imageNamed == null && other.imageNamed == null;
-        return new Settled(
+        return new ZoneSettings(
                 other.rendering,
                 isChosen ? other.image : image,
                 resources,
@@ -164,7 +164,7 @@ public record Settled(
      * zones. The operator notes it on volume claims, to know later with which settings a node ran.
      */
     public String mark(String zone) {
-        var pods = new Settled(
+        var pods = new ZoneSettings(
                 rendering,
                 image,
                 resources,
@@ -206,7 +206,7 @@ public record Settled(
      * The settings that differ from {@code wanted} and need a restart of the nodes, by the names of the fields in the
      * spec.
      */
-    public List<String> differences(Settled wanted) {
+    public List<String> differences(ZoneSettings wanted) {
         var names = new ArrayList<String>();
         addIf(names, !image.equals(wanted.image), "image " + image + " → " + wanted.image);
         addIf(names, !resources.equals(wanted.resources), "resources");
@@ -219,7 +219,7 @@ public record Settled(
     }
 
     /** Describes the change from this volume size to the wanted one, for a status message. Empty if they are equal. */
-    public Optional<String> size(Settled wanted) {
+    public Optional<String> size(ZoneSettings wanted) {
         return volumeSize.equals(wanted.volumeSize)
                 ? Optional.empty()
                 : Optional.of("storage.size " + volumeSize + " → " + wanted.volumeSize
@@ -230,7 +230,7 @@ public record Settled(
         return Quantity.getAmountInBytes(new Quantity(size));
     }
 
-    private boolean sameZones(Settled wanted) {
+    private boolean sameZones(ZoneSettings wanted) {
         return selectors().keySet().equals(wanted.selectors().keySet());
     }
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * good, and administrators can reach the authority (the cluster's Raft group) through this class. Methods may be called
  * on any thread, unless their comments say otherwise.
  */
-final class Belonging implements AuthorityControl {
+final class OwnCluster implements AuthorityControl {
 
     private static final String NOT_OPEN = "this node has not opened its store yet; ask again in a moment";
     private static final String NO_CLUSTER = "this node belongs to no cluster yet: it waits for the bootstrap document";
@@ -41,7 +41,7 @@ final class Belonging implements AuthorityControl {
     private final Context context;
     private final ControlLoop control;
     private final EnrolmentShell.Node node;
-    private final Fate fate;
+    private final ProcessEnd processEnd;
     private final ShardSizes sizes;
     private final AtomicBoolean enrolling = new AtomicBoolean();
     private volatile @Nullable NodeStorage store;
@@ -51,13 +51,18 @@ final class Belonging implements AuthorityControl {
     /**
      * @param context the control context
      */
-    Belonging(ServerConfig config, Context context, ControlLoop control, EnrolmentShell.Node node, Fate fate) {
+    OwnCluster(
+            ServerConfig config,
+            Context context,
+            ControlLoop control,
+            EnrolmentShell.Node node,
+            ProcessEnd processEnd) {
         this.vertx = context.owner();
         this.config = config;
         this.context = context;
         this.control = control;
         this.node = node;
-        this.fate = fate;
+        this.processEnd = processEnd;
         this.sizes = new ShardSizes(vertx, () -> store);
     }
 
@@ -87,7 +92,7 @@ final class Belonging implements AuthorityControl {
     }
 
     private Future<Void> begin(AuthorityStart start, AuthorityShell.Parts parts) {
-        EnrolmentShell begun = new EnrolmentShell(context, start, parts, node, fate);
+        EnrolmentShell begun = new EnrolmentShell(context, start, parts, node, processEnd);
         enrolment = begun;
         control.enrol(begun);
         begun.begin(parts.found());
@@ -167,7 +172,7 @@ final class Belonging implements AuthorityControl {
 
     /** Completes when this node learns that it is retired. */
     Future<Void> retired() {
-        return fate.retired();
+        return processEnd.retired();
     }
 
     ClusterKeys clusterKeys() {

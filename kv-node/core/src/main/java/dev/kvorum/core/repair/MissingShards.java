@@ -8,7 +8,7 @@ import dev.kvorum.core.ring.Loss;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.Surroundings;
+import dev.kvorum.core.shard.MachineContext;
 import java.util.TreeMap;
 
 /**
@@ -25,9 +25,9 @@ import java.util.TreeMap;
  *   <li><b>Move.</b> The target of a move is an incomplete replica, too. It copies from the replica that it replaces.
  * </ul>
  */
-public final class Pulls {
+public final class MissingShards {
 
-    private final Surroundings here;
+    private final MachineContext here;
     private final Lane lane;
     final Copies copies;
 
@@ -42,7 +42,7 @@ public final class Pulls {
      */
     private boolean merged;
 
-    Pulls(Surroundings here, LocalObjects objects, Lane lane) {
+    MissingShards(MachineContext here, LocalObjects objects, Lane lane) {
         this.here = here;
         this.lane = lane;
         this.copies = new Copies(here, objects, this::onCopied);

@@ -21,30 +21,30 @@ import org.junit.jupiter.api.Test;
  * Tests the operator's requests to the authority (the nodes' Raft group), and how it stops when another operator takes
  * over.
  */
-class ChargeTest {
+class AuthorityStepsTest {
 
     private static final List<String> PODS = List.of("demo-zone-a-0", "demo-zone-b-0", "demo-zone-c-0");
     private static final String TWO_BUCKETS = "buckets: [{name: default}, {name: orders, write: all}]";
 
     @Test
     void oneSessionIsOpenedForAsLongAsAnOperatorLeads() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         assertThat(ground.nodes.authority().operators()).containsExactly("kvorum-operator");
 
         ground.passOnce();
         assertThat(ground.nodes.authority().operators()).hasSize(1);
 
         ground.restartOperator();
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.nodes.authority().operators()).hasSize(2);
     }
 
     @Test
     void aNewBucketIsDeclaredUnderTheSession() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
 
         ground.change(TWO_BUCKETS);
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.nodes.authority().buckets()).extracting(Bucket::name).containsExactly("default", "orders");
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).status()).isEqualTo("False");
@@ -53,11 +53,11 @@ class ChargeTest {
 
     @Test
     void otherLevelsOfABucketTakeEffectWithoutARestart() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         List<String> before = uids(ground);
 
         ground.change("buckets: [{name: default, read: all, write: one}]");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.nodes.authority().buckets())
                 .containsExactly(new Bucket("default", "quorum", "siblings", "all", "one", false));
@@ -72,7 +72,7 @@ class ChargeTest {
 
     @Test
     void aNewOperatorDeclaresInItsFirstPass() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.restartOperator();
         ground.change(TWO_BUCKETS);
 
@@ -83,12 +83,12 @@ class ChargeTest {
 
     @Test
     void aBucketThatIsDroppedStaysAndIsTold() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.change(TWO_BUCKETS);
-        ground.settle();
+        ground.runUntilIdle();
 
         ground.change("buckets: [{name: default}]");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.nodes.authority().buckets()).hasSize(2);
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("BucketsFixed");
@@ -98,11 +98,11 @@ class ChargeTest {
 
     @Test
     void aBucketThatIsDeclaredWithOtherSettingsStaysAndTheDifferenceIsTold() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.nodes.authority().put(new Bucket("orders", "quorum", "siblings", "quorum", "quorum", false));
 
         ground.change("buckets: [{name: default}, {name: orders, write: all, conflict: lww}]");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("BucketsFixed");
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).message())
@@ -117,7 +117,7 @@ class ChargeTest {
     /** This happens if an administrator has declared the bucket, and the polled node does not know yet. */
     @Test
     void aBucketThatTheAuthorityRefusesIsTold() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         // Skip the first call, which only stores the new spec.
         ground.plan(new Trouble(
                 ground.calls().count() + 1,
@@ -135,22 +135,22 @@ class ChargeTest {
     /** Nodes report read and write levels as strings of digits, while the spec has numbers. */
     @Test
     void aLevelThatIsANumberIsNoDifference() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.nodes.authority().put(new Bucket("orders", "quorum", "siblings", "2", "3", false));
 
         ground.change("buckets: [{name: default}, {name: orders, read: 2, write: 3}]");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("UpToDate");
     }
 
     @Test
     void aLevelThatOnlyNewerNodesKnowStaysAndIsTold() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.nodes.authority().put(new Bucket("orders", "quorum", "siblings", "quorum", "two_zones", false));
 
         ground.change("buckets: [{name: default}, {name: orders, write: one}]");
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("BucketsFixed");
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).message())
@@ -164,12 +164,12 @@ class ChargeTest {
 
     @Test
     void whoIsSupersededSaysSoOnceAndAsksForNothingMore() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.nodes.authority().openSession("another");
         int calls = ground.calls().of(Kind.NODE).size();
 
         ground.change(TWO_BUCKETS);
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.calls().of(Kind.NODE)).hasSize(calls + 1);
         assertThat(ground.nodes.authority().operators()).containsExactly("kvorum-operator", "another");
@@ -184,19 +184,19 @@ class ChargeTest {
 
     @Test
     void whoIsSupersededChangesNothingEvenWhileNoNodeAnswersUntilItIsRestarted() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.nodes.authority().openSession("another");
         ground.change(TWO_BUCKETS);
-        ground.settle();
+        ground.runUntilIdle();
 
         PODS.forEach(pod -> ground.nodes.stop(ground.address(pod)));
         ground.api.delete(Service.class, "demo-kv");
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.api.has(Service.class, "demo-kv")).isFalse();
 
         PODS.forEach(pod -> ground.nodes.resume(ground.address(pod)));
         ground.restartOperator();
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.api.has(Service.class, "demo-kv")).isTrue();
         assertThat(ground.nodes.authority().buckets()).hasSize(2);
         assertThat(ground.condition(ConditionType.DEGRADED).status()).isEqualTo("False");
@@ -204,21 +204,21 @@ class ChargeTest {
 
     @Test
     void aSessionThatTheAuthorityKnowsNothingOfIsFollowedByAnother() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.nodes.authority().forgetSessions();
         ground.change(TWO_BUCKETS);
 
         assertThat(ground.passOnce()).isFalse();
         assertThat(ground.condition(ConditionType.PROGRESSING).reason()).isEqualTo("AuthoritySilent");
 
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.nodes.authority().operators()).hasSize(1);
         assertThat(ground.nodes.authority().buckets()).hasSize(2);
     }
 
     @Test
     void whoDoesNotHoldTheLeaseAsksForNothing() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.loseLease();
         ground.change(TWO_BUCKETS);
         assertThat(ground.passOnce()).isFalse();
@@ -232,7 +232,7 @@ class ChargeTest {
 
     @Test
     void withoutAMajorityTheOperatorWaitsAndGoesOn() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.nodes.authority().fallSilent();
         ground.change(TWO_BUCKETS);
 
@@ -241,17 +241,17 @@ class ChargeTest {
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
 
         ground.nodes.authority().speakAgain();
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.nodes.authority().buckets()).hasSize(2);
         assertThat(ground.condition(ConditionType.PROGRESSING).status()).isEqualTo("False");
     }
 
     @Test
     void withoutALeaderNothingIsAskedAndNewBucketsWait() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.nodes.authority().loseLeader();
         ground.restartOperator();
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.nodes.authority().operators()).hasSize(1);
         assertThat(ground.condition(ConditionType.PROGRESSING).status()).isEqualTo("False");
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("NoLeader");
@@ -259,12 +259,12 @@ class ChargeTest {
         assertThat(ring(ground).leader()).isEqualTo("demo-zone-a-0");
 
         ground.change(TWO_BUCKETS);
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.condition(ConditionType.PROGRESSING).reason()).isEqualTo("AuthoritySilent");
         assertThat(ground.condition(ConditionType.PROGRESSING).message()).endsWith("these buckets wait: orders");
 
         ground.nodes.authority().findLeader();
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ground.nodes.authority().operators()).hasSize(2);
         assertThat(ground.nodes.authority().buckets()).hasSize(2);
         assertThat(ground.condition(ConditionType.PROGRESSING).status()).isEqualTo("False");
@@ -276,7 +276,7 @@ class ChargeTest {
         Ground ground = Ground.ofThree();
         ground.nodes.loseLeaders();
 
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.DEGRADED).status()).isEqualTo("False");
         assertThat(ring(ground).leader()).isNull();
@@ -284,7 +284,7 @@ class ChargeTest {
 
     @Test
     void votersAndLeaderAreInTheStatus() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
 
         RingStatus ring = ring(ground);
         assertThat(ring.epoch()).isEqualTo(1);
@@ -292,17 +292,17 @@ class ChargeTest {
         assertThat(ring.leader()).isEqualTo("demo-zone-a-0");
 
         PODS.forEach(pod -> ground.nodes.stop(ground.address(pod)));
-        ground.settle();
+        ground.runUntilIdle();
         assertThat(ring(ground)).isEqualTo(ring);
     }
 
     @Test
     void aPausedOperatorAsksForNothing() {
-        Ground ground = Ground.ofThree().settle();
+        Ground ground = Ground.ofThree().runUntilIdle();
         ground.restartOperator();
         ground.change("paused: true");
         ground.change(TWO_BUCKETS);
-        ground.settle();
+        ground.runUntilIdle();
 
         assertThat(ground.nodes.authority().operators()).hasSize(1);
         assertThat(ground.nodes.authority().buckets()).hasSize(1);

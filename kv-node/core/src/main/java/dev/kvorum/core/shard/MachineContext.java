@@ -11,7 +11,7 @@ import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.request.Achieved;
-import dev.kvorum.core.request.Durability;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Loss;
 import dev.kvorum.core.ring.NodeId;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * What all parts of one replication machine share: the step in progress, the ring, the live view, and what the node may
  * do with its data. It also issues timestamps, request ids and dots (the ids of writes).
  */
-public final class Surroundings implements ShardOutlook {
+public final class MachineContext implements ShardOutlook {
 
     public final NodeId self;
     public final ReplicationConfig config;
@@ -44,7 +44,7 @@ public final class Surroundings implements ShardOutlook {
 
     private final Lane lane;
     private final RandomGenerator random;
-    private Consumer<? super ReplicationEffect> out = Surroundings::outsideStep;
+    private Consumer<? super ReplicationEffect> out = MachineContext::outsideStep;
     private long nowMs;
 
     private @Nullable Table table;
@@ -59,7 +59,7 @@ public final class Surroundings implements ShardOutlook {
     private long lastHlc;
     private long lastId;
 
-    public Surroundings(NodeId self, ReplicationConfig config, Lane lane, RandomGenerator random) {
+    public MachineContext(NodeId self, ReplicationConfig config, Lane lane, RandomGenerator random) {
         this.self = self;
         this.config = config;
         this.lane = lane;
@@ -102,7 +102,7 @@ public final class Surroundings implements ShardOutlook {
     }
 
     public void endStep() {
-        out = Surroundings::outsideStep;
+        out = MachineContext::outsideStep;
     }
 
     private static void outsideStep(ReplicationEffect effect) {

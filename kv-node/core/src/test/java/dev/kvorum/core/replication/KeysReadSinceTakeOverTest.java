@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class SettledKeysTest {
+class KeysReadSinceTakeOverTest {
 
     private static Key key(int bucket, String name) {
         return new Key(bucket, name.getBytes(StandardCharsets.UTF_8));
@@ -16,7 +16,7 @@ class SettledKeysTest {
 
     @Test
     void remembersAKeyForTheTakeOverUnderWhichItWasRead() {
-        SettledKeys settled = new SettledKeys(64, 5);
+        KeysReadSinceTakeOver settled = new KeysReadSinceTakeOver(64, 5);
         settled.add(key(0, "a"), 1);
         assertThat(settled.contains(key(0, "a"), 1)).isTrue();
         assertThat(settled.contains(key(0, "a"), 2)).isFalse();
@@ -26,7 +26,7 @@ class SettledKeysTest {
 
     @Test
     void forgetsRatherThanGrowsAndNeverClaimsAKeyThatWasNotAdded() {
-        SettledKeys settled = new SettledKeys(16, 5);
+        KeysReadSinceTakeOver settled = new KeysReadSinceTakeOver(16, 5);
         List<Key> added = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             added.add(key(0, "key-" + i));

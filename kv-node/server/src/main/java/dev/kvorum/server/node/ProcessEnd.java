@@ -16,9 +16,9 @@ import org.slf4j.LoggerFactory;
  * Ends a process that cannot go on, after recording durably what the next process on this volume has to do. For any
  * thread.
  */
-final class Fate {
+final class ProcessEnd {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Fate.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ProcessEnd.class);
 
     private final Vertx vertx;
     private final Supplier<NodeStorage> store;
@@ -33,7 +33,7 @@ final class Fate {
     /**
      * @param store called only while the store is open
      */
-    Fate(Vertx vertx, Supplier<NodeStorage> store, Runnable halt) {
+    ProcessEnd(Vertx vertx, Supplier<NodeStorage> store, Runnable halt) {
         this.vertx = vertx;
         this.store = store;
         this.halt = halt;
@@ -71,8 +71,8 @@ final class Fate {
      * Records that the authority has registered this volume, so later starts need not introduce it as a new one. The
      * process goes on.
      */
-    void settle() {
-        write(() -> store.get().settled(), () -> {});
+    void forgetArrival() {
+        write(() -> store.get().forgetArrival(), () -> {});
     }
 
     /** Records that the node is retired, so that the next process starts as a new node. This one goes on. */

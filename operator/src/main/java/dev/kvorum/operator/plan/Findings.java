@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * Findings that come from no step of the plan: what is wrong with the nodes, and which changes of the spec have not
  * taken effect.
  */
-final class Remarks {
+final class Findings {
 
     /** How long the scheduler may look for a host for a pod before the status calls it a problem. */
     static final Duration SCHEDULING_PATIENCE = Duration.ofSeconds(30);
@@ -33,14 +33,14 @@ final class Remarks {
     private final Rebuilds rebuilds;
     private final List<Finding> findings = new ArrayList<>();
 
-    private Remarks(Observed seen, Design design) {
+    private Findings(Observed seen, Design design) {
         this.seen = seen;
         this.design = design;
         this.rebuilds = new Rebuilds(seen, design);
     }
 
     static List<Finding> of(FollowedSpec followed, Design design, Instant now) {
-        var remarks = new Remarks(followed.seen(), design);
+        var remarks = new Findings(followed.seen(), design);
         remarks.findings.addAll(paused(followed.seen()));
         remarks.sayNamesTaken();
         remarks.sayFenced();
@@ -100,7 +100,7 @@ final class Remarks {
     }
 
     private void sayNoLeader() {
-        if (Charge.lostLeader(seen)) {
+        if (AuthoritySteps.lostLeader(seen)) {
             String troubles = Planner.troubles(seen, design);
             say(
                     ConditionType.DEGRADED,
@@ -204,8 +204,8 @@ final class Remarks {
 
     private Zone zone(PodSeen pod) {
         String name = pod.place().zone();
-        return Optional.ofNullable(design.blueprint().settled().get(name))
-                .map(settled -> settled.zone(name))
+        return Optional.ofNullable(design.blueprint().zoneSettings().get(name))
+                .map(zoneSettings -> zoneSettings.zone(name))
                 .orElseGet(() -> new Zone(name, 1, null));
     }
 

@@ -3,10 +3,10 @@ package dev.kvorum.server.resp;
 import org.jspecify.annotations.Nullable;
 
 /** A pending reply. It keeps the place of one command's reply in the order of the connection. */
-abstract class Slot {
+abstract class PendingReply {
 
     @Nullable
-    Slot next;
+    PendingReply next;
 
     /** Whether {@link #writeTo} may be called now, because the reply or a part of it is known. */
     abstract boolean isDone();
@@ -20,7 +20,7 @@ abstract class Slot {
     }
 
     /** A complete reply that waits until the replies to earlier commands are written. */
-    static final class Ready extends Slot {
+    static final class Ready extends PendingReply {
 
         private final Reply reply;
 
@@ -40,7 +40,7 @@ abstract class Slot {
     }
 
     /** A reply that another part of the node provides later. */
-    static final class Later extends Slot {
+    static final class Later extends PendingReply {
 
         private @Nullable Reply reply;
 

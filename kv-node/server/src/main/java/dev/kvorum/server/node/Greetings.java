@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes this node's greetings to other nodes, and judges theirs. For any thread. */
-final class Introduction implements PeerLinks.Self {
+final class Greetings implements PeerLinks.Self {
 
     private record Adopted(Ring ring, AuthorityState state) {}
 
@@ -38,7 +38,7 @@ final class Introduction implements PeerLinks.Self {
     private final Map<NodeId, VolumeStart> welcomed = new ConcurrentHashMap<>();
 
     /** @param aboutSelf called when another node's greeting reveals a problem of this node, such as a loss of data */
-    Introduction(AuthorityStart start, Consumer<GreetingVerdict> aboutSelf) {
+    Greetings(AuthorityStart start, Consumer<GreetingVerdict> aboutSelf) {
         this.start = start;
         this.aboutSelf = aboutSelf;
     }

@@ -11,14 +11,14 @@ import dev.kvorum.core.ring.Key;
  * invalidates all entries at once. Two keys collide with probability 2⁻⁶⁴. The hash has a random key, so different keys
  * collide in each process.
  */
-final class SettledKeys {
+final class KeysReadSinceTakeOver {
 
     private static final long MULTIPLIER = 0x9FB21C651E98DF25L;
 
     private final long[] marks;
     private final long secret;
 
-    SettledKeys(int capacity, long secret) {
+    KeysReadSinceTakeOver(int capacity, long secret) {
         marks = new long[capacity];
         this.secret = secret;
     }

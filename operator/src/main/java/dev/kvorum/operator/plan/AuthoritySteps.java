@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  * Steps of a plan that concern the authority, the Raft group of the nodes that decides the ring and the buckets: open a
  * session with it, declare buckets, and stop when another operator has opened a later session.
  */
-final class Charge {
+final class AuthoritySteps {
 
-    private Charge() {}
+    private AuthoritySteps() {}
 
     /**
      * Blocks the whole plan when another operator has opened a later session with the authority, so that two operators

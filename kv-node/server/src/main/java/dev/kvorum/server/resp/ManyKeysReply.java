@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * many at a time as the connection may have. A list of values that exceeds the connection's output limit is written in
  * parts: the next values are read when the client has taken the previous part.
  */
-final class ManySlot extends Slot {
+final class ManyKeysReply extends PendingReply {
 
     /** How the answers for the keys are combined into one reply. */
     enum Total {
@@ -47,7 +47,8 @@ final class ManySlot extends Slot {
     /**
      * @param operations the operation for the key at the same index
      */
-    ManySlot(RespConnection connection, Founded.Bucket bucket, Total total, byte[][] keys, Operation[] operations) {
+    ManyKeysReply(
+            RespConnection connection, Founded.Bucket bucket, Total total, byte[][] keys, Operation[] operations) {
         this.connection = connection;
         this.bucket = bucket;
         this.total = total;
