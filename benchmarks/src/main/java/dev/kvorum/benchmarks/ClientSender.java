@@ -6,7 +6,7 @@ import dev.kvorum.client.PlainBucket;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Sends a whole workload through the Java client, which takes each request to the home of its key. */
+/** Sends a whole workload through the Java client, which takes each request to the node that coordinates its key. */
 final class ClientSender implements Sender {
 
     private final KvorumClient client;

@@ -12,7 +12,7 @@ import java.util.function.Function;
 
 /**
  * Reads and writes the keys of one bucket over HTTP/2, with contexts, siblings and a level for each request. A write
- * without a context replaces what the key's home has. Any thread may use it.
+ * without a context replaces what the key's coordinating replica has. Any thread may use it.
  */
 public final class Bucket {
 

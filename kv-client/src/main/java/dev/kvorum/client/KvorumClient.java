@@ -10,9 +10,10 @@ import io.vertx.core.Vertx;
 import java.util.regex.Pattern;
 
 /**
- * A client of one cluster, which sends each request to the home of its key. Any thread may use it. Its futures complete
- * on the caller's Vert.x context, or else on the client's event loop, and fail with a
- * {@link dev.kvorum.client.error.KvorumException}. Requests that are open at the same time take effect in any order.
+ * A client of one cluster, which sends each request to the home of its key, the replica that coordinates its writes.
+ * Any thread may use it. Its futures complete on the caller's Vert.x context, or else on the client's event loop, and
+ * fail with a {@link dev.kvorum.client.error.KvorumException}. Requests that are open at the same time take effect in
+ * any order.
  */
 public final class KvorumClient implements AutoCloseable {
 

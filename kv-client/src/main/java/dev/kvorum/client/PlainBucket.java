@@ -14,8 +14,8 @@ import java.util.function.Function;
 
 /**
  * Reads and writes the default bucket over pipelined RESP, at the levels of the bucket's settings. There are no
- * contexts: a read returns the newest value, and a write replaces what the key's home has. Any thread may use it.
- * Arrays are copied, so the caller may reuse them at once.
+ * contexts: a read returns the newest value, and a write replaces what the key's home (its coordinating replica) has.
+ * Any thread may use it. Arrays are copied, so the caller may reuse them at once.
  */
 public final class PlainBucket {
 

@@ -16,8 +16,9 @@ import java.util.Queue;
 import java.util.function.Function;
 
 /**
- * One walk over the keys of all homes. A node lists only the slots whose home it is at that moment. So after each page
- * the scan asks that node whether the homes are still those with which the scan began.
+ * One walk over the keys of all homes (the replicas that coordinate writes). A node lists only the slots whose home it
+ * is at that moment. So after each page the scan asks that node whether the homes are still those with which the scan
+ * began.
  */
 final class Scan {
 

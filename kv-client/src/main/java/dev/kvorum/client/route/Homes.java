@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** All nodes of the ring and the home of each slot, as one node has seen them at one moment. */
+/** All nodes of the ring and the home (write coordinator) of each slot, as one node has seen them at one moment. */
 public record Homes(List<Address> nodes, List<Range> ranges) {
 
     /** Unlike {@code CLUSTER SLOTS}, this command also names the nodes that are the home of nothing just now. */

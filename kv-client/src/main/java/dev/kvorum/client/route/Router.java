@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows the homes and the health of the nodes, and chooses the node for each attempt. Nodes forward a request instead
- * of redirecting it, so the router learns of new homes only by asking. For the same reason, outdated homes cost one hop
- * and never a wrong answer.
+ * Knows the homes (write coordinators) of the slots and the health of the nodes, and chooses the node for each attempt.
+ * Nodes forward a request instead of redirecting it, so the router learns of new homes only by asking. For the same
+ * reason, outdated homes cost one hop and never a wrong answer.
  */
 final class Router {
 

@@ -8,7 +8,7 @@ public sealed interface Target {
     /** For a request that every node answers alike. */
     Target ANY = new HomeOf(0);
 
-    /** The home of this slot, or another node while the home does not serve. */
+    /** The home (write coordinator) of this slot, or another node while the home does not serve. */
     record HomeOf(int slot) implements Target {}
 
     /** This node and no other. */

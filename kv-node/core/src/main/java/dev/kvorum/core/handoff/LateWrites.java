@@ -32,7 +32,7 @@ final class LateWrites {
     }
 
     /**
-     * Reports the replicas whose acknowledgements are overdue. Acknowledged writes are dropped before their deadline,
+     * Reports the replicas whose acknowledgements are overdue. An acknowledged write is forgotten before its deadline,
      * or the garbage collector would have to copy a record for every recent write.
      */
     void onTick(long nowMs, BiConsumer<NodeId, Key> missed) {

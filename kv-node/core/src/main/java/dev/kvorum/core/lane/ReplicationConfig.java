@@ -20,7 +20,7 @@ public record ReplicationConfig(
             throw new IllegalArgumentException("replication limits must be positive");
         }
         if (Integer.bitCount(rememberedKeys) != 1) {
-            throw new IllegalArgumentException("settledKeys must be a power of two, not " + rememberedKeys);
+            throw new IllegalArgumentException("rememberedKeys must be a power of two, not " + rememberedKeys);
         }
     }
 

@@ -37,7 +37,9 @@ public final class Departures {
     private final Settling settling;
     private final Lane lane;
     private final TreeMap<Integer, Departure> departures = new TreeMap<>();
-    /** The slots that this lane has deleted since it last took a new actor id (under which it numbers its writes). */
+    /**
+     * The slots that this machine has deleted since it last took a new actor id (under which it numbers its writes).
+     */
     private final BitSet forgotten = new BitSet();
 
     public Departures(MachineContext here, Settling settling, Lane lane) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The present {@link DoorConfig} of a node. Some of its settings, such as timeouts, can change while the node runs; the
- * doors ask for them anew each time. May be used from any thread.
+ * HTTP and RESP servers ask for them anew each time. May be used from any thread.
  */
 public final class DoorSettings {
 

@@ -61,7 +61,7 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
         /** All shards of one lane (group of shards) have been merged from enough other replicas to vote in reads. */
         void onMerged();
 
-        /** All work that a lane began under a ring older than this epoch has ended. */
+        /** All work that a lane (group of shards) began under a ring older than this epoch has ended. */
         void onSettled(int lane, long epoch);
 
         /** This node has copied all data of a shard that it lacked, under the shard's entry of this epoch. */

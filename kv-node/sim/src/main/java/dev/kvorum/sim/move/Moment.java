@@ -101,7 +101,7 @@ final class Moment {
         return next;
     }
 
-    /** The states after a cancellation or a lost volume. A write that loses its home was promised to nobody. */
+    /** The states after a cancellation or a lost volume. A write that loses its coordinator was promised to nobody. */
     List<Moment> surprises() {
         List<Moment> next = new ArrayList<>();
         if (cancelsLeft > 0) {

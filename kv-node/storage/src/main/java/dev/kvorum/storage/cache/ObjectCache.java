@@ -185,8 +185,8 @@ public final class ObjectCache {
     }
 
     /**
-     * Where to put the word of a new key: in an empty place, one whose record was overwritten, or that of the oldest
-     * record.
+     * Where to put the table entry of a new key: in an empty place, one whose record was overwritten, or that of the
+     * oldest record.
      */
     private int placeFor(long hash) {
         int first = first(hash);
