@@ -8,9 +8,10 @@ import java.util.stream.IntStream;
  * How well a cluster followed one trace, or several.
  *
  * @param reversals changes within an hour of a change in the other direction
- * @param flaps all reversals except growth for a demand above that of the whole hour before the shrinking
- * @param shortTicks at which fewer nodes served than the oracle's
- * @param outsideTicks at which the size was outside its limits
+ * @param flaps reversals that could have been avoided. Growing again after a shrink is no flap if the demand has risen
+ *     above its peak in the hour before that shrink
+ * @param shortTicks number of ticks at which fewer nodes served than with a scaler that knows the future
+ * @param outsideTicks number of ticks at which the size was outside its limits
  */
 record Score(
         int changes,

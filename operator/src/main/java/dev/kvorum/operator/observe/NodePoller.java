@@ -69,8 +69,8 @@ public class NodePoller implements NodeWatch {
     }
 
     /**
-     * Sets the listener that is called when a node's answer differs from its previous one. It starts a pass over the
-     * KVCluster.
+     * Sets the listener that is called when a node's answer differs from its previous one. The listener starts a pass
+     * over the KVCluster.
      */
     public void onNews(Consumer<ClusterRef> listener) {
         this.wake = listener;

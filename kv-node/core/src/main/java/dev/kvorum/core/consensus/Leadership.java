@@ -151,7 +151,7 @@ final class Leadership {
 
     /**
      * Whether a learner is close enough to the commit index to become a voter (dissertation 4.2.1): it needs no
-     * snapshot, and lacks at most as many committed entries as may wait for a majority. A voter that is far behind
+     * snapshot, and lags by no more entries than the leader's limit for uncommitted ones. A voter that is far behind
      * raises the majority that each commit needs but cannot help to reach it.
      */
     boolean hasCaughtUp(ReplicaId id) {
