@@ -1,0 +1,192 @@
+package dev.kvorum.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.node.NodeStanding;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Clients write through all three nodes while one node after the other restarts in an orderly way. So the home (write
+ * coordinator) of every key moves away and back, although nothing fails.
+ */
+class RollingRestartIT {
+
+    private static final int NODES = 3;
+    private static final int COUNTERS = 32;
+    private static final int PAUSE_MS = 10;
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void noNumberIsGivenTwice() throws Exception {
+        List<List<String>> increments = IntStream.range(0, COUNTERS)
+                .mapToObj(counter -> List.of("INCR", "counter-" + counter))
+                .toList();
+        Queue<String> given = new ConcurrentLinkedQueue<>();
+
+        try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
+            restartUnder(nodes, host -> given.addAll(count(host, increments)));
+        }
+
+        assertThat(given).hasSizeGreaterThan(COUNTERS).doesNotHaveDuplicates();
+    }
+
+    /** The acknowledged numbers, each with the index of its counter. */
+    private static List<String> count(String host, List<List<String>> increments) throws IOException {
+        try (RedisTalk talk = new RedisTalk(new InetSocketAddress(host, 6379))) {
+            List<String> replies = talk.ask(increments);
+            return IntStream.range(0, replies.size())
+                    .filter(counter -> replies.get(counter).startsWith(":"))
+                    .mapToObj(counter -> counter + replies.get(counter))
+                    .toList();
+        }
+    }
+
+    @Test
+    void noItemLeavesABasketThatIsWrittenWithContexts() throws Exception {
+        try (LoopbackNodes nodes = new LoopbackNodes(directory);
+                HttpClient client = HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .build()) {
+            Basket basket = new Basket(client);
+
+            restartUnder(nodes, basket::addItem);
+
+            assertThat(basket.acknowledged).hasSizeGreaterThan(NODES);
+            assertThat(items(basket.read(nodes.host(0)))).containsAll(basket.acknowledged);
+        }
+    }
+
+    /** The items of all siblings in an answer. */
+    private static Set<String> items(HttpResponse<String> answer) {
+        return new TreeSet<>(Basket.ITEM
+                .matcher(answer.body())
+                .results()
+                .map(MatchResult::group)
+                .toList());
+    }
+
+    private static void restartUnder(LoopbackNodes nodes, Work work) throws Exception {
+        nodes.foundAll();
+        nodes.awaitFirstHomes();
+        AtomicBoolean done = new AtomicBoolean();
+        List<Future<?>> clients = new ArrayList<>();
+        try (ExecutorService threads = Executors.newFixedThreadPool(NODES)) {
+            for (int node = 0; node < NODES; node++) {
+                String host = nodes.host(node);
+                clients.add(threads.submit(() -> repeat(work, host, done)));
+            }
+            restartInTurn(nodes, done);
+        }
+        for (Future<?> client : clients) {
+            client.get();
+        }
+    }
+
+    private static void restartInTurn(LoopbackNodes nodes, AtomicBoolean done) throws Exception {
+        try {
+            for (int node = 0; node < NODES; node++) {
+                nodes.restart(node);
+                nodes.awaitState(node, NodeStanding.State.READY);
+                nodes.awaitFirstHomes();
+            }
+        } finally {
+            done.set(true);
+        }
+    }
+
+    private static void repeat(Work work, String host, AtomicBoolean done) {
+        while (!done.get()) {
+            try {
+                work.through(host);
+            } catch (IOException restarting) {
+                // The node has closed the connection or takes none, so nothing was acknowledged.
+            } catch (InterruptedException e) {
+                throw new AssertionError(e);
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MS));
+        }
+    }
+
+    /** One step of a client. */
+    private interface Work {
+        void through(String host) throws IOException, InterruptedException;
+    }
+
+    /** A set under one key. A client reads it, unites the siblings, adds an item, and writes with the context. */
+    private static final class Basket {
+
+        static final Pattern ITEM = Pattern.compile("#\\d+");
+
+        final Set<String> acknowledged = new ConcurrentSkipListSet<>();
+
+        private final HttpClient client;
+        private final AtomicInteger numbers = new AtomicInteger();
+
+        Basket(HttpClient client) {
+            this.client = client;
+        }
+
+        void addItem(String host) throws IOException, InterruptedException {
+            Set<String> missing = new TreeSet<>(acknowledged);
+            HttpResponse<String> seen = read(host);
+            if (seen.statusCode() >= 500) {
+                return;
+            }
+            Set<String> items = items(seen);
+            missing.removeAll(items);
+            assertThat(missing)
+                    .as("missing from a %d of %s", seen.statusCode(), host)
+                    .isEmpty();
+            String item = "#" + numbers.incrementAndGet();
+            items.add(item);
+            if (write(host, items, seen.headers().firstValue("Kvorum-Context").orElseThrow()) < 300) {
+                acknowledged.add(item);
+            }
+        }
+
+        HttpResponse<String> read(String host) throws IOException, InterruptedException {
+            return client.send(request(host).build(), HttpResponse.BodyHandlers.ofString());
+        }
+
+        private int write(String host, Set<String> items, String context) throws IOException, InterruptedException {
+            HttpRequest put = request(host)
+                    .header("Kvorum-Context", context)
+                    .PUT(HttpRequest.BodyPublishers.ofString(String.join(" ", items)))
+                    .build();
+            return client.send(put, HttpResponse.BodyHandlers.discarding()).statusCode();
+        }
+
+        private static HttpRequest.Builder request(String host) {
+            return HttpRequest.newBuilder(URI.create("http://" + host + ":8080/v1/buckets/default/keys/basket"))
+                    .timeout(Duration.ofSeconds(10));
+        }
+    }
+}
