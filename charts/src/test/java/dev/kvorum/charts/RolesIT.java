@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -173,25 +174,37 @@ class RolesIT {
     private static void live(StandCluster cluster) {
         ObjectNode other = cluster.takePodName("-zone-a-0");
         cluster.ask(BROKEN);
-        await().atMost(PATIENCE).until(() -> isExplained(cluster));
+        until(cluster, () -> isExplained(cluster));
         cluster.user().delete("pods", other, DeleteOptions.now(Meta.uid(other)));
-        await().atMost(PATIENCE).until(() -> cluster.pods().size() == 3);
+        until(cluster, () -> cluster.pods().size() == 3);
         cluster.ask(MENDED);
-        await().atMost(PATIENCE).until(() -> cluster.holds("Ready"));
-        await().atMost(PATIENCE)
-                .until(() -> cluster.objects("persistentvolumeclaims").stream()
-                                .filter(claim -> !Meta.isDeleting(claim))
-                                .count()
-                        == 1);
+        until(cluster, () -> cluster.holds("Ready"));
+        until(cluster, () -> countClaims(cluster) == 1);
         List<String> pods = cluster.pods().stream().map(Meta::uid).toList();
         cluster.ask(CHANGED);
         REPAIRED.forEach(resource -> cluster.edit(resource, RolesIT::damage));
+        until(cluster, () -> cluster.pods().stream().map(Meta::uid).noneMatch(pods::contains));
+        until(cluster, () -> isRepaired(cluster));
+    }
+
+    /** A failure names the cluster, which is called after the withheld permission, and shows where it stands. */
+    private static void until(StandCluster cluster, BooleanSupplier condition) {
         await().atMost(PATIENCE)
-                .until(() -> cluster.pods().stream().map(Meta::uid).noneMatch(pods::contains));
-        await().atMost(PATIENCE)
-                .until(() -> REPAIRED.stream()
-                        .flatMap(resource -> cluster.objects(resource).stream())
-                        .noneMatch(RolesIT::isDamaged));
+                .untilAsserted(() -> assertThat(condition.getAsBoolean())
+                        .as(() -> cluster.name() + " says " + cluster.messages() + " of the pods " + cluster.pods())
+                        .isTrue());
+    }
+
+    private static long countClaims(StandCluster cluster) {
+        return cluster.objects("persistentvolumeclaims").stream()
+                .filter(claim -> !Meta.isDeleting(claim))
+                .count();
+    }
+
+    private static boolean isRepaired(StandCluster cluster) {
+        return REPAIRED.stream()
+                .flatMap(resource -> cluster.objects(resource).stream())
+                .noneMatch(RolesIT::isDamaged);
     }
 
     /** Whether the cluster says why the pod is missing, which only an event of the StatefulSet knows. */
