@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Verifies the table files of a volume in rounds, so that damage in data that nobody reads is healed before a second
  * replica is hit. Also deletes the store that this one replaced when its space is needed. Both give up data, so both
  * wait until the other replicas hold everything. Runs on threads of its own, because a large table or a
- * compaction can take minutes: the common workers must stay free for reads, and log a warning after 60 s.
+ * compaction can take minutes. The common workers must stay free for reads, and log a warning after 60 s.
  */
 final class VolumeWatch {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeWatch.class);
