@@ -1,6 +1,15 @@
 package dev.kvorum.benchmarks;
 
-import dev.kvorum.client.ClientOptions;
+import dev.kvorum.benchmarks.clients.Clients;
+import dev.kvorum.benchmarks.load.Client;
+import dev.kvorum.benchmarks.load.Load;
+import dev.kvorum.benchmarks.load.Operation;
+import dev.kvorum.benchmarks.load.Recorder;
+import dev.kvorum.benchmarks.load.Requests;
+import dev.kvorum.benchmarks.load.Workload;
+import dev.kvorum.benchmarks.overload.Overload;
+import dev.kvorum.benchmarks.servers.ProcessUsage;
+import dev.kvorum.benchmarks.servers.Servers;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
@@ -9,12 +18,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -30,11 +41,14 @@ public final class Main implements Callable<Integer> {
 
     private static final int FAILED = 1;
 
-    @Option(names = "--target", defaultValue = "kvorum", description = "kvorum or redis (default: ${DEFAULT-VALUE})")
-    private String target = "kvorum";
+    /** A key and its value may have 10,240 bytes together. */
+    private static final int MOST_VALUE_BYTES = 10_240 - Requests.KEY_BYTES;
 
-    @Option(names = "--server", description = "HOST:PORT[,HOST:PORT…] of RESP servers that run already")
-    private @Nullable String server;
+    private static final int DEFAULT_KEYS = 1_000_000;
+    private static final int DEFAULT_KEYS_MOST_BYTES = 1 << 30;
+
+    @Mixin
+    private Subject subject = new Subject();
 
     @Option(names = "--ops", split = ",", defaultValue = "put,get,mixed", description = "put, get, mixed")
     private List<String> operations = List.of();
@@ -42,7 +56,7 @@ public final class Main implements Callable<Integer> {
     @Option(names = "--outstanding", split = ",", defaultValue = "256", description = "requests on their way at once")
     private List<Integer> outstanding = List.of();
 
-    @Option(names = "--value", split = ",", defaultValue = "100", description = "bytes of each value")
+    @Option(names = "--value", split = ",", defaultValue = "100", description = "bytes of each value, at most 10224")
     private List<Integer> values = List.of();
 
     @Option(
@@ -55,8 +69,11 @@ public final class Main implements Callable<Integer> {
     @Option(names = "--seconds", defaultValue = "10", description = "of recording per row (default: ${DEFAULT-VALUE})")
     private int seconds = 10;
 
-    @Option(names = "--keys", defaultValue = "1000000", description = "keys written first, then drawn uniformly")
-    private int keys = 1_000_000;
+    @Option(
+            names = "--keys",
+            description =
+                    "keys written first, then drawn uniformly (default: 1000000, or as many as make 1 GiB of values)")
+    private @Nullable Integer keys;
 
     @Option(
             names = "--rate",
@@ -75,15 +92,6 @@ public final class Main implements Callable<Integer> {
             description = "keys that each command of --overload writes (default: ${DEFAULT-VALUE})")
     private int batch = 50;
 
-    @Option(
-            names = "--client",
-            arity = "0..1",
-            fallbackValue = "1",
-            paramLabel = "CONNECTIONS",
-            description = "sends the load to the homes through the Java client, with this many connections to each node"
-                    + " (${FALLBACK-VALUE} if left out)")
-    private @Nullable Integer client;
-
     @Option(names = "--json", description = "appends one JSON line per row to this file")
     private @Nullable Path json;
 
@@ -100,44 +108,55 @@ public final class Main implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        check();
         List<Workload> workloads = workloads();
-        ClientOptions javaClient = client == null ? null : clientOptions(client);
-        return overload == null ? measureAll(workloads, javaClient) : measureOverload(workloads.getFirst(), overload);
+        return overload == null ? measureAll(workloads) : measureOverload(workloads.getFirst(), overload);
     }
 
-    private ClientOptions clientOptions(int connections) {
-        if (overload != null || !target.equals("kvorum")) {
-            throw new IllegalArgumentException("--client takes neither --overload nor another --target than kvorum");
+    Subject subject() {
+        return subject;
+    }
+
+    /** Refuses options that make no sense, before any server is started. */
+    void check() {
+        subject.check();
+        if (rate > 0) {
+            subject.checkOpenLoop();
         }
-        // A closed loop must fit into the client's queue, and an open loop may fall behind by some seconds.
-        int open = outstanding.stream().reduce(1_000_000, Math::max);
-        return ClientOptions.defaults().withConnections(connections).withOpenRequests(open);
+        if (overload != null) {
+            checkOverload(overload);
+        }
+        values.forEach(value -> outstanding.forEach(width -> requireSensible(width, value)));
     }
 
-    private int measureOverload(Workload workload, int factor) throws IOException {
+    private void checkOverload(int factor) {
+        subject.checkOverload();
         if (factor < 1 || factor > 100 || batch < 1 || batch > 1_000) {
             throw new IllegalArgumentException("--overload is 1 to 100, --batch is 1 to 1000");
         }
         if (json != null || rate != 0 || values.size() > 1) {
             throw new IllegalArgumentException("--overload takes one --value, and neither --json nor --rate");
         }
-        try (Servers servers = servers()) {
+    }
+
+    private int measureOverload(Workload workload, int factor) throws IOException {
+        try (Servers servers = subject.start()) {
             return new Overload(servers, workload, batch).run(factor, warmUp) ? 0 : FAILED;
         }
     }
 
-    private int measureAll(List<Workload> workloads, @Nullable ClientOptions javaClient)
-            throws InterruptedException, ExecutionException {
+    private int measureAll(List<Workload> workloads) throws InterruptedException, ExecutionException {
         Vertx vertx = Vertx.vertx(
                 new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(1).setPreferNativeTransport(true));
         boolean clean = true;
-        try (Servers servers = servers()) {
-            Load load = new Load(vertx, servers.addresses(), javaClient);
+        try (Servers servers = subject.start()) {
+            Client client = subject.client(new Clients(vertx, servers.addresses()), Collections.max(outstanding));
+            Load load = new Load(vertx, client);
             int filled = -1;
             System.out.println(Row.HEAD);
             for (Workload workload : workloads) {
                 if (workload.valueBytes() != filled) {
-                    await(load.fill(workload));
+                    await(client.fill(workload));
                     filled = workload.valueBytes();
                 }
                 clean &= report(measure(load, servers, workload));
@@ -158,37 +177,27 @@ public final class Main implements Callable<Integer> {
         return row.isClean();
     }
 
-    private Servers servers() {
-        if (server != null) {
-            return GivenServers.parse(target, server);
-        }
-        return switch (target) {
-            case "kvorum" ->
-                KvorumCluster.start(Path.of(
-                        System.getProperty("kvorum.home", "."), "kv-node/server/target/kvorum-server-0.1.0.jar"));
-            case "redis" -> RedisServer.start();
-            default -> throw new IllegalArgumentException("--target takes kvorum and redis, not \"" + target + '"');
-        };
-    }
-
-    private List<Workload> workloads() {
+    List<Workload> workloads() {
         List<Workload> workloads = new ArrayList<>();
         for (int value : values) {
             for (String operation : operations) {
                 for (int width : outstanding) {
-                    requireSensible(width, value);
-                    workloads.add(new Workload(Operation.parse(operation), width, value, keys, rate, seconds));
+                    workloads.add(new Workload(Operation.parse(operation), width, value, keysOf(value), rate, seconds));
                 }
             }
         }
         return workloads;
     }
 
+    private int keysOf(int valueBytes) {
+        return keys != null ? keys : Math.min(DEFAULT_KEYS, DEFAULT_KEYS_MOST_BYTES / valueBytes);
+    }
+
     private void requireSensible(int width, int value) {
-        boolean counts = width >= 1 && keys >= 1 && seconds >= 1 && rate >= 0 && warmUp >= 0;
-        if (!counts || value < 1 || value > 10_000) {
+        boolean counts = width >= 1 && (keys == null || keys >= 1) && seconds >= 1 && rate >= 0 && warmUp >= 0;
+        if (!counts || value < 1 || value > MOST_VALUE_BYTES) {
             throw new IllegalArgumentException("--outstanding, --keys and --seconds start at 1, --rate and --warm-up"
-                    + " at 0, --value is 1 to 10000");
+                    + " at 0, --value is 1 to " + MOST_VALUE_BYTES);
         }
     }
 
@@ -200,7 +209,8 @@ public final class Main implements Callable<Integer> {
         Recorder recorder =
                 await(load.run(workload, warmUp, () -> look(before, servers, ours), () -> look(after, servers, ours)));
         return new Row(
-                client == null ? servers.name() : "client",
+                subject.name(),
+                subject.nameOf(workload.operation()),
                 workload,
                 (after[0] - before[0]) / 1e9,
                 recorder,
@@ -222,7 +232,11 @@ public final class Main implements Callable<Integer> {
             return;
         }
         try {
-            Files.writeString(json, row.json().encode() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            Files.writeString(
+                    json,
+                    row.json().mergeIn(subject.json()).encode() + "\n",
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

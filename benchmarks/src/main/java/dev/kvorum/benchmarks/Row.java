@@ -1,5 +1,7 @@
 package dev.kvorum.benchmarks;
 
+import dev.kvorum.benchmarks.load.Recorder;
+import dev.kvorum.benchmarks.load.Workload;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
@@ -14,6 +16,7 @@ import org.HdrHistogram.Histogram;
  */
 record Row(
         String target,
+        String operation,
         Workload workload,
         double seconds,
         Recorder recorder,
@@ -24,7 +27,7 @@ record Row(
 
     static final String HEAD = String.format(
             Locale.ROOT,
-            "%-8s %-6s %6s %6s %10s %9s %9s %9s %9s %11s %7s %8s %9s %7s %7s",
+            "%-14s %-9s %6s %6s %10s %9s %9s %9s %9s %11s %7s %8s %9s %7s %7s",
             "target",
             "op",
             "value",
@@ -61,9 +64,9 @@ record Row(
         Histogram latencies = recorder.latencies();
         return String.format(
                 Locale.ROOT,
-                "%-8s %-6s %6d %6d %10.0f %9.2f %9.2f %9.2f %9.2f %11.2f %6.0f%% %8d %9d %7d %7d",
+                "%-14s %-9s %6d %6d %10.0f %9.2f %9.2f %9.2f %9.2f %11.2f %6.0f%% %8d %9d %7d %7d",
                 target,
-                workload.operation().word(),
+                operation,
                 workload.valueBytes(),
                 workload.outstanding(),
                 perSecond(),
@@ -83,7 +86,7 @@ record Row(
         Histogram latencies = recorder.latencies();
         return new JsonObject()
                 .put("target", target)
-                .put("op", workload.operation().word())
+                .put("op", operation)
                 .put("valueBytes", workload.valueBytes())
                 .put("outstanding", workload.outstanding())
                 .put("keys", workload.keys())

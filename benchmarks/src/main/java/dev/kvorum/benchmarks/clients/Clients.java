@@ -1,0 +1,94 @@
+package dev.kvorum.benchmarks.clients;
+
+import dev.kvorum.benchmarks.load.Client;
+import dev.kvorum.benchmarks.load.ReadLevel;
+import dev.kvorum.benchmarks.load.Recorder;
+import dev.kvorum.benchmarks.load.RespClient;
+import dev.kvorum.benchmarks.load.Sender;
+import dev.kvorum.benchmarks.load.Workload;
+import dev.kvorum.client.ClientOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.SocketAddress;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Makes a {@link Client} of each library. RESP servers get their keys over plain connections, whatever the library. */
+public final class Clients {
+
+    private interface Opener {
+        Future<List<Sender>> open(Workload workload, Recorder recorder, SplittableRandom random);
+    }
+
+    private record Library(Function<Workload, Future<Void>> filler, Opener opener) implements Client {
+
+        @Override
+        public Future<Void> fill(Workload workload) {
+            return filler.apply(workload);
+        }
+
+        @Override
+        public Future<List<Sender>> open(Workload workload, Recorder recorder, SplittableRandom random) {
+            return opener.open(workload, recorder, random);
+        }
+    }
+
+    private final Vertx vertx;
+    private final List<SocketAddress> servers;
+    private final RespClient resp;
+
+    public Clients(Vertx vertx, List<SocketAddress> servers) {
+        this.vertx = vertx;
+        this.servers = servers;
+        this.resp = new RespClient(vertx, servers);
+    }
+
+    public Client resp() {
+        return resp;
+    }
+
+    public Client kvorum(ClientOptions options) {
+        return new Library(resp::fill, senderOf(() -> KvorumStore.connect(vertx, servers, options)));
+    }
+
+    public Client vertxRedis() {
+        return new Library(resp::fill, senderOf(() -> VertxRedisStore.connect(vertx, servers)));
+    }
+
+    public Client jedis() {
+        return new Library(
+                resp::fill,
+                (workload, recorder, random) ->
+                        Future.succeededFuture(List.of(JedisSender.threads(servers, workload, recorder, random))));
+    }
+
+    public Client jedisPipeline() {
+        return new Library(
+                resp::fill,
+                (workload, recorder, random) ->
+                        Future.succeededFuture(List.of(JedisSender.pipelines(servers, workload, recorder, random))));
+    }
+
+    public Client etcd(ReadLevel read) {
+        return withoutResp(() -> Future.succeededFuture(EtcdStore.connect(vertx, servers, read)));
+    }
+
+    public Client cassandra(ReadLevel read) {
+        return withoutResp(() -> Future.succeededFuture(CassandraStore.connect(vertx, servers, read)));
+    }
+
+    private Client withoutResp(Supplier<Future<Store>> connect) {
+        return new Library(
+                workload -> connect.get()
+                        .compose(store ->
+                                new StoreFiller(vertx, store, workload).fill().andThen(over -> store.close())),
+                senderOf(connect));
+    }
+
+    private Opener senderOf(Supplier<Future<Store>> connect) {
+        return (workload, recorder, random) ->
+                connect.get().map(store -> List.of(new StoreSender(vertx, store, workload, recorder, random)));
+    }
+}

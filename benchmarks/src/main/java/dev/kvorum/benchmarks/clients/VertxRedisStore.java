@@ -1,0 +1,47 @@
+package dev.kvorum.benchmarks.clients;
+
+import io.vertx.core.Completable;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.redis.client.Command;
+import io.vertx.redis.client.Redis;
+import io.vertx.redis.client.RedisClientType;
+import io.vertx.redis.client.RedisConnection;
+import io.vertx.redis.client.RedisOptions;
+import io.vertx.redis.client.Request;
+import java.util.List;
+
+/** The Redis client of Vert.x in cluster mode. Its connection has one socket to each node, and pipelines on each. */
+record VertxRedisStore(Redis redis, RedisConnection connection) implements Store {
+
+    /** An open loop may fall behind by some seconds. */
+    private static final int MOST_WAITING = 1_000_000;
+
+    static Future<Store> connect(Vertx vertx, List<SocketAddress> servers) {
+        RedisOptions options =
+                new RedisOptions().setType(RedisClientType.CLUSTER).setMaxWaitingHandlers(MOST_WAITING);
+        // When a node becomes a home later, every request for it waits in the pool until one connection is open.
+        options.setMaxPoolWaiting(MOST_WAITING);
+        servers.forEach(server -> options.addConnectionString("redis://" + server.host() + ':' + server.port()));
+        Redis redis = Redis.createClient(vertx, options);
+        return redis.connect().map(connection -> new VertxRedisStore(redis, connection));
+    }
+
+    @Override
+    public void get(byte[] key, Completable<Boolean> answer) {
+        connection
+                .send(Request.cmd(Command.GET).arg(key))
+                .onComplete((value, failure) -> answer.complete(value != null, failure));
+    }
+
+    @Override
+    public void put(byte[] key, byte[] value, Completable<Object> answer) {
+        connection.send(Request.cmd(Command.SET).arg(key).arg(value)).onComplete(answer);
+    }
+
+    @Override
+    public void close() {
+        connection.close().onComplete(closed -> redis.close());
+    }
+}

@@ -1,0 +1,141 @@
+package dev.kvorum.benchmarks.load;
+
+import java.nio.charset.StandardCharsets;
+import java.util.SplittableRandom;
+
+/**
+ * Writes the RESP commands of one workload into a buffer that grows as needed. It creates no garbage, which would
+ * disturb the measurement.
+ */
+public final class Requests {
+
+    public static final int KEY_BYTES = 16;
+
+    private static final byte[] GET_HEAD = ascii("*2\r\n$3\r\nGET\r\n$" + KEY_BYTES + "\r\n");
+    private static final byte[] SET_HEAD = ascii("*3\r\n$3\r\nSET\r\n$" + KEY_BYTES + "\r\n");
+    private static final byte[] KEY_HEAD = ascii("$" + KEY_BYTES + "\r\n");
+    private static final byte[] END = ascii("\r\n");
+
+    private final Workload workload;
+    private final SplittableRandom random;
+    private final byte[] value;
+    private final byte[] valueHead;
+    private byte[] bytes = new byte[64 << 10];
+    private int size;
+
+    public Requests(Workload workload, SplittableRandom random) {
+        this.workload = workload;
+        this.random = random;
+        this.value = new byte[workload.valueBytes()];
+        this.valueHead = ascii("\r\n$" + workload.valueBytes() + "\r\n");
+        for (int i = 0; i < value.length; i++) {
+            value[i] = (byte) ('a' + random.nextInt(26));
+        }
+    }
+
+    /** Appends the next request of the workload to the buffer. Returns whether the request is a read. */
+    boolean next() {
+        boolean read = drawIsRead();
+        int key = random.nextInt(workload.keys());
+        if (read) {
+            get(key);
+        } else {
+            set(key);
+        }
+        return read;
+    }
+
+    public boolean drawIsRead() {
+        return switch (workload.operation()) {
+            case GET -> true;
+            case PUT -> false;
+            case MIXED -> random.nextBoolean();
+        };
+    }
+
+    /** A random key, for a client that encodes its own commands. */
+    public byte[] drawKey() {
+        return key(random.nextInt(workload.keys()));
+    }
+
+    public static byte[] key(int number) {
+        byte[] key = new byte[KEY_BYTES];
+        writeKey(number, key, 0);
+        return key;
+    }
+
+    public byte[] value() {
+        return value;
+    }
+
+    void get(int key) {
+        append(GET_HEAD);
+        appendKey(key);
+        append(END);
+    }
+
+    void set(int key) {
+        append(SET_HEAD);
+        appendKey(key);
+        append(valueHead);
+        append(value);
+        append(END);
+    }
+
+    /** Appends one command that writes this many random keys. */
+    public void setAny(int count) {
+        append(ascii("*" + (1 + 2 * count) + (count == 1 ? "\r\n$3\r\nSET\r\n" : "\r\n$4\r\nMSET\r\n")));
+        for (int i = 0; i < count; i++) {
+            append(KEY_HEAD);
+            appendKey(random.nextInt(workload.keys()));
+            append(valueHead);
+            append(value);
+            append(END);
+        }
+    }
+
+    boolean isEmpty() {
+        return size == 0;
+    }
+
+    /** The requests that were appended since the last call. */
+    public byte[] take() {
+        byte[] taken = java.util.Arrays.copyOf(bytes, size);
+        size = 0;
+        return taken;
+    }
+
+    private void appendKey(int key) {
+        ensure(KEY_BYTES);
+        writeKey(key, bytes, size);
+        size += KEY_BYTES;
+    }
+
+    private static void writeKey(int key, byte[] into, int from) {
+        into[from] = 'k';
+        into[from + 1] = 'e';
+        into[from + 2] = 'y';
+        into[from + 3] = ':';
+        int rest = key;
+        for (int at = from + KEY_BYTES - 1; at >= from + 4; at--) {
+            into[at] = (byte) ('0' + rest % 10);
+            rest /= 10;
+        }
+    }
+
+    private void append(byte[] source) {
+        ensure(source.length);
+        System.arraycopy(source, 0, bytes, size, source.length);
+        size += source.length;
+    }
+
+    private void ensure(int more) {
+        if (bytes.length - size < more) {
+            bytes = java.util.Arrays.copyOf(bytes, Math.max(bytes.length * 2, size + more));
+        }
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+}

@@ -1,0 +1,52 @@
+package dev.kvorum.benchmarks.load;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Plain RESP connections, spread evenly over the servers. Each carries any key, whichever node is its home. */
+public final class RespClient implements Client {
+
+    private static final int FILL_CONNECTIONS = 32;
+
+    private final Vertx vertx;
+    private final NetClient client;
+    private final List<SocketAddress> servers;
+
+    public RespClient(Vertx vertx, List<SocketAddress> servers) {
+        this.vertx = vertx;
+        this.client = vertx.createNetClient(new NetClientOptions().setTcpNoDelay(true));
+        this.servers = servers;
+    }
+
+    @Override
+    public Future<Void> fill(Workload workload) {
+        AtomicInteger nextKey = new AtomicInteger();
+        List<Future<Void>> fills = new ArrayList<>();
+        for (int i = 0; i < FILL_CONNECTIONS; i++) {
+            fills.add(connect(i).compose(socket -> new Filler(vertx, socket, workload, nextKey).fill()));
+        }
+        return Future.all(fills).mapEmpty();
+    }
+
+    @Override
+    public Future<List<Sender>> open(Workload workload, Recorder recorder, SplittableRandom random) {
+        List<Future<Sender>> opening = new ArrayList<>();
+        for (int i = 0; i < workload.connections(); i++) {
+            SplittableRandom own = random.split();
+            opening.add(connect(i).map(socket -> new LoadConnection(socket, workload, recorder, own)));
+        }
+        return Future.all(opening).map(opened -> opened.list());
+    }
+
+    private Future<NetSocket> connect(int number) {
+        return client.connect(servers.get(number % servers.size()));
+    }
+}

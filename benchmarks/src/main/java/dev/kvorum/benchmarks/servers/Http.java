@@ -1,0 +1,56 @@
+package dev.kvorum.benchmarks.servers;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Blocking HTTP requests to servers that are starting. */
+final class Http {
+
+    private static final int OK = 200;
+
+    private final HttpClient client = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(Duration.ofSeconds(1))
+            .build();
+
+    /** The body of the answer. Empty if the server is not there yet, or answers with an error. */
+    Optional<String> get(String url) {
+        try {
+            return Optional.of(send(request(url).GET()));
+        } catch (IOException notYet) {
+            return Optional.empty();
+        }
+    }
+
+    void post(String url, String json) {
+        try {
+            send(request(url)
+                    .header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofString(json)));
+        } catch (IOException failed) {
+            throw new IllegalStateException("POST " + url + " failed: " + failed.getMessage(), failed);
+        }
+    }
+
+    private String send(HttpRequest.Builder request) throws IOException {
+        try {
+            HttpResponse<String> answer = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            if (answer.statusCode() != OK) {
+                throw new IOException(answer.statusCode() + " " + answer.body());
+            }
+            return answer.body();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", interrupted);
+        }
+    }
+
+    private static HttpRequest.Builder request(String url) {
+        return HttpRequest.newBuilder(URI.create(url)).timeout(Duration.ofSeconds(15));
+    }
+}

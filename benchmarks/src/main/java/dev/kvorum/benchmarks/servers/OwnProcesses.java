@@ -1,0 +1,216 @@
+package dev.kvorum.benchmarks.servers;
+
+import io.vertx.core.net.SocketAddress;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** Server processes that are started for one measurement. After it they are stopped, and their directory is deleted. */
+final class OwnProcesses implements Servers {
+
+    private static final int STOP_SECONDS = 20;
+    private static final int LOOK_MS = 50;
+    private static final int LOG_CHARACTERS = 4_000;
+
+    private final String name;
+    private final Path directory;
+    private final List<Process> processes = new ArrayList<>();
+    private final List<SocketAddress> addresses = new ArrayList<>();
+
+    /** The servers, and the tools that ran to prepare them. */
+    private final List<Process> children = new ArrayList<>();
+
+    private Consumer<Process> stop = Process::destroy;
+    private boolean closed;
+
+    private OwnProcesses(String name) {
+        this.name = name;
+        try {
+            this.directory = Files.createTempDirectory("kvorum-bench-");
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close, "bench-cleanup"));
+    }
+
+    /** Lets {@code starter} start the servers and wait for them. If it fails, nothing is left. */
+    static Servers startAll(String name, Consumer<OwnProcesses> starter) {
+        OwnProcesses processes = new OwnProcesses(name);
+        try {
+            starter.accept(processes);
+            return processes;
+        } catch (RuntimeException failed) {
+            processes.close();
+            throw failed;
+        }
+    }
+
+    synchronized Path directory(String child) {
+        requireOpen();
+        try {
+            return Files.createDirectories(directory.resolve(child));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** For servers that take long to stop in order, saving data that is deleted anyway. */
+    synchronized void killAtTheEnd() {
+        stop = Process::destroyForcibly;
+    }
+
+    /** Starts a server that will listen at the address. */
+    void start(ProcessBuilder builder, SocketAddress address) {
+        requireFree(address);
+        processes.add(spawn(builder, logOf(address)));
+        addresses.add(address);
+    }
+
+    /** Runs a tool to its end, and returns its output. */
+    String run(ProcessBuilder builder) {
+        Path log = directory.resolve("tool.log");
+        if (spawn(builder, log).onExit().join().exitValue() != 0) {
+            throw new IllegalStateException(String.join(" ", builder.command()) + " failed:\n" + tail(log));
+        }
+        return tail(log);
+    }
+
+    /**
+     * Waits until the condition holds for the server with this index. Fails with its log if it ends or takes too long.
+     */
+    void await(int index, Duration patience, BooleanSupplier ready) {
+        long deadlineNs = System.nanoTime() + patience.toNanos();
+        SocketAddress address = addresses.get(index);
+        while (!ready.getAsBoolean()) {
+            if (!processes.get(index).isAlive() || System.nanoTime() > deadlineNs) {
+                requireOpen();
+                throw new IllegalStateException(name + " did not start at " + address + ":\n" + log(index));
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MS));
+        }
+    }
+
+    boolean isListening(int index) {
+        SocketAddress address = addresses.get(index);
+        try (Socket probe = new Socket()) {
+            probe.connect(new InetSocketAddress(address.host(), address.port()), LOOK_MS);
+            return true;
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    private String log(int index) {
+        return tail(logOf(addresses.get(index)));
+    }
+
+    /** Otherwise a server that is already there would answer, and be measured in place of the new one. */
+    private static void requireFree(SocketAddress address) {
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.setReuseAddress(true);
+            probe.bind(new InetSocketAddress(address.host(), address.port()));
+        } catch (IOException taken) {
+            throw new IllegalStateException(
+                    "cannot listen at " + address + " (" + taken.getMessage() + "): is another bench running?", taken);
+        }
+    }
+
+    /**
+     * After Ctrl-C the main thread goes on beside the shutdown hook, and must not start a process that nobody stops.
+     */
+    private synchronized void requireOpen() {
+        if (closed) {
+            throw new IllegalStateException("interrupted");
+        }
+    }
+
+    private synchronized Process spawn(ProcessBuilder builder, Path log) {
+        requireOpen();
+        try {
+            children.add(builder.redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start());
+            return children.getLast();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed.getMessage(), failed);
+        }
+    }
+
+    private Path logOf(SocketAddress address) {
+        return directory.resolve(address.host() + "-" + address.port() + ".log");
+    }
+
+    private static String tail(Path log) {
+        try {
+            String all = Files.readString(log);
+            return all.substring(Math.max(0, all.length() - LOG_CHARACTERS));
+        } catch (IOException failed) {
+            return failed.toString();
+        }
+    }
+
+    @Override
+    public List<SocketAddress> addresses() {
+        return addresses;
+    }
+
+    @Override
+    public List<Long> pids() {
+        return processes.stream().map(Process::pid).toList();
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        children.forEach(stop);
+        for (Process process : children) {
+            try {
+                if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+                    process.destroyForcibly().waitFor();
+                }
+            } catch (InterruptedException interrupted) {
+                process.destroyForcibly();
+                Thread.currentThread().interrupt();
+            }
+        }
+        deleteDirectory();
+    }
+
+    private void deleteDirectory() {
+        if (!Files.exists(directory)) {
+            return;
+        }
+        try {
+            Files.walkFileTree(directory, new SimpleFileVisitor<>() {
+                @Override
+                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                    Files.delete(file);
+                    return FileVisitResult.CONTINUE;
+                }
+
+                @Override
+                public FileVisitResult postVisitDirectory(
+                        Path visited, @org.jspecify.annotations.Nullable IOException failed) throws IOException {
+                    Files.delete(visited);
+                    return FileVisitResult.CONTINUE;
+                }
+            });
+        } catch (IOException left) {
+            System.err.println("bench: " + directory + " was not removed: " + left.getMessage());
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package dev.kvorum.benchmarks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.kvorum.benchmarks.load.Operation;
+import dev.kvorum.benchmarks.load.Workload;
+import dev.kvorum.benchmarks.servers.KvorumCluster.Shape;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+class MainTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --target mongo                       | --target takes kvorum, redis, redis-fsync, etcd, cassandra
+            --target etcd --server 127.0.0.1:1   | --server takes RESP servers
+            --target etcd --client               | --client takes no other --target
+            --target etcd --overload 2           | --overload uses plain RESP
+            --target redis --library jedis       | --library needs --target kvorum
+            --target redis --read one            | --read one needs a cluster
+            --target redis --nodes 6             | --nodes, --loops and --jar take neither
+            --server 127.0.0.1:1 --jar a.jar     | --nodes, --loops and --jar take neither
+            --server 127.0.0.1:1 --read one      | --read one needs a cluster
+            --cassandra-java java                | --cassandra-java needs --target cassandra
+            --library lettuce                    | --library takes vertx-redis, jedis, jedis-pipeline
+            --library jedis --client             | give one of them
+            --library jedis-pipeline --rate 100  | --rate cannot be kept with Jedis
+            --client --overload 2                | --overload uses plain RESP
+            --read all                           | --read takes quorum and one
+            --nodes 2                            | --nodes is 3 to 30
+            --loops 0                            | --loops is 1 to 64
+            --value 10225                        | --value is 1 to 10224
+            --keys 0                             | --keys and --seconds start at 1
+            """)
+    void optionsThatMakeNoSenseAreRefused(String arguments, String message) {
+        assertThatIllegalArgumentException().isThrownBy(parse(arguments)::check).withMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --seconds 1                          | kvorum      | get
+            --client 2 --read one                | client      | get-one
+            --library vertx-redis --rate 100     | vertx-redis | get
+            --target cassandra --read one        | cassandra   | get-one
+            --target valkey --server 127.0.0.1:1 | valkey      | get
+            """)
+    void aRowNamesItsClientAndReadLevel(String arguments, String target, String read) {
+        Main main = parse(arguments);
+        main.check();
+
+        assertThat(main.subject().name()).isEqualTo(target);
+        assertThat(main.subject().nameOf(Operation.GET)).isEqualTo(read);
+        assertThat(main.subject().nameOf(Operation.PUT)).isEqualTo("put");
+    }
+
+    @Test
+    void largeValuesGetFewerKeysUnlessTheirNumberIsGiven() {
+        assertThat(parse("--ops get --value 100,1024,10224").workloads())
+                .extracting(Workload::keys)
+                .containsExactly(1_000_000, 1_000_000, 105_021);
+        assertThat(parse("--ops get --value 10224 --keys 500000").workloads())
+                .extracting(Workload::keys)
+                .containsExactly(500_000);
+    }
+
+    @Test
+    void theClusterTakesItsShapeFromTheOptions() {
+        Subject subject = parse("--nodes 9 --loops 4 --read one --jar old.jar").subject();
+
+        assertThat(subject.shape(Path.of("checkout"))).isEqualTo(new Shape(Path.of("old.jar"), 9, 4, "one"));
+    }
+
+    private static Main parse(String arguments) {
+        Main main = new Main();
+        new CommandLine(main).parseArgs(arguments.split(" ", -1));
+        return main;
+    }
+}
