@@ -6,7 +6,10 @@ import dev.kvorum.storage.commit.CommitSink;
 import dev.kvorum.storage.commit.Family;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -25,7 +28,8 @@ final class RocksSink implements CommitSink, AutoCloseable {
     private final CompactionRoom room;
     private final StoredTree tree;
     private final byte[] mark;
-    private final WriteBatch batch = handles.own(new WriteBatch());
+    private final BatchBytes batch = new BatchBytes();
+    private final Map<Family, Integer> familyIds = new EnumMap<>(Family.class);
     private final WriteOptions synced = handles.own(new WriteOptions()).setSync(true);
     private final WriteOptions unsynced = handles.own(new WriteOptions());
     private volatile long syncedNumber;
@@ -39,6 +43,9 @@ final class RocksSink implements CommitSink, AutoCloseable {
         this.tree = StoredTree.open(store, volume.commit().mark().committed(), damages);
         this.mark = BatchMark.template(volume.boot(), volume.identity().volumeId());
         this.syncedNumber = volume.commit().mark().synced();
+        for (Family family : Family.values()) {
+            familyIds.put(family, store.family(family).getID());
+        }
     }
 
     StoredTree tree() {
@@ -50,58 +57,48 @@ final class RocksSink implements CommitSink, AutoCloseable {
     }
 
     @Override
-    public void add(Change change) throws IOException {
-        try {
-            switch (change) {
-                case Change.Put(Family family, byte[] key, byte[] value) -> batch.put(store.family(family), key, value);
-                case Change.PutObject(byte[] key, byte[] value, long hashChange) -> {
-                    batch.put(store.family(Family.DATA), key, value);
-                    tree.add(StoredKey.slot(key), hashChange);
-                }
-                case Change.DeleteObject(byte[] key, long hashChange) -> {
-                    batch.delete(store.family(Family.DATA), key);
-                    tree.add(StoredKey.slot(key), hashChange);
-                }
-                case Change.DeleteSlots(int first, int end) -> deleteSlots(first, end);
-                case Change.Delete(Family family, byte[] key) -> batch.delete(store.family(family), key);
-                case Change.DeleteRange(Family family, byte[] from, byte[] to) ->
-                    batch.deleteRange(store.family(family), from, to);
-                case Change.Together(List<Change> changes) -> addAll(changes);
+    public void add(Change change) {
+        switch (change) {
+            case Change.Put(Family family, byte[] key, byte[] value) -> batch.put(id(family), key, value);
+            case Change.PutObject(byte[] key, byte[] value, long hashChange) -> {
+                batch.put(id(Family.DATA), key, value);
+                tree.add(StoredKey.slot(key), hashChange);
             }
-        } catch (RocksDBException failure) {
-            throw new IOException("the write batch took no " + change.getClass().getSimpleName(), failure);
+            case Change.DeleteObject(byte[] key, long hashChange) -> {
+                batch.delete(id(Family.DATA), key);
+                tree.add(StoredKey.slot(key), hashChange);
+            }
+            case Change.DeleteSlots(int first, int end) -> {
+                batch.deleteRange(id(Family.DATA), StoredKey.firstOf(first), StoredKey.firstOf(end));
+                tree.reset(first, end);
+            }
+            case Change.Delete(Family family, byte[] key) -> batch.delete(id(family), key);
+            case Change.DeleteRange(Family family, byte[] from, byte[] to) -> batch.deleteRange(id(family), from, to);
+            case Change.Together(List<Change> changes) -> changes.forEach(this::add);
         }
     }
 
-    private void deleteSlots(int first, int end) throws RocksDBException {
-        batch.deleteRange(store.family(Family.DATA), StoredKey.firstOf(first), StoredKey.firstOf(end));
-        tree.reset(first, end);
-    }
-
-    private void addAll(List<Change> changes) throws IOException {
-        for (Change change : changes) {
-            add(change);
-        }
+    private int id(Family family) {
+        return Objects.requireNonNull(familyIds.get(family));
     }
 
     @Override
     public void commit(long number, Durability durability) throws IOException {
-        try {
-            addAll(witnesses.changes());
-            add(tree.seal(number));
-            BatchMark.number(mark, number);
-            batch.put(store.family(Family.META), RocksStore.COMMIT_KEY, mark);
-            WriteOptions options = switch (durability) {
-                case FSYNC -> synced;
-                case OS -> unsynced;
-            };
-            store.database().write(options, batch);
-            tree.onWritten(number);
-            batch.clear();
+        witnesses.changes().forEach(this::add);
+        add(tree.seal(number));
+        BatchMark.number(mark, number);
+        batch.put(id(Family.META), RocksStore.COMMIT_KEY, mark);
+        WriteOptions options = switch (durability) {
+            case FSYNC -> synced;
+            case OS -> unsynced;
+        };
+        try (WriteBatch whole = batch.finish()) {
+            store.database().write(options, whole);
         } catch (RocksDBException failure) {
             damages.metWhileWriting(failure);
             throw new IOException("batch " + number + " was not written: " + failure.getMessage(), failure);
         }
+        tree.onWritten(number);
     }
 
     @Override
