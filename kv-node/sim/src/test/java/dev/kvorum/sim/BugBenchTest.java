@@ -7,10 +7,15 @@ import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the simulator's checkers: they must find the planted bugs. */
+@Tag("patched")
+@Execution(ExecutionMode.CONCURRENT)
 class BugBenchTest {
 
     /** Bugs that need many hundreds of seeds. This test skips them; {@code ./kvorum sim --bugs} looks for them. */

@@ -145,7 +145,7 @@ class SeedsSimTest {
         String classes = place(Main.class) + File.pathSeparator + place(Machine.class);
         Process other = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xint",
+                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         classes,
                         Main.class.getName(),

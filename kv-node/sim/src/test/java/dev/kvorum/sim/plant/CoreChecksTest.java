@@ -3,11 +3,13 @@ package dev.kvorum.sim.plant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the seeded tests of {@code core}, which the build has compiled before this module, on patched code. */
+@Tag("patched")
 class CoreChecksTest {
 
     /**
