@@ -65,6 +65,9 @@ final class Subject {
     @Option(names = "--jar", description = "starts the nodes from this server jar of another build")
     private @Nullable Path jar;
 
+    @Option(names = "--default-jit", description = "starts the nodes without limits of inlining, as release 0.1.0 does")
+    private boolean hasDefaultJit;
+
     @Option(names = "--cassandra-java", description = "bin/java of Java 17 for Cassandra (default: java on the PATH)")
     private @Nullable Path cassandraJava;
 
@@ -86,6 +89,7 @@ final class Subject {
         require(
                 startsKvorum() || (nodes == null && loops == null && jar == null),
                 "--nodes, --loops and --jar take neither --server nor another --target than kvorum");
+        require(startsKvorum() || !hasDefaultJit, "--default-jit is only for Kvorum nodes that the bench starts");
         require(nodes == null || (nodes >= LEAST_NODES && nodes <= MOST_NODES), "--nodes is 3 to 30");
         require(loops == null || (loops >= 1 && loops <= MOST_LOOPS), "--loops is 1 to 64");
     }
@@ -129,7 +133,11 @@ final class Subject {
     KvorumCluster.Shape shape(Path home) {
         Path built = home.resolve("kv-node/server/target/kvorum-server-0.1.0.jar");
         return new KvorumCluster.Shape(
-                Objects.requireNonNullElse(jar, built), Objects.requireNonNullElse(nodes, LEAST_NODES), loops, read);
+                Objects.requireNonNullElse(jar, built),
+                Objects.requireNonNullElse(nodes, LEAST_NODES),
+                loops,
+                read,
+                hasDefaultJit);
     }
 
     /** @param outstanding the most requests that a closed loop will have open */

@@ -69,9 +69,10 @@ class MainTest {
 
     @Test
     void theClusterTakesItsShapeFromTheOptions() {
-        Subject subject = parse("--nodes 9 --loops 4 --read one --jar old.jar").subject();
+        Subject subject = parse("--nodes 9 --loops 4 --read one --jar old.jar --default-jit")
+                .subject();
 
-        assertThat(subject.shape(Path.of("checkout"))).isEqualTo(new Shape(Path.of("old.jar"), 9, 4, "one"));
+        assertThat(subject.shape(Path.of("checkout"))).isEqualTo(new Shape(Path.of("old.jar"), 9, 4, "one", true));
     }
 
     private static Main parse(String arguments) {

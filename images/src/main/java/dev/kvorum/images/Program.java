@@ -88,19 +88,33 @@ enum Program {
 
     /** All JVM flags of the program, except those that contain paths. */
     List<String> settings() {
-        return Stream.of(SHAPE, ALWAYS, memory()).flatMap(List::stream).toList();
+        return Stream.of(SHAPE, ALWAYS, memory(), compiler())
+                .flatMap(List::stream)
+                .toList();
     }
 
     /**
      * JVM flags for the memory. The heap of a node has its full size from the start, a quarter of the container's
      * memory. If the heap grew, or the metaspace triggered a first collection, the node would stand still for half a
      * second. The JVM allows another quarter outside the heap, where the node keeps its cached objects. The operator
-     * keeps its data in the heap, and runs too little code for the second JIT compiler to pay off.
+     * keeps its data in the heap.
      */
     private List<String> memory() {
         return switch (this) {
             case KV_NODE -> List.of("-XX:InitialRAMPercentage=25", "-XX:MaxRAMPercentage=25", "-XX:MetaspaceSize=96m");
-            case OPERATOR -> List.of("-XX:MaxRAMPercentage=50", "-XX:TieredStopAtLevel=1");
+            case OPERATOR -> List.of("-XX:MaxRAMPercentage=50");
+        };
+    }
+
+    /**
+     * JVM flags for the JIT compiler. Without limits it inlines most of the replication protocol into a few huge
+     * methods, and compiles them again whenever a new kind of message arrives. A new node on few cores is slow for all
+     * that time. The operator runs too little code for the second JIT compiler to pay off.
+     */
+    private List<String> compiler() {
+        return switch (this) {
+            case KV_NODE -> List.of("-XX:MaxInlineLevel=5", "-XX:InlineSmallCode=1000", "-XX:FreqInlineSize=150");
+            case OPERATOR -> List.of("-XX:TieredStopAtLevel=1");
         };
     }
 

@@ -24,8 +24,12 @@ public final class KvorumCluster {
      * @param jar the server's runnable jar
      * @param loops event loops of each node; null leaves the choice to the node
      * @param read the read level of the default bucket, since RESP has no way to choose one for a request
+     * @param hasDefaultJit whether the nodes run without the limits of inlining that their image sets
      */
-    public record Shape(Path jar, int nodes, @Nullable Integer loops, String read) {}
+    public record Shape(Path jar, int nodes, @Nullable Integer loops, String read, boolean hasDefaultJit) {}
+
+    private static final List<String> INLINING =
+            List.of("-XX:MaxInlineLevel=5", "-XX:InlineSmallCode=1000", "-XX:FreqInlineSize=150");
 
     /** Also the number of replicas, and of voters. */
     private static final int ZONES = 3;
@@ -81,7 +85,7 @@ public final class KvorumCluster {
     }
 
     private ProcessBuilder command() {
-        return new ProcessBuilder(
+        ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xms256m",
                 "-Xmx256m",
@@ -92,6 +96,10 @@ public final class KvorumCluster {
                 "--sun-misc-unsafe-memory-access=allow",
                 "-jar",
                 shape.jar().toString());
+        if (!shape.hasDefaultJit()) {
+            builder.command().addAll(1, INLINING);
+        }
+        return builder;
     }
 
     /** The node's entry in the bootstrap document. */

@@ -12,9 +12,16 @@ import java.util.stream.Stream;
 record Builds(Program node, Program operator) {
 
     // Heap and metaspace of a node have fixed sizes. If the heap grew, or the metaspace triggered a first collection,
-    // the node would stand still for half a second while it starts.
-    private static final List<String> NODE =
-            List.of("-Xms256m", "-Xmx256m", "-XX:MetaspaceSize=96m", "-XX:MaxDirectMemorySize=320m");
+    // the node would stand still for half a second while it starts. With the limits of inlining, which the node's image
+    // has too, a new node spends less time on compiling its code.
+    private static final List<String> NODE = List.of(
+            "-Xms256m",
+            "-Xmx256m",
+            "-XX:MetaspaceSize=96m",
+            "-XX:MaxDirectMemorySize=320m",
+            "-XX:MaxInlineLevel=5",
+            "-XX:InlineSmallCode=1000",
+            "-XX:FreqInlineSize=150");
 
     private static final List<String> OPERATOR = List.of("-Xmx256m", "-XX:TieredStopAtLevel=1");
 
