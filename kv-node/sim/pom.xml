@@ -25,27 +25,6 @@
     <resources><resource><directory>src/main/resources</directory><filtering>true</filtering></resource></resources>
     <plugins>
       <plugin><artifactId>maven-dependency-plugin</artifactId></plugin>
-      <!-- Each planted bug runs in a fresh copy of all classes, for about a second. The optimizing compiler would spend
-           longer on every copy than the copy runs, so these tests get a JVM without it. -->
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration><excludedGroups>patched</excludedGroups></configuration>
-          </execution>
-          <execution>
-            <id>patched</id>
-            <goals><goal>test</goal></goals>
-            <configuration>
-              <groups>patched</groups>
-              <argLine>
-                ${kvorum.test.jvm} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC
-              </argLine>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>de.thetaphi</groupId>
         <artifactId>forbiddenapis</artifactId>

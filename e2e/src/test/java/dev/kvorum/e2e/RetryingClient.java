@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -19,12 +20,15 @@ final class RetryingClient implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final Duration BACK_OFF = Duration.ofMillis(500);
+    private static final Duration SLOW = Duration.ofMillis(250);
 
     private final Supplier<List<String>> addresses;
     private volatile List<String> hosts;
     private final Map<String, ConcurrentLinkedDeque<RespClient>> idle = new ConcurrentHashMap<>();
     private final Map<String, NodeHealth> health = new ConcurrentHashMap<>();
     private final LongAdder retries = new LongAdder();
+    private final Map<Thread, Long> firstTrySinceNs = new ConcurrentHashMap<>();
+    private final AtomicInteger retrying = new AtomicInteger();
 
     /**
      * @param addresses of the nodes; read now and at each {@link #reconnect}, because a restarted node may have a new
@@ -52,10 +56,12 @@ final class RetryingClient implements AutoCloseable {
     Answer call(int node, String... words) throws IOException {
         List<String> known = hosts;
         String first = known.get(Math.floorMod(node, known.size()));
+        firstTrySinceNs.put(Thread.currentThread(), System.nanoTime());
         try {
             return new Answer(once(first, words), false);
         } catch (IOException failed) {
             retries.increment();
+            retrying.incrementAndGet();
             LockSupport.parkNanos(BACK_OFF.toNanos());
             String second = another(known, node);
             try {
@@ -63,8 +69,19 @@ final class RetryingClient implements AutoCloseable {
             } catch (IOException again) {
                 throw new IOException(
                         first + ": " + failed.getMessage() + "; then " + second + ": " + again.getMessage(), again);
+            } finally {
+                retrying.decrementAndGet();
             }
+        } finally {
+            firstTrySinceNs.remove(Thread.currentThread());
         }
+    }
+
+    /** Whether no request is being retried, or has waited so long that its first try may be about to fail. */
+    boolean isUndisturbed() {
+        long nowNs = System.nanoTime();
+        return retrying.get() == 0
+                && firstTrySinceNs.values().stream().allMatch(sinceNs -> nowNs - sinceNs < SLOW.toNanos());
     }
 
     private String another(List<String> known, int node) {

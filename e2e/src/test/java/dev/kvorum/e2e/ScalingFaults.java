@@ -31,7 +31,7 @@ final class ScalingFaults {
         this.ground = ground;
         this.cluster = cluster;
         this.traffic = traffic;
-        this.trap = new StageTrap(ground, cluster);
+        this.trap = new StageTrap(ground, cluster, traffic);
         System.out.printf(ROW, "fault", "seen then", "what happened", "seconds", "failed", "lost");
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Node;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -16,8 +17,11 @@ import java.util.stream.Stream;
 /**
  * Catches a move in one of its stages, which may last only milliseconds. It freezes a node of the move and asks another
  * node whether the move is still in that stage. If not, it thaws the node and tries the next move.
+ *
+ * <p>Each freeze is a fault, and one retry covers only one fault. So the trap waits until the traffic has recovered;
+ * otherwise a request could lose its first try to one freeze and its second try to the next.
  */
-record StageTrap(Ground ground, ScaledCluster cluster) {
+record StageTrap(Ground ground, ScaledCluster cluster, Traffic traffic) {
     /** Which node to freeze. */
     enum Role {
         SOURCE,
@@ -39,10 +43,7 @@ record StageTrap(Ground ground, ScaledCluster cluster) {
     /** Empty if the ring change ends first. */
     Optional<Caught> spring(String stage, Role role) {
         cluster.findNodes();
-        var byId = new TreeMap<String, Node>();
-        cluster.nodes()
-                .forEach(node ->
-                        byId.put(cluster.ask(node, "/admin/v1/node").path("id").asText(), node));
+        Map<String, Node> byId = nodesById();
         String leader = cluster.ring().path("leader").asText();
         Node watched = byId.getOrDefault(leader, cluster.nodes().getFirst());
         long endNs = System.nanoTime() + ScaledCluster.LIMIT.toNanos();
@@ -51,6 +52,7 @@ record StageTrap(Ground ground, ScaledCluster cluster) {
             Optional<Caught> caught = moves(now, stage)
                     .flatMap(move -> ids(move, role, leader))
                     .findFirst()
+                    .filter(id -> traffic.isUndisturbed())
                     .flatMap(id -> freeze(
                             Objects.requireNonNull(byId.get(id)),
                             watched,
@@ -61,6 +63,14 @@ record StageTrap(Ground ground, ScaledCluster cluster) {
             }
         }
         return Optional.empty();
+    }
+
+    private Map<String, Node> nodesById() {
+        Map<String, Node> byId = new TreeMap<>();
+        for (Node node : cluster.nodes()) {
+            byId.put(cluster.ask(node, "/admin/v1/node").path("id").asText(), node);
+        }
+        return byId;
     }
 
     private Optional<Caught> freeze(Node node, Node leader, String stage, Predicate<JsonNode> concernsIt) {

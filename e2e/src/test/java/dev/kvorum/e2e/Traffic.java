@@ -58,6 +58,10 @@ final class Traffic implements AutoCloseable {
         return load.written() + CounterLoad.COUNTERS;
     }
 
+    boolean isUndisturbed() {
+        return client.isUndisturbed();
+    }
+
     long failed() {
         return load.failedTwice() + counters.failures().size();
     }
