@@ -5,9 +5,10 @@ import org.rocksdb.WriteBatch;
 
 /**
  * Builds a RocksDB write batch in Java, so that it takes one native call and not one for each key. The form is that of
- * the records in RocksDB's write-ahead log, which later versions must keep reading: a sequence number (u64) that
- * RocksDB fills in, the number of changes (u32, little-endian), then the changes. Each has a type, the id of its column
- * family (varint), and one or two byte strings with their lengths (varint).
+ * the records in RocksDB's write-ahead log, which later versions must keep reading.
+ *
+ * <p>A batch is a sequence number (u64) that RocksDB fills in, the number of changes (u32, little-endian), then the
+ * changes. Each has a type, the id of its column family (varint), and one or two byte strings with their lengths.
  */
 final class BatchBytes {
 
