@@ -9,9 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A hash map with positive numbers as keys, without boxing: open addressing with linear probing, at most half full. Ids
- * are handed out in sequence, so a multiplication spreads them over the table.
+ * are handed out in sequence, so a multiplication spreads them over the table. The table shrinks after a burst;
+ * otherwise the few entries of normal load would be spread over more memory than the processor's cache holds.
  */
 public final class LongMap<V> {
+
+    /** A table of this length stays, so that a load which comes in waves does not resize it each time. */
+    private static final int KEPT_LENGTH = 512;
 
     private long[] keys = new long[64];
     private @Nullable Object[] values = new @Nullable Object[64];
@@ -29,7 +33,7 @@ public final class LongMap<V> {
 
     public void put(long key, V value) {
         if (size * 2 >= keys.length) {
-            grow();
+            resize(keys.length * 2);
         }
         int at = find(key);
         if (keys[at] != key) {
@@ -48,6 +52,9 @@ public final class LongMap<V> {
         V removed = (V) values[at];
         close(at);
         size--;
+        if (keys.length > KEPT_LENGTH && size < keys.length / 32) {
+            resize(keys.length / 2);
+        }
         return removed;
     }
 
@@ -112,11 +119,11 @@ public final class LongMap<V> {
         return (int) ((key * 0x9E3779B97F4A7C15L) >>> (Long.numberOfLeadingZeros(keys.length) + 1));
     }
 
-    private void grow() {
+    private void resize(int length) {
         long[] oldKeys = keys;
         @Nullable Object[] oldValues = values;
-        keys = new long[oldKeys.length * 2];
-        values = new @Nullable Object[oldKeys.length * 2];
+        keys = new long[length];
+        values = new @Nullable Object[length];
         for (int i = 0; i < oldKeys.length; i++) {
             if (oldKeys[i] != 0) {
                 int at = find(oldKeys[i]);

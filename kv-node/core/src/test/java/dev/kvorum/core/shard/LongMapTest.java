@@ -34,6 +34,18 @@ class LongMapTest {
     }
 
     @Test
+    void keepsTheRestWhileABurstEnds() {
+        int burst = 50_000;
+        for (long number = 1; number <= burst; number++) {
+            map.put(number, Long.toString(number));
+        }
+        for (long number = 1; number <= burst - 2; number++) {
+            assertThat(map.remove(number)).isEqualTo(Long.toString(number));
+        }
+        assertThat(map.inOrder()).containsExactly("49999", "50000");
+    }
+
+    @Test
     void agreesWithATreeMapWhateverIsPutAndRemoved() {
         for (long seed = 0; seed < 200; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
