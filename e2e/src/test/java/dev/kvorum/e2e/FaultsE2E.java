@@ -103,6 +103,28 @@ class FaultsE2E {
     }
 
     @Test
+    @Needs(Ability.FREEZE_NODE)
+    void aThawedNodeServesOnceItSaysSo() throws Exception {
+        Node node = ground.nodes("demo").getFirst();
+        try (RespClient client = new RespClient(node.address(), READY_LIMIT)) {
+            client.call("PING");
+            ground.freeze(node);
+            try {
+                pause(Duration.ofSeconds(3));
+            } finally {
+                ground.thaw(node);
+            }
+            Awaitility.await()
+                    .pollInSameThread()
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(1))
+                    .atMost(READY_LIMIT)
+                    .until(() -> String.valueOf(client.call("CLUSTER", "INFO")).contains("cluster_state:ok"));
+            assertThat(client.call("SET", "thawed", "yes")).isEqualTo("OK");
+        }
+    }
+
+    @Test
     @Needs(Ability.KILL_NODE)
     void allNodesKilledAtOnceLoseNothing() throws Exception {
         List<Node> nodes = ground.nodes("demo");

@@ -113,6 +113,14 @@ public final class LaneLoop {
         take(now, new Submit(requestId * MOST_LOOPS + number, left));
     }
 
+    /**
+     * Whether the loop is paused, or has just resumed, so that {@link #ask} shortens deadlines and may refuse even a
+     * new request. Can be called from any thread, which may see a slightly old value.
+     */
+    public boolean isCatchingUp(long now) {
+        return backlog.mayHaveWaitedMs(now) > 0;
+    }
+
     /** Handles what another loop of the node handed over. */
     public void take(long now, LoopInput input) {
         switch (input) {

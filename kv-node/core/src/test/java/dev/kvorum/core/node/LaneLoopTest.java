@@ -82,6 +82,17 @@ class LaneLoopTest {
         assertThat(shell.replies).singleElement().isInstanceOf(ClientReply.Written.class);
     }
 
+    @Test
+    void loopIsCatchingUpForAsLongAsItShortensDeadlines() {
+        assertThat(loop.isCatchingUp(nowMs)).isFalse();
+        nowMs += 30_000;
+        assertThat(loop.isCatchingUp(nowMs)).isTrue();
+        tick(Backlog.TICKS);
+        assertThat(loop.isCatchingUp(nowMs)).isTrue();
+        tick(1);
+        assertThat(loop.isCatchingUp(nowMs)).isFalse();
+    }
+
     private void tick(int times) {
         for (int i = 0; i < times; i++) {
             nowMs += TICK_MS;

@@ -33,7 +33,10 @@ public interface NodeView {
      */
     boolean isSteady();
 
-    /** How many complete replicas of {@code shard} are live, as this node sees it, itself included. */
+    /**
+     * How many complete replicas of {@code shard} are live, as this node sees it, itself included. None in the moment
+     * after a pause in which the node refuses requests.
+     */
     int liveReplicas(int shard);
 
     /** The keys of the slots whose home this node is. Called only when {@link #founded} is not null. */

@@ -185,6 +185,11 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
                 && machines().stream().allMatch(machine -> machine.outlook().isSteady());
     }
 
+    boolean isCatchingUp() {
+        LaneLoop begun = data;
+        return begun != null && begun.isCatchingUp(Clock.nowMs());
+    }
+
     int operationsInFlight() {
         return sum(Replication::operationsInFlight);
     }

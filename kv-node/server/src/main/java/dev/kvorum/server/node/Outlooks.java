@@ -19,9 +19,13 @@ record Outlooks(List<Loop> loops, Lanes lanes) {
         return home != null ? home : ring.entry(shard).replicas().getFirst();
     }
 
+    /**
+     * Counts none while a loop catches up after a pause. Otherwise the node would tell a waiting client that it serves,
+     * and then refuse the client's retry, which it cannot tell from the requests that waited through the pause.
+     */
     int liveReplicas(int shard) {
         ShardOutlook outlook = of(shard);
-        return outlook == null ? 0 : outlook.liveReplicas(shard);
+        return outlook == null || loops.stream().anyMatch(Loop::isCatchingUp) ? 0 : outlook.liveReplicas(shard);
     }
 
     /** Whether none of this node's data loops has paused for long recently. */
