@@ -39,13 +39,20 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             Patch.namesIn(directory).forEach(name -> planted.add(ofPatch(name)));
         }
         for (ShellFlaw flaw : ShellFlaw.values()) {
-            var scenarios = flaw == ShellFlaw.NEW_VOLUME_UNDER_OLD_ROWS ? List.of(Scenario.ROWS) : Scenario.ofData();
-            planted.add(new Bug("shell." + flaw, new Flaws(Area.OTHER, flaw), null, scenarios));
+            planted.add(new Bug("shell." + flaw, new Flaws(Area.OTHER, flaw), null, scenariosOf(flaw)));
         }
         for (GroupShellFlaw flaw : GroupShellFlaw.values()) {
             planted.add(new Bug("group." + flaw, Flaws.NONE, flaw, OF_RAFT));
         }
         return planted;
+    }
+
+    private static List<Scenario> scenariosOf(ShellFlaw flaw) {
+        return switch (flaw) {
+            case NEW_VOLUME_UNDER_OLD_ROWS -> List.of(Scenario.ROWS);
+            case OPENED_WITHOUT_SYNC -> List.of(Scenario.QUIET);
+            default -> Scenario.ofData();
+        };
     }
 
     private static Bug ofPatch(String name) {
@@ -121,7 +128,9 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
                     REPAIR,
                     HINTS,
                     RING,
-                    SCALE -> new SeedRun(seed, scenario, flaws, trail);
+                    SCALE,
+                    TAKEOVER,
+                    QUIET -> new SeedRun(seed, scenario, flaws, trail);
         };
     }
 

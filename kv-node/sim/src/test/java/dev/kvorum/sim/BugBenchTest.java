@@ -20,15 +20,10 @@ class BugBenchTest {
 
     /** Bugs that need many hundreds of seeds. This test skips them; {@code ./kvorum sim --bugs} looks for them. */
     private static final List<String> RARE = List.of(
-            "replication.ANY_ACK_COUNTS",
-            "replication.OWN_PAUSE_UNNOTICED",
-            "replication.RETURN_IS_NO_TAKE_OVER",
             "replication.TORN_TAIL_VOTES",
             "replication.ACTOR_OUTLIVES_FAILED_STORE",
-            "replication.FALLEN_LEVEL_UNNOTICED",
             "replication.HINT_NOTED_ONCE",
             "shell.TORN_TAIL_VOTES",
-            "shell.OPENED_WITHOUT_SYNC",
             "shell.NEW_VOLUME_UNDER_OLD_ROWS",
             "shell.ABSENCE_UNNOTICED",
             "consensus.COUNT_OLD_ACKS",

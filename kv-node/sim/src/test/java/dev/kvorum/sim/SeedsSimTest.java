@@ -119,6 +119,8 @@ class SeedsSimTest {
             requireSound(seed, Bug.NONE.scenarioOf(seed));
             requireSound(seed, Scenario.ROWS);
             requireSound(seed, Scenario.RING);
+            requireSound(seed, Scenario.TAKEOVER);
+            requireSound(seed, Scenario.QUIET);
             requireSound(seed, Scenario.CONSENSUS);
             requireSound(seed, Scenario.ADVERSARY);
             requireSound(seed, Scenario.AUTHORITY);

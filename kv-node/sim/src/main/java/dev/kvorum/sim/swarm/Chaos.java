@@ -11,6 +11,7 @@ import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Injects faults into a simulated cluster at random times, until {@link #stop}. Which kinds of faults there are was
@@ -51,9 +52,9 @@ public final class Chaos {
         return oracle.newest();
     }
 
-    /** Whether nodes may come back on empty volumes in this run, or shards may move. */
+    /** Whether nodes may come back on empty volumes in this run, shards may move, or levels may change. */
     public boolean decidesRows() {
-        return settings.faults().contains(Fault.NEW_VOLUME) || settings.faults().contains(Fault.NEW_RING);
+        return Stream.of(Fault.NEW_VOLUME, Fault.NEW_RING, Fault.NEW_LEVELS).anyMatch(settings.faults()::contains);
     }
 
     /**
@@ -119,12 +120,13 @@ public final class Chaos {
 
     private void strike(Fault fault, Node node) {
         switch (fault) {
-            case KILL, KILL_ALL -> kill(fault, node);
+            case KILL, KILL_ALL, KILL_THEN_POWER -> kill(fault, node);
             case COLD_START -> coldStart(node);
             case STOP -> stopInOrder(node);
             case DRAIN -> drain(node);
             case POWER, TORN, POWER_ALL -> nowOrWhileSyncing(node, () -> losePower(fault, node));
-            case PAUSE -> pause(node);
+            case PAUSE, BRIEF_PAUSE -> pause(fault, node);
+            case ISOLATION -> isolate(node);
             case SPLIT -> cuts.split();
             case ONE_WAY -> cuts.oneWay(node.index());
             case BRIDGE -> cuts.bridge();
@@ -160,7 +162,29 @@ public final class Chaos {
 
     private void kill(Fault fault, Node node) {
         List<Node> victims = fault == Fault.KILL_ALL ? world.nodes() : List.of(node);
-        nowOrWhileSyncing(node, () -> victims.forEach(this::killAndStart));
+        nowOrWhileSyncing(
+                node,
+                () -> victims.forEach(fault == Fault.KILL_THEN_POWER ? this::killThenLosePower : this::killAndStart));
+    }
+
+    private void killThenLosePower(Node node) {
+        node.kill();
+        node.start();
+        blows.after(dice.between(100, 1_500), () -> blows.losePower(node));
+    }
+
+    /**
+     * Connections that survive deliver what the node wrote meanwhile as soon as the network heals. Only if they break
+     * do the others have to read it. A change of levels is most likely to do harm now, so it is made more often.
+     */
+    private void isolate(Node node) {
+        cuts.isolate(node.index());
+        if (dice.chance(500)) {
+            world.nodes().forEach(other -> node.breakLinks(other.index()));
+        }
+        if (faults.contains(Fault.NEW_LEVELS)) {
+            blows.after(dice.between(0, 2_000), () -> oracle.strike(Fault.NEW_LEVELS, node));
+        }
     }
 
     /**
@@ -272,9 +296,9 @@ public final class Chaos {
         }
     }
 
-    private void pause(Node node) {
+    private void pause(Fault fault, Node node) {
         node.pause();
-        long forMs = dice.of(300, 800, 1_500, 5_000, 30_000, 120_000);
+        long forMs = fault == Fault.BRIEF_PAUSE ? 1_000 : dice.of(300, 800, 1_500, 5_000, 30_000, 120_000);
         blows.after(dice.between(forMs / 2, forMs), node::resume);
     }
 

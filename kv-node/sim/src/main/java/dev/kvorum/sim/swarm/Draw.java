@@ -15,13 +15,16 @@ public final class Draw {
     private Draw() {}
 
     public static RunSettings of(Scenario scenario, WorldSettings.Flaws flaws, Dice dice) {
-        if (scenario == Scenario.COLD || scenario == Scenario.MOVES || scenario == Scenario.SCALE) {
-            return oneAtATime(scenario, flaws, dice);
-        }
-        if (EnumSet.of(Scenario.ROWS, Scenario.HINTS, Scenario.REPAIR, Scenario.RING)
-                .contains(scenario)) {
-            return rows(scenario, flaws, dice);
-        }
+        return switch (scenario) {
+            case COLD, MOVES, SCALE -> oneAtATime(scenario, flaws, dice);
+            case ROWS, HINTS, REPAIR, RING -> rows(scenario, flaws, dice);
+            case TAKEOVER -> takeover(flaws, dice);
+            case QUIET -> quiet(flaws, dice);
+            default -> usual(scenario, flaws, dice);
+        };
+    }
+
+    private static RunSettings usual(Scenario scenario, WorldSettings.Flaws flaws, Dice dice) {
         WorldSettings world = world(scenario, flaws, dice);
         EnumSet<Fault> faults = faults(scenario, dice);
         if (world.write() < 2) {
@@ -29,6 +32,32 @@ public final class Draw {
         }
         int strikeMostMs = dice.of(300, 1_000, 3_000, 6_000);
         return new RunSettings(world, load(dice), faults, strikeMostMs, dice.between(3_000, 14_000));
+    }
+
+    /**
+     * Settings in which two nodes write the same key within a moment, before and after a take-over. That needs few keys
+     * and many clients: a few clients would all be waiting for the silent node by the time that another replaces it.
+     */
+    private static RunSettings takeover(WorldSettings.Flaws flaws, Dice dice) {
+        int write = dice.of(1, 2);
+        var clocks = new WorldSettings.Clocks(0, 0);
+        var world = new WorldSettings(4, 3, 3, 4 - write, write, 4, 1, 1, 1 << 10, SOUND, disk(dice), clocks, flaws);
+        EnumSet<Fault> faults = faults(Scenario.TAKEOVER, dice);
+        // With more than one bucket, requests ask for the levels that their node knows. The one key is in the first.
+        int buckets = faults.contains(Fault.NEW_LEVELS) ? 2 : 1;
+        int timeoutMs = dice.of(2_000, 4_000);
+        var load = new LoadSettings(100, 1, 0, 5_000, timeoutMs, 0, 0, LoadSettings.Again.AT_ONCE, buckets, 0);
+        return new RunSettings(world, load, faults, 3_000, dice.between(6_000, 14_000));
+    }
+
+    /** Settings with one slow client, and often a single replica, so that no other one makes up for a lost write. */
+    private static RunSettings quiet(WorldSettings.Flaws flaws, Dice dice) {
+        int factor = dice.of(1, 1, 3);
+        int quorum = factor / 2 + 1;
+        var clocks = new WorldSettings.Clocks(0, 0);
+        var world = new WorldSettings(3, 3, factor, quorum, quorum, 4, 1, 1, 1 << 10, SOUND, disk(dice), clocks, flaws);
+        var load = new LoadSettings(1, 1, 0, 600, 1_000, 0, 0, LoadSettings.Again.AT_ONCE, 1, 0);
+        return new RunSettings(world, load, Scenario.QUIET.faults(), 4_000, 30_000);
     }
 
     /**
@@ -153,9 +182,9 @@ public final class Draw {
 
     private static NetworkSettings network(Scenario scenario, Dice dice) {
         return switch (scenario) {
-            case CALM, CONSENSUS, ADVERSARY, AUTHORITY, CRASH, RESTART, COLD, DISK, CLOCK, MOVES, SCALE -> SOUND;
             case PARTITION, PAUSE, FENCING, ROWS, HINTS, REPAIR, RING -> dice.chance(500) ? SOUND : poor(dice);
             case SWARM -> dice.chance(300) ? SOUND : poor(dice);
+            default -> SOUND;
         };
     }
 

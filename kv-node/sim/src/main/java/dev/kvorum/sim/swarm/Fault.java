@@ -61,5 +61,11 @@ public enum Fault {
     /** Not a fault: the shards move to other nodes. A change that is running is cancelled or redirected. */
     NEW_RING,
     /** Not a fault: the number of shards doubles. */
-    SPLIT_SHARDS
+    SPLIT_SHARDS,
+    /** A process is paused just long enough to be replaced as a write coordinator, but for at most a second. */
+    BRIEF_PAUSE,
+    /** One node is cut off from the others for a few seconds. Half of the time its connections break, too. */
+    ISOLATION,
+    /** A process is killed and starts again at once. Soon after, its host loses power. */
+    KILL_THEN_POWER
 }

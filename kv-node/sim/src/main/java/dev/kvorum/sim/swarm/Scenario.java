@@ -17,6 +17,9 @@ import java.util.Locale;
  * <p>In {@link #RING} shards move between nodes and are split, under all faults. In {@link #SCALE} they do so while
  * nothing fails, and every request must succeed.
  *
+ * <p>In {@link #TAKEOVER} write coordinators are replaced for a moment and come back, under many clients. In {@link
+ * #QUIET} there are so few writes that what a crash left unsynced is not synced by chance.
+ *
  * <p>The last three have faults of their own and simulate no cluster with client data: {@link #CONSENSUS} and {@link
  * #ADVERSARY} simulate one Raft group, {@link #AUTHORITY} the authority of a cluster.
  */
@@ -37,6 +40,8 @@ public enum Scenario {
     REPAIR,
     RING,
     SCALE,
+    TAKEOVER,
+    QUIET,
     CONSENSUS,
     ADVERSARY,
     AUTHORITY;
@@ -56,13 +61,20 @@ public enum Scenario {
             case SWARM -> EnumSet.range(Fault.KILL, Fault.NEW_ENTRY);
             case ROWS -> rows();
             case HINTS -> EnumSet.of(Fault.KILL, Fault.PAUSE, Fault.SPLIT, Fault.BREAK_LINK, Fault.SLOW_DISK);
-            case REPAIR ->
-                EnumSet.complementOf(
-                        EnumSet.of(Fault.WIPE, Fault.NEW_ENTRY, Fault.STOP, Fault.NEW_RING, Fault.SPLIT_SHARDS));
-            case RING -> EnumSet.complementOf(EnumSet.of(Fault.WIPE, Fault.NEW_ENTRY, Fault.STOP));
+            case REPAIR -> allUpTo(Fault.ACCEPT_LOSS);
+            case RING -> allUpTo(Fault.SPLIT_SHARDS);
+            case TAKEOVER -> EnumSet.of(Fault.BRIEF_PAUSE, Fault.ISOLATION, Fault.NEW_LEVELS);
+            case QUIET -> EnumSet.of(Fault.KILL_THEN_POWER);
             case SCALE -> EnumSet.of(Fault.NEW_RING, Fault.SPLIT_SHARDS);
             case MOVES -> EnumSet.of(Fault.STOP);
         };
+    }
+
+    /** Leaves out the faults that do not go together with the authority's rules, and orderly stops. */
+    private static EnumSet<Fault> allUpTo(Fault last) {
+        EnumSet<Fault> faults = EnumSet.range(Fault.KILL, last);
+        faults.removeAll(EnumSet.of(Fault.WIPE, Fault.NEW_ENTRY, Fault.STOP));
+        return faults;
     }
 
     private static EnumSet<Fault> disk() {
@@ -82,7 +94,8 @@ public enum Scenario {
     /** The scenarios with client data, except those with settings of their own. */
     public static List<Scenario> ofData() {
         List<Scenario> all = new ArrayList<>(List.of(values()));
-        all.removeAll(List.of(ROWS, MOVES, HINTS, REPAIR, RING, SCALE, CONSENSUS, ADVERSARY, AUTHORITY));
+        all.removeAll(
+                List.of(ROWS, MOVES, HINTS, REPAIR, RING, SCALE, TAKEOVER, QUIET, CONSENSUS, ADVERSARY, AUTHORITY));
         return all;
     }
 

@@ -37,6 +37,17 @@ public final class Cuts {
     }
 
     /**
+     * Cuts one node off for up to four seconds. Half of the time it still reaches one other node, which passes gossip
+     * on, so that nobody is suspected.
+     */
+    public void isolate(int node) {
+        boolean[] side = new boolean[nodes];
+        side[node] = true;
+        int bridge = dice.chance(500) ? (node + 1 + dice.below(nodes - 1)) % nodes : -1;
+        forAWhile(between(side, bridge), 4_000);
+    }
+
+    /**
      * Cuts one direction between this node and most others for a while: they do not hear the node, or the node does not
      * hear them.
      */
