@@ -194,7 +194,7 @@ public final class Calls implements Api, NodeAdmin, RingAdmin {
         NODE
     }
 
-    /** When something goes wrong. */
+    /** Whether an injected failure hits a call to the fake API server before or after the call takes effect. */
     public enum Moment {
         /** The call fails before the server has seen it. */
         BEFORE,

@@ -259,7 +259,10 @@ public record Row(
         return stage == Move.Stage.SWITCHING ? swapped(next).healed() : on(readSet(), next);
     }
 
-    /** The row with its replicas in the wanted order, once the preferred home is among those that are read. */
+    /**
+     * This row with its replicas in the wanted order; the first one is preferred as the write coordinator. The order
+     * stays as it is while that node does not serve the shard's reads yet.
+     */
     public Row orderedBy(List<NodeId> wanted) {
         List<NodeId> ordered = new ArrayList<>(replicas());
         if (readSet().contains(wanted.getFirst())) {

@@ -68,7 +68,10 @@ final class Samples {
         return mask;
     }
 
-    /** Sparse, dense and prefix-like masks in turn: gaps and runs both matter. */
+    /**
+     * A random set of writes, one bit for each. It is sparse, dense, or each writer's first writes without a gap,
+     * because a version vector stores writes after a gap in another way.
+     */
     static int mask(SplittableRandom random) {
         int bits = random.nextInt() & ALL;
         return switch (random.nextInt(4)) {
