@@ -157,7 +157,7 @@ final class ScaledCluster implements AutoCloseable {
         }
     }
 
-    /** Leaves three nodes for the next test, and no claims of others. */
+    /** Scales back to three nodes for the next test, and has the volume claims of the removed nodes deleted. */
     void restore() {
         patch("{'replicas':3,'rebalance':null,'storage':{'whenScaled':'Delete'}}");
         awaitStable(3);

@@ -1,6 +1,9 @@
 package dev.kvorum.operator.autoscale;
 
-/** The size that the autoscaler wants, and why. To hold, it names the size of the last sample. */
+/**
+ * How many nodes the autoscaler wants, and why. If it wants no change, this is the number that the cluster has, or is
+ * already being resized to.
+ */
 public record Decision(int replicas, Cause reason, Inputs inputs) {
 
     /** The reason with its figures, short enough for the status. */
