@@ -84,7 +84,10 @@ final class Convergence {
         });
     }
 
-    /** Once all nodes are back, waits until no hint (I8) and no deleted or expired key is left on the disks. */
+    /**
+     * Once all nodes are back, waits until the disks hold no deleted or expired key, and no hint (a write kept for an
+     * absent replica).
+     */
     void awaitCleanDisks(DotChecker checker) {
         patience.until(
                 "no hints are left (I8)",

@@ -36,7 +36,7 @@ final class Rehash implements RocksStore.Visitor {
         return hasCorrected;
     }
 
-    /** The stored key of an object that does not match its checksum. If there is one, nothing was corrected. */
+    /** The stored key of an object that does not match its checksum. If there is one, no hash was corrected. */
     byte @Nullable [] damagedKey() {
         return damagedKey;
     }

@@ -68,7 +68,7 @@ public sealed interface ReplicationMessage {
     enum Detour {
         /** The receiver tells the sender which node is the home. */
         NONE,
-        /** The receiver passes the write on to the home. */
+        /** The receiver passes the write on to the shard's home, the replica that coordinates its writes. */
         ALLOWED
     }
 
