@@ -65,7 +65,10 @@ final class WebPeer extends ChannelDuplexHandler {
         return peer;
     }
 
-    /** Called when the connection has switched to HTTP/2, whose bytes do not show where a request begins. */
+    /**
+     * Called when the connection has switched to HTTP/2. From now on, arriving bytes do not start the timeout for an
+     * incomplete request, because they may be a ping or another frame that belongs to no request.
+     */
     void becomesHttp2() {
         watchesBytes = false;
         halfSinceMs = 0;

@@ -12,7 +12,10 @@ import java.util.Optional;
  */
 public final class IdentityFile {
 
-    /** The newest format that this release knows. Its records of the authority may hold ring changes. */
+    /**
+     * The newest format of the data directory that this release knows. Unlike in format 1, the cluster's metadata in it
+     * may describe shards that are moving between nodes.
+     */
     public static final int FORMAT = 2;
 
     /** The format of a new volume, which stays until the cluster uses features that need a later one. */
