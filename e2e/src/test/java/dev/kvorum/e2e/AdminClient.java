@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 
-/** Calls the admin API of a cluster's nodes. Thread-safe. */
+/** An HTTP client for the admin API that each node of the key-value store serves on port 9600. Thread-safe. */
 final class AdminClient implements AutoCloseable {
 
     private static final int PORT = 9600;
@@ -45,9 +45,9 @@ final class AdminClient implements AutoCloseable {
     }
 
     /**
-     * Sends a JSON body.
+     * Sends a POST request with a JSON body to a node.
      *
-     * @throws IOException when no answer came
+     * @throws IOException when the node does not answer
      */
     Answer post(Node node, String path, String json) throws IOException, InterruptedException {
         return send(HttpRequest.newBuilder(uri(node, path)).POST(BodyPublishers.ofString(json)));

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Repeatedly kills the leader of the authority (the nodes' Raft group) while clients open sessions and declare buckets.
+ * Repeatedly kills the leader of the nodes' Raft group while clients send it commands through the admin API. No
+ * acknowledged command may be lost or applied twice, and a new leader must be elected quickly.
  */
 @Needs(Ability.KILL_NODE)
 class AuthorityE2E {
@@ -53,13 +54,16 @@ class AuthorityE2E {
         }
     }
 
-    /** The given percentile of the times without a leader. */
+    /** The percentile {@code rounds} (1 to 100) of the times that the Raft group had no leader after a kill. */
     private static long ofHundred(int rounds, List<Long> gapsMs) {
         List<Long> sorted = gapsMs.stream().sorted().toList();
         return sorted.get((int) Math.ceil(sorted.size() * rounds / 100.0) - 1);
     }
 
-    /** Prints the times without a leader and the numbers of commands. */
+    /**
+     * Prints how long the Raft group had no leader after the kills, and how many commands were acknowledged, were
+     * refused or have an unknown outcome.
+     */
     private static void report(List<Long> gapsMs, CommandLoad load) {
         System.out.printf(
                 "%d leaders killed: a new one after %d ms (median), %d ms (p99), %d ms (most); %d sessions and %d"
@@ -74,7 +78,10 @@ class AuthorityE2E {
                 load.refused());
     }
 
-    /** Kills the leader, and returns the milliseconds until there is a new one. */
+    /**
+     * Kills the Raft leader and waits until it has restarted. Returns the milliseconds from the kill until another node
+     * was the leader.
+     */
     private long killLeader(AdminClient admin) throws Exception {
         List<Node> nodes = ground.nodes("demo");
         Node leader = Awaitility.await()
@@ -100,7 +107,7 @@ class AuthorityE2E {
         return gapMs;
     }
 
-    /** The node that says that it leads; null while none does. */
+    /** The first of these nodes that reports itself as the Raft leader; null if none does. */
     private static @Nullable Node leader(AdminClient admin, List<Node> nodes) throws InterruptedException {
         for (Node node : nodes) {
             String leader = ring(admin, node).path("leader").asText("");
@@ -140,7 +147,10 @@ class AuthorityE2E {
         }
     }
 
-    /** Checks that session numbers rise in the order of the Raft log, and that no request opened two sessions. */
+    /**
+     * Checks that the Raft group applied each request for an operator session at most once. Each such request takes the
+     * next session number, so the numbers must rise in log order, and none may be used up without a request.
+     */
     private void assertSessions(AdminClient admin, CommandLoad load) throws Exception {
         SortedMap<Long, Long> acknowledged = load.sessions();
         assertThat(acknowledged).hasSizeGreaterThan(ROUNDS);

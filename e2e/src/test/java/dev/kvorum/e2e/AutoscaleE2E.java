@@ -15,7 +15,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Load rises and nodes come; load falls and nodes go. Targets are low and windows short, to fit one machine. */
+/**
+ * Tests that the autoscaler adds nodes when the request rate rises, and removes them when it falls. Its load targets
+ * are low and its stabilization windows short, so that the test can run on one computer.
+ */
 @Needs({Ability.SIX_NODES, Ability.POD_NETWORK})
 class AutoscaleE2E {
     private static final int BASE_PER_SECOND = 30;
@@ -54,7 +57,10 @@ class AutoscaleE2E {
                 .anyMatch(event -> event.startsWith("wants 3 nodes. LoadLow"));
     }
 
-    /** An HPA enforces its limits without a metrics API, through the same subresource. */
+    /**
+     * Tests that a HorizontalPodAutoscaler can resize the cluster through the {@code scale} subresource. The test sets
+     * its minimum and maximum to the wanted size, which Kubernetes enforces even without a metrics server.
+     */
     @Test
     @Needs(Ability.CONTAINERS)
     void horizontalPodAutoscalerDrivesTheScaleSubresource() {
@@ -108,7 +114,10 @@ class AutoscaleE2E {
         }
     }
 
-    /** Applies the manifest, with its three replicas, again and again as a GitOps tool does. */
+    /**
+     * Waits until the autoscaler has brought the cluster to {@code size} nodes. Meanwhile the test keeps applying the
+     * manifest, which says three replicas, as a GitOps tool would; that must not undo the scaling.
+     */
     private void applyUntil(int size) {
         String generation = cluster.field(".metadata.generation");
         List<JsonNode> before = cluster.changes();

@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Measures the cluster's throughput on this machine. On a slow machine, a fixed request rate would add overload to the
- * fault under test.
+ * Measures the cluster's throughput on this computer, so that fault tests can choose a request rate that it sustains.
+ * With a fixed rate, requests on a slow computer would fail from overload and not from the fault under test.
  */
 final class Capacity {
 
@@ -27,7 +27,10 @@ final class Capacity {
         this.client = client;
     }
 
-    /** A third of the measured requests per second, but at most {@code most}. */
+    /**
+     * Returns the request rate for a test: a third of the cluster's measured throughput, but at most {@code most}
+     * requests per second.
+     */
     static int share(RetryingClient client, int most) {
         int carried = new Capacity(client).measure();
         int share = Math.min(most, carried / 3);

@@ -14,7 +14,10 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of clusters when the operator's release is upgraded and uninstalled. */
+/**
+ * Tests that running KVClusters keep their nodes and data when the operator's Helm release is upgraded, or is
+ * uninstalled and installed again.
+ */
 @Needs(Ability.CHART)
 class ChartE2E {
 

@@ -16,8 +16,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Clients that send commands to the nodes' Raft group: they open sessions and declare buckets through every node. They
- * record the log index of each acknowledged command, and each command with an unknown outcome.
+ * Test clients that keep sending admin commands, through every node, to the nodes' Raft group. A command either creates
+ * a bucket or opens a session, as the Kubernetes operator does before it changes a cluster. The clients record the log
+ * index of each acknowledged command, and the commands whose outcome is unknown.
  */
 final class CommandLoad implements AutoCloseable {
 
@@ -42,7 +43,11 @@ final class CommandLoad implements AutoCloseable {
     private volatile List<Node> nodes;
     private volatile boolean ended;
 
-    /** @param nodes the cluster's nodes; some may be killed while the load runs */
+    /**
+     * Starts the client threads, which send commands until {@link #stop}.
+     *
+     * @param nodes the cluster's nodes; some may be killed while the clients run
+     */
     CommandLoad(AdminClient admin, List<Node> nodes) {
         this.admin = admin;
         this.nodes = nodes;
@@ -114,7 +119,7 @@ final class CommandLoad implements AutoCloseable {
         return System.nanoTime() / 1_000;
     }
 
-    /** Sends further commands to these nodes. */
+    /** Replaces the list of nodes to which the clients send commands, for example after a node has restarted. */
     void ask(List<Node> present) {
         nodes = present;
     }
@@ -127,12 +132,12 @@ final class CommandLoad implements AutoCloseable {
         }
     }
 
-    /** Acknowledged sessions by their place in the log. */
+    /** For each acknowledged request to open a session: the session number it got, keyed by its Raft log index. */
     synchronized SortedMap<Long, Long> sessions() {
         return new TreeMap<>(sessionsByIndex);
     }
 
-    /** How many sessions may have been opened without anybody having been told. */
+    /** How many requests to open a session got no definite answer, and so may or may not have been applied. */
     synchronized int unknownSessions() {
         return unknownSessions;
     }

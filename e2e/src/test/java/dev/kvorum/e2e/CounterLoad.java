@@ -13,7 +13,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
-/** Increments counters at a fixed rate, and checks that each increment counts once and gets a number of its own. */
+/**
+ * Sends {@code INCR} commands at a fixed rate. At the end it compares the counters with the replies, to find increments
+ * that were lost or applied twice.
+ */
 final class CounterLoad implements AutoCloseable {
     static final int COUNTERS = 64;
 
@@ -24,12 +27,19 @@ final class CounterLoad implements AutoCloseable {
     private final Thread starter;
     private volatile boolean running = true;
 
-    /** @param doubts failed tries, each of which may have counted all the same */
+    /**
+     * One counter key, and what the clients know about its increments.
+     *
+     * @param numbers the values that acknowledged increments returned
+     * @param doubts how many attempts failed; the cluster may have applied each of them all the same
+     */
     private record Counter(String key, Set<String> numbers, AtomicLong doubts) {}
 
     /**
-     * @param doubled numbers given twice, and counts that no try explains
-     * @param byRetry counts of tries whose client saw a failure
+     * The numbers of increments by outcome, summed over all counters.
+     *
+     * @param doubled values returned to two increments, plus increments in a counter beyond all attempts made
+     * @param byRetry increments that were applied although the client saw that attempt fail
      */
     record Tally(long acknowledged, long lost, long doubled, long byRetry) {}
 
@@ -72,7 +82,7 @@ final class CounterLoad implements AutoCloseable {
         return List.copyOf(failures);
     }
 
-    /** Stops, and compares each counter with the answers. */
+    /** Stops the load, reads each counter, and compares its value with the number of acknowledged increments. */
     Tally end() throws IOException, InterruptedException {
         close();
         starter.join();

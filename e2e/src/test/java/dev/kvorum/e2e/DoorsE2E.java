@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the HTTP and RESP protocols at every node, with valid and invalid requests. */
+/** Tests the two client protocols, HTTP and Redis (RESP), at every node, with valid and invalid requests. */
 class DoorsE2E {
 
     private static final String KEYS = "/v1/buckets/default/keys/";

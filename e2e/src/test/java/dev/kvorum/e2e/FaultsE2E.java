@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Kills and freezes nodes and takes zones away, under an open-loop load. No request may fail if retried once on another
- * node, and no acknowledged write may be lost.
+ * Kills and suspends nodes, and shuts down a whole zone, while clients send requests at a fixed rate. No request may
+ * fail if retried once on another node, and no acknowledged write may be lost.
  */
 @TestMethodOrder(MethodOrderer.MethodName.class)
 class FaultsE2E {
@@ -30,8 +30,8 @@ class FaultsE2E {
     private static final int PER_SECOND = 2_000;
 
     /**
-     * The request rate for the six-node cluster. With more, it and the three demo nodes would starve for CPU on two
-     * cores.
+     * Requests per second for the test with six nodes. The shared three-node test cluster runs at the same time, and at
+     * a higher rate the nine JVMs would starve for CPU on two cores.
      */
     private static final int PER_SECOND_OF_SIX = 500;
 
@@ -44,7 +44,10 @@ class FaultsE2E {
 
     private final Ground ground = Grounds.shared();
 
-    /** Below four cores, nodes have one event loop unless {@code -Dkvorum.e2e.loops} says more. */
+    /**
+     * If {@code -Dkvorum.e2e.loops} is set, restarts the nodes with that many event loops. By default a node with fewer
+     * than four cores has a single loop, so a small computer would never test several.
+     */
     @BeforeAll
     static void setLoops() {
         if (LOOPS != null) {
@@ -226,8 +229,8 @@ class FaultsE2E {
     }
 
     /**
-     * Waits for 5 s without a retry. New JVMs compete for CPU while they compile, which would add to the fault under
-     * test.
+     * Waits until the client has gone 5 s without having to retry a request. Freshly started nodes are slow while their
+     * JIT compilers run, and a fault injected then could fail requests for the wrong reason.
      */
     private static void awaitSteady(RetryingClient client) {
         long[] before = {-1};
@@ -241,7 +244,7 @@ class FaultsE2E {
         pause(Duration.ofSeconds(5));
     }
 
-    /** Lets a fault last for a fixed time while the load runs; there is no condition to wait for. */
+    /** Sleeps while the clients keep sending, for example to let a fault last for a fixed time. */
     private static void pause(Duration length) {
         java.util.concurrent.locks.LockSupport.parkNanos(length.toNanos());
     }

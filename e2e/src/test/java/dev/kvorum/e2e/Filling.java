@@ -16,7 +16,8 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Many keys, written and verified through pipelines. A value follows from the number of its key, and hardly compresses.
+ * Test data that is written to a cluster and later read back, both with pipelined Redis commands. Each value is
+ * pseudo-random with its key's number as the seed, so the test need not store it and it hardly compresses.
  */
 record Filling(int keys, int valueBytes) {
     private static final int CONNECTIONS = 6;
@@ -69,7 +70,10 @@ record Filling(int keys, int valueBytes) {
         return wrong;
     }
 
-    /** After a refusal or a broken connection, the whole pipeline is sent again to the next node. */
+    /**
+     * Sends the commands of one connection in pipelined batches, and returns the number of wrong replies. After an
+     * error reply or a broken connection, it sends the whole batch again to the next node.
+     */
     private int runPart(List<String> doors, Talk talk, int part) throws IOException {
         int depth = Math.clamp(PIPELINE_BYTES / valueBytes, 1, MOST_IN_PIPELINE);
         int from = part * depth;

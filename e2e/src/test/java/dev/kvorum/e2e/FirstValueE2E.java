@@ -15,8 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Follows a new user from applying the example to deleting the last volume, in a namespace that admits restricted pods
- * only.
+ * Goes through a new user's steps: apply the example manifest, write and read a value, and delete the cluster and its
+ * volumes. The namespace enforces the Pod Security Standard "restricted".
  */
 @Needs(Ability.CLIENT_POD)
 class FirstValueE2E {
@@ -143,8 +143,8 @@ class FirstValueE2E {
     }
 
     /**
-     * Sends text to the Service and returns its answer. The sleep keeps {@code nc} from closing the connection too
-     * early.
+     * Sends text from the client pod to this port of the cluster's Service, and returns the reply. The sleep keeps
+     * {@code nc} from closing the connection before the reply arrives.
      */
     private String told(int port, String said) {
         return inPod("(printf '" + said + "'; sleep 2) | nc " + CLUSTER + "-kv " + port);

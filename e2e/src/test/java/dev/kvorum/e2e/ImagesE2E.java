@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Inspects the archives that {@code ./kvorum images} builds. */
+/** Inspects the container images that {@code ./kvorum images} builds: user, file permissions, content and size. */
 class ImagesE2E {
 
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(5);

@@ -3,7 +3,10 @@ package dev.kvorum.e2e;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How long operations took, counted from when each was due, retries included. For any number of threads. */
+/**
+ * Collects the latencies of a load generator's operations. Each is counted from the time the operation was scheduled to
+ * start, and includes retries. Thread-safe.
+ */
 final class Latencies {
     private final List<Sample> samples = new ArrayList<>();
 
@@ -13,7 +16,7 @@ final class Latencies {
         samples.add(new Sample(dueNs, System.nanoTime() - dueNs));
     }
 
-    /** The 99th percentile of the operations that were due in this time; NaN if there were none. */
+    /** The 99th percentile latency of the operations scheduled to start in this interval; NaN if there were none. */
     synchronized double p99Ms(long fromNs, long toNs) {
         long[] sorted = samples.stream()
                 .filter(sample -> sample.dueNs() >= fromNs && sample.dueNs() < toNs)

@@ -119,7 +119,7 @@ class MachinesE2E {
                 .orElseThrow();
     }
 
-    /** Lets a fault last for a fixed time; there is no condition to wait for. */
+    /** Sleeps while the clients keep sending, for example to let a fault last for a fixed time. */
     private static void pause(Duration length) {
         LockSupport.parkNanos(length.toNanos());
     }

@@ -3,7 +3,10 @@ package dev.kvorum.e2e;
 import java.io.IOException;
 import java.time.Duration;
 
-/** What a client knows of one node, for all of its threads. */
+/**
+ * Tracks whether one node is healthy, so that the test client can choose where to retry a failed request. All threads
+ * of the client share one instance per node.
+ */
 final class NodeHealth {
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
@@ -39,7 +42,8 @@ final class NodeHealth {
     }
 
     /**
-     * Whether the node reports that the cluster works. One thread asks at a time, and the others reuse a recent answer.
+     * Whether a retry may go to this node: it has answered just now, or it replies "ok" to {@code CLUSTER INFO}.
+     * Synchronized, so that one thread probes the node and the others reuse the result.
      */
     synchronized boolean works() {
         if (System.nanoTime() - brokeNs < SHUNNED.toNanos()) {

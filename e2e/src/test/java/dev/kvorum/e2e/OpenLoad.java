@@ -17,8 +17,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts operations at a fixed rate whatever becomes of the earlier ones, half writes and half reads, and keeps a
- * ledger of what was acknowledged. Each key has one writer at a time, so that every read has a range of right answers.
+ * An open-loop load generator: it starts reads and writes at a fixed rate, without waiting for earlier ones. Each key
+ * has one writer at a time, which writes rising numbers. So a read that returns less than the last acknowledged number
+ * reveals a lost write.
  */
 final class OpenLoad implements AutoCloseable {
 
@@ -27,7 +28,7 @@ final class OpenLoad implements AutoCloseable {
     /** The limit of concurrent operations. Further ones start late, but are not skipped. */
     private static final int MOST_IN_FLIGHT = 512;
 
-    /** What is known of one key: the newest acknowledged value and the newest one that was tried. */
+    /** The writes to one key, whose values are rising numbers: the last one acknowledged and the last one sent. */
     private static final class Entry {
         final Semaphore writer = new Semaphore(1);
         volatile long acknowledged;
@@ -132,7 +133,7 @@ final class OpenLoad implements AutoCloseable {
         }
     }
 
-    /** How many requests failed although they were tried again; {@link #failures} names only the first ones. */
+    /** How many requests failed on both their first attempt and their retry. {@link #failures} lists only some. */
     long failedTwice() {
         return failedTwice.sum();
     }
@@ -149,7 +150,7 @@ final class OpenLoad implements AutoCloseable {
         return List.copyOf(failures);
     }
 
-    /** Stops starting operations and waits for those on their way. */
+    /** Stops starting operations, and waits for those in flight. */
     void stop() throws InterruptedException {
         running.set(false);
         starter.join();
@@ -174,7 +175,7 @@ final class OpenLoad implements AutoCloseable {
         return missing;
     }
 
-    /** Keys with at least one acknowledged write. */
+    /** The number of keys with at least one acknowledged write. */
     long written() {
         return ledger.stream().filter(entry -> entry.acknowledged > 0).count();
     }

@@ -12,7 +12,10 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Kills the leading operator in the middle of its work, and checks that another one takes over. */
+/**
+ * Repeatedly kills the operator replica that holds the leader Lease, and checks that another replica takes over and
+ * repairs the cluster's Kubernetes objects.
+ */
 @Needs({Ability.TWO_OPERATORS, Ability.KILL_OPERATOR})
 class OperatorChurnE2E {
 
@@ -23,7 +26,10 @@ class OperatorChurnE2E {
 
     private final Ground ground = Grounds.shared();
 
-    /** Each round edits a port just as the leader is killed. The next leader has to restore it. */
+    /**
+     * Repeatedly kills the leading operator and at once changes a port of the cluster's Service by hand. The next
+     * leader has to restore the port, without recreating any object or restarting any node.
+     */
     @Test
     void leadersEndedAgainAndAgainDoubleAndLoseNothing() {
         leaseSeconds("PT3S", "PT2S", "PT0.5S");
@@ -45,7 +51,10 @@ class OperatorChurnE2E {
         System.out.println(ROUNDS + " leaders ended, every object is the one it was");
     }
 
-    /** Sets the times of the operators' Lease. With the default of 15 s, the many take-overs would be slow. */
+    /**
+     * Sets the timing of the operators' leader election. With the default Lease of 15 s, the test would wait that long
+     * for a new leader after each kill.
+     */
     private void leaseSeconds(String lasts, String renewed, String retried) {
         ground.kubectl(
                         "set",
@@ -78,7 +87,7 @@ class OperatorChurnE2E {
                 .out();
     }
 
-    /** Kind, name and uid of all that belongs to the cluster. */
+    /** Kind, name and uid of each Kubernetes object that belongs to the test cluster, one per line. */
     private String objects() {
         return ground.kubectl(
                         "get",

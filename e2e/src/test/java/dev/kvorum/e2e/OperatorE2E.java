@@ -21,7 +21,10 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** What the operator repairs, what it leaves alone, and what it refuses. */
+/**
+ * Tests that the operator restores deleted or edited Kubernetes objects and restarts no node needlessly, and that
+ * invalid specs are refused.
+ */
 class OperatorE2E {
 
     private static final Duration REPAIR_LIMIT = Duration.ofMinutes(1);
@@ -100,7 +103,10 @@ class OperatorE2E {
         assertThat(versions()).isEqualTo(resources);
     }
 
-    /** The leader gets SIGTERM. If it did not release the Lease, a take-over would need 15 s. */
+    /**
+     * An operator that gets SIGTERM must release its leader Lease. Otherwise the standby operator would have to wait 15
+     * s for the Lease to expire.
+     */
     @Test
     @Needs({Ability.TWO_OPERATORS, Ability.CONTAINERS})
     void aLeaderAskedToStopGivesTheLeaseBack() throws Exception {
@@ -139,7 +145,10 @@ class OperatorE2E {
                 .until(() -> !reason("ScalingLimited").equals("TooFewZones"));
     }
 
-    /** Multi-byte characters must not break the operator's watch. The second change shows that events still arrive. */
+    /**
+     * Non-ASCII characters in a KVCluster must not break the operator's watch on it. The test writes such annotations,
+     * then changes the spec and checks that the operator still reacts.
+     */
     @Test
     void theOperatorHearsWhatIsWrittenInAnyLanguage() {
         for (String word : List.of("größer …", "größte …")) {
@@ -171,8 +180,8 @@ class OperatorE2E {
     }
 
     /**
-     * The cluster's ConfigMaps, with the settings for nodes that start later. The operator updates them once a node has
-     * accepted a change.
+     * The cluster's ConfigMaps as YAML. When running nodes have accepted a new setting, the operator also writes it
+     * there, so that nodes that start later get it too.
      */
     private String files() {
         return ground.kubectl("get", "configmaps", "-l", "kvorum.dev/cluster=demo", "-o", "yaml")
@@ -235,7 +244,10 @@ class OperatorE2E {
                 .out();
     }
 
-    /** The generation of everything that runs the cluster: it grows with each change of a specification. */
+    /**
+     * Name, uid and {@code metadata.generation} of the Kubernetes objects that the operator manages. The result differs
+     * if one of them was recreated or its spec was changed.
+     */
     private String versions() {
         return ground.kubectl(
                         "get",

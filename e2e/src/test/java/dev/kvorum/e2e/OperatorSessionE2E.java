@@ -21,8 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the operator's session with the nodes' Raft group, which entitles it to make changes. The test ends that
- * session, so it uses a cluster of its own.
+ * Tests how the operator is fenced. To change a cluster it opens a session with the nodes' Raft group, and a later
+ * session invalidates the earlier one. The test locks the operator out in this way, so it uses a cluster of its own.
  */
 class OperatorSessionE2E {
 
@@ -48,7 +48,10 @@ class OperatorSessionE2E {
                 .mustSucceed();
     }
 
-    /** The steps share one cluster. The last one locks the operator out for good, so their order matters. */
+    /**
+     * Checks the KVCluster's status, adds a bucket to its spec, and then poses as a second operator. That last step
+     * locks the real operator out of the cluster for good, so the order matters.
+     */
     @Test
     void bucketsOfTheSpecAreDeclaredUntilAnotherOperatorTakesOver() throws Exception {
         try (AdminClient admin = new AdminClient(ground, CLUSTER)) {

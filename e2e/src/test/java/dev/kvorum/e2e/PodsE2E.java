@@ -13,7 +13,7 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** What a kubelet does with the pods of nodes: profile, probes, and how they end. */
+/** Tests the pods of the store's nodes under a real kubelet: their security settings, probes and shutdown. */
 @Needs(Ability.CONTAINERS)
 class PodsE2E {
 
@@ -51,10 +51,7 @@ class PodsE2E {
         }
     }
 
-    /**
-     * preStop waits 5 s for the endpoints to be forgotten; then SIGTERM drains, and the process ends by itself with
-     * 0.
-     */
+    /** A node that gets SIGTERM must shut down gracefully and exit by itself with code 0. */
     @Test
     @Needs(Ability.KILL_NODE)
     void aNodeAskedToEndDrainsAndEndsWithZero() {

@@ -29,8 +29,8 @@ class RepairE2E {
     private static final int CLIENTS = 8;
 
     /**
-     * Comparisons in two anti-entropy rounds: eight groups of shards with two other nodes, twice. A difference counts
-     * only when seen twice.
+     * How many hash tree comparisons a node makes to check all its data twice: 8 groups of shards, times 2 peers, times
+     * 2. The test waits for that many, because anti-entropy reports a difference only after seeing it twice.
      */
     private static final int TWO_ROUNDS = 32;
 
@@ -45,7 +45,10 @@ class RepairE2E {
         void run(int key) throws Exception;
     }
 
-    /** The other nodes are killed before the absent one returns, so the repair can rely only on their disks. */
+    /**
+     * One node is down while clients write and delete. The other two are killed and restarted before it returns, so it
+     * must catch up from what they have on disk.
+     */
     @Test
     @Needs({Ability.ZONE_AWAY, Ability.KILL_NODE})
     void nodeAwayForTwoMinutesOfWritesAndDeletesIsEqualWithoutARead() throws Exception {
@@ -104,7 +107,10 @@ class RepairE2E {
                 + " ms after its start");
     }
 
-    /** A read of one replica shows what the node holds, and repairs nothing. */
+    /**
+     * Checks that the node's own replica has the last value of every key. The reads use {@code r=1}, so they consult no
+     * other replica and trigger no read repair.
+     */
     private static void assertOwnReplica(Node node, int round) throws Exception {
         try (HttpClient http =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** One RESP connection. Blocks; a virtual thread each. */
+/** One blocking connection to a node over the Redis protocol (RESP), for use by one thread at a time. */
 final class RespClient implements AutoCloseable {
 
     static final int PORT = 6379;
@@ -39,7 +39,7 @@ final class RespClient implements AutoCloseable {
         out = new BufferedOutputStream(socket.getOutputStream());
     }
 
-    /** The reply as text; null for a null reply. */
+    /** Sends a command and returns its reply as text; null for a null reply. */
     @Nullable
     String call(String... words) throws IOException {
         send(words);
@@ -59,7 +59,7 @@ final class RespClient implements AutoCloseable {
         out.write(request.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The reply to the oldest command that has none yet. */
+    /** Flushes the commands sent so far, and reads the next reply. Replies come in the order of the commands. */
     @Nullable
     String reply() throws IOException {
         out.flush();

@@ -66,7 +66,10 @@ class RestrictedPodE2E {
         assertThat(flags).contains("-XX:MaxHeapSize=" + quarterOf640Mi);
     }
 
-    /** Classes missing from the list for the class data archive slow the start down, and no other test would notice. */
+    /**
+     * The image's class data sharing (CDS) archive is built from a committed list of classes, which can go stale. That
+     * only slows a node's start, so no other test would notice.
+     */
     @Test
     void theClassListNamesNearlyAllOfOurClassesThatANodeLoads() throws IOException {
         String node = ground.nodes("demo").getFirst().name();

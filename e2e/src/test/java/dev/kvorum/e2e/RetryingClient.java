@@ -31,8 +31,10 @@ final class RetryingClient implements AutoCloseable {
     private final AtomicInteger retrying = new AtomicInteger();
 
     /**
-     * @param addresses of the nodes; read now and at each {@link #reconnect}, because a restarted node may have a new
-     *     one
+     * Creates a client that connects on demand.
+     *
+     * @param addresses supplies the nodes' addresses; called now and at each {@link #reconnect}, because a restarted
+     *     node may have a new one
      */
     RetryingClient(Supplier<List<String>> addresses) {
         this.addresses = addresses;
@@ -43,15 +45,15 @@ final class RetryingClient implements AutoCloseable {
      * A node's reply.
      *
      * @param text null for a null reply
-     * @param firstFailed whether an earlier try of the same request may still take effect
+     * @param firstFailed whether this is the reply to a retry; the failed first attempt may then still take effect
      */
     record Answer(@Nullable String text, boolean firstFailed) {}
 
     /**
-     * Sends a command to the node with this index. After a failure it waits briefly and retries once: on the next
-     * healthy node, or else the one that answered last.
+     * Sends a command to the node with this index. After a failure it waits briefly and retries once on the next
+     * healthy node. If no other node is healthy, the retry goes to the one that answered most recently.
      *
-     * @throws IOException when both failed; the message has both reasons
+     * @throws IOException when both attempts failed; the message has both reasons
      */
     Answer call(int node, String... words) throws IOException {
         List<String> known = hosts;
@@ -77,7 +79,7 @@ final class RetryingClient implements AutoCloseable {
         }
     }
 
-    /** Whether no request is being retried, or has waited so long that its first try may be about to fail. */
+    /** True if no request is being retried, and none has waited for its reply so long that it may soon time out. */
     boolean isUndisturbed() {
         long nowNs = System.nanoTime();
         return retrying.get() == 0
@@ -86,7 +88,7 @@ final class RetryingClient implements AutoCloseable {
 
     private String another(List<String> known, int node) {
         if (known.size() == 1) {
-            // The one address is a Service, so a new connection reaches any ready node.
+            // A single address is that of a Kubernetes Service, which routes a new connection to any ready node.
             return known.getFirst();
         }
         List<String> others = new ArrayList<>();

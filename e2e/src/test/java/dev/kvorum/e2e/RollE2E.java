@@ -16,8 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Changes that restart nodes, and drained machines, under load: no request fails for a client that tries once more, and
- * no acknowledged write is missing afterwards.
+ * Tests rolling restarts after changes of the spec, and drains of Kubernetes nodes, under load. No request may fail if
+ * retried once, and no acknowledged write may be lost.
  */
 class RollE2E {
 
@@ -27,7 +27,7 @@ class RollE2E {
     private final Ground ground = Grounds.shared();
     private final String resources = read("{.spec.resources}");
 
-    /** Restores the original spec and waits for the restarts, so that each test begins alike. */
+    /** Restores the cluster's original spec and waits for the rolling restart, so that the next test starts clean. */
     @AfterEach
     void takeBack() {
         patch("{\"config\":null,\"image\":null,\"resources\":" + resources + "}");
@@ -46,8 +46,9 @@ class RollE2E {
     }
 
     /**
-     * Another name for the node's image, which the operator takes for a new image. Kubernetes shows the fully qualified
-     * name in the status; our local replacement for it accepts any name.
+     * Returns a different name for the image that the node already runs, so that a test can trigger a rolling update
+     * without a second image. On Kubernetes this is the fully qualified name from the pod's status. The local cluster
+     * of {@code ./kvorum up} pulls no images, so there any name works.
      */
     private String anotherNameOfItsImage(Node node) {
         String[] names = ground.kubectl(

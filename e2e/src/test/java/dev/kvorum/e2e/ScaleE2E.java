@@ -15,9 +15,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code kubectl scale} while clients read, write and count. The properties {@code kvorum.e2e.sizes} (such as {@code
- * 6,9,3}), {@code keys}, {@code valueBytes}, {@code rate} and {@code restSeconds} make it larger. With {@code keys} it
- * runs on the cluster {@code demo} and its 256 shards, else on one of its own with 16.
+ * Resizes a cluster with {@code kubectl scale} while clients read, write and increment counters. No request may fail if
+ * retried once, and no acknowledged write may be lost.
+ *
+ * <p>System properties with the prefix {@code kvorum.e2e.} make the test larger: {@code sizes} (node counts, such as
+ * {@code 6,9,3}), {@code keys}, {@code valueBytes}, {@code rate} and {@code restSeconds}. If {@code keys} is set, the
+ * test uses the shared cluster {@code demo} with 256 shards; otherwise it creates one with 16.
  */
 @Needs({Ability.SIX_NODES, Ability.POD_NETWORK})
 class ScaleE2E {
@@ -85,7 +88,10 @@ class ScaleE2E {
         traffic.spread();
     }
 
-    /** What the nodes received. Bytes include versions, so their bound is that of the keys at the average size. */
+    /**
+     * The keys and bytes that nodes copied to each other during a resize, for comparison with the least possible. The
+     * bytes include version metadata, so their minimum is estimated as the minimum of keys times the average size.
+     */
     private record Moved(long keys, long bytes) {
         void judge(ScaledCluster cluster, long fewestMoves, long storedKeys) {
             long moves = cluster.changes().getLast().path("moves").asLong();

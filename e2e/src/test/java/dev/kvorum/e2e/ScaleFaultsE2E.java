@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Faults in each stage of a move, under load. Prints a table. */
+/**
+ * Kills nodes and the operator under load while a resize moves shards between nodes, in each stage of such a move.
+ * Prints a table of the faults and of what clients noticed.
+ */
 @Needs({Ability.SIX_NODES, Ability.KILL_NODE, Ability.FREEZE_NODE, Ability.KILL_OPERATOR, Ability.ZONE_AWAY})
 class ScaleFaultsE2E {
     private static final List<String> STAGES = List.of("copying", "switching", "cleaning");

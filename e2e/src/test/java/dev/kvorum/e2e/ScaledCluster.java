@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.awaitility.Awaitility;
 
-/** A cluster while tests resize it. Its first node never leaves, and is asked about the ring. */
+/**
+ * A test's handle on a KVCluster that it resizes. Questions about the placement of shards go to the cluster's first
+ * node, because scaling down never removes that one.
+ */
 final class ScaledCluster implements AutoCloseable {
     static final Duration LIMIT = Duration.ofMinutes(3).plusSeconds(Integer.getInteger("kvorum.e2e.keys", 0) / 1_000);
 
@@ -34,7 +37,10 @@ final class ScaledCluster implements AutoCloseable {
         nodes = ground.nodes(name);
     }
 
-    /** Makes a cluster beside {@code demo}. With few shards it changes its size much sooner. */
+    /**
+     * Creates a second cluster next to the shared test cluster {@code demo}. Tests give it few shards, because a resize
+     * then finishes much sooner.
+     */
     static ScaledCluster small(Ground ground, int nodes, int shards) {
         ground.apply(smallManifest(ground, nodes, shards));
         return new ScaledCluster(ground, SMALL);
@@ -49,7 +55,7 @@ final class ScaledCluster implements AutoCloseable {
         ground.kubectl("scale", "kvc/" + name, "--replicas=" + size).mustSucceed();
     }
 
-    /** Merges JSON into the spec; single quotes stand for double ones. */
+    /** Applies a JSON merge patch to the KVCluster's spec. The JSON may use single quotes instead of double ones. */
     void patch(String spec) {
         ground.kubectl("patch", "kvc/" + name, "--type=merge", "-p", ("{'spec':" + spec + "}").replace('\'', '"'))
                 .mustSucceed();
@@ -61,7 +67,10 @@ final class ScaledCluster implements AutoCloseable {
                 .out();
     }
 
-    /** Waits for the condition RingStable, and asserts that it told the truth. */
+    /**
+     * Waits until the KVCluster has the condition RingStable, which means that a resize has finished. Then checks with
+     * the nodes that no shard is still moving, and that the shards are spread evenly over {@code size} nodes.
+     */
     void awaitStable(int size) {
         long endNs = System.nanoTime() + LIMIT.toNanos();
         while (ground.kubectl("wait", "--for=condition=RingStable", "kvc/" + name, "--timeout=30s")
@@ -77,7 +86,10 @@ final class ScaledCluster implements AutoCloseable {
         findNodes();
     }
 
-    /** Each of the three zones holds one copy of every shard, and divides it among its nodes. */
+    /**
+     * Checks that the nodes of each zone hold equally many shards, give or take one. Each of the three zones has one
+     * replica of every shard.
+     */
     private void assertEvenShares() {
         JsonNode ring = ring();
         Map<String, Integer> held = shardsByNode();
@@ -106,7 +118,10 @@ final class ScaledCluster implements AutoCloseable {
         return held;
     }
 
-    /** Looks the nodes up again. That starts a process, which would slow the clients if it were done often. */
+    /**
+     * Refreshes the cached list of nodes. Call it sparingly: each lookup starts a command-line tool, which takes CPU
+     * from the clients whose latency is measured.
+     */
     void findNodes() {
         nodes = ground.nodes(name);
     }
@@ -115,7 +130,10 @@ final class ScaledCluster implements AutoCloseable {
         return nodes;
     }
 
-    /** The address of the Service, or else those of the ready nodes. */
+    /**
+     * The addresses to which clients should send requests: the cluster's Service where the tests can reach it,
+     * otherwise the nodes that are ready now.
+     */
     List<String> readyDoors() {
         if (firstDoors.size() == 1) {
             return firstDoors;
@@ -143,7 +161,7 @@ final class ScaledCluster implements AutoCloseable {
                 .toList();
     }
 
-    /** An empty object if the node does not answer. */
+    /** Gets this path from the node's admin API, and returns the JSON; an empty object if the node does not answer. */
     JsonNode ask(Node node, String path) {
         try {
             return node.address().isEmpty()

@@ -12,7 +12,10 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 
-/** Injects faults into ring changes. Prints a row for each, with the stage that was seen at the fault. */
+/**
+ * Injects faults into a cluster while a resize moves shards between its nodes. For each fault it prints a table row:
+ * how far the resize had got, and how many requests failed or writes were lost.
+ */
 final class ScalingFaults {
     private static final String SLOW = "{'rebalance':{'maxConcurrentMovesPerNode':1,'bytesPerSecondPerNode':'64Ki'}}";
     private static final String FAST = "{'rebalance':{'maxConcurrentMovesPerNode':8,'bytesPerSecondPerNode':'50Mi'}}";
@@ -35,7 +38,7 @@ final class ScalingFaults {
         System.out.printf(ROW, "fault", "seen then", "what happened", "seconds", "failed", "lost");
     }
 
-    /** Lets the running change go to its end at full speed. */
+    /** Lifts the test's throttle on copying shards, and waits until the running resize has finished. */
     void finish() {
         cluster.patch(FAST);
         cluster.awaitStable(size);
@@ -102,7 +105,10 @@ final class ScalingFaults {
         row("kill -9 operator", caught.words(), "status follows, " + progress(), begunNs);
     }
 
-    /** When one change is used up, the next goes the other way. */
+    /**
+     * Waits for a shard move in this stage, and suspends the node that has this role in it. If the running resize ends
+     * first, starts another one (from 3 to 6 nodes or back) and tries again.
+     */
     private Caught catchMove(String stage, Role role) {
         return trap.spring(stage, role)
                 .or(() -> {
@@ -134,7 +140,10 @@ final class ScalingFaults {
         });
     }
 
-    /** The promise covers one fault at a time, so the next waits until every member has recovered. */
+    /**
+     * Waits until every node of the cluster is ready again. One retry protects a request against only one fault at a
+     * time, so the next fault must not begin earlier.
+     */
     private void awaitReadyNodes() {
         await(() -> {
             int members = cluster.ring().path("nodes").size();

@@ -15,24 +15,32 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Catches a move in one of its stages, which may last only milliseconds. It freezes a node of the move and asks another
- * node whether the move is still in that stage. If not, it thaws the node and tries the next move.
+ * Holds the move of a shard between two nodes in a chosen stage, so that a test can inject a fault there. A stage may
+ * last only milliseconds. So this class suspends an involved node with SIGSTOP, and asks another node whether the move
+ * is still in that stage. If not, it resumes the node and tries the next move.
  *
- * <p>Each freeze is a fault, and one retry covers only one fault. So the trap waits until the traffic has recovered;
- * otherwise a request could lose its first try to one freeze and its second try to the next.
+ * <p>Before each suspension it waits until no client request is slow or being retried. Clients retry only once, so two
+ * suspensions in a row could otherwise fail both attempts of a request.
  */
 record StageTrap(Ground ground, ScaledCluster cluster, Traffic traffic) {
-    /** Which node to freeze. */
+    /**
+     * Which node to suspend while a shard moves: its old or new owner, the Raft leader, or a node that the move is
+     * waiting for.
+     */
     enum Role {
         SOURCE,
         TARGET,
         LEADER,
-        /** A node that does not lead, and without which the move cannot go on. */
+        /** Any node that the shard's move is waiting for, except the Raft leader. */
         AWAITED
     }
 
     /**
-     * @param move as the witness showed it after the freeze
+     * A move of a shard that was caught in the wanted stage.
+     *
+     * @param frozen the node that is now suspended
+     * @param witness a running node that confirmed the stage after the suspension
+     * @param move the move as the witness's admin API reported it
      */
     record Caught(Node frozen, Node witness, JsonNode move) {
         String words() {
@@ -40,7 +48,10 @@ record StageTrap(Ground ground, ScaledCluster cluster, Traffic traffic) {
         }
     }
 
-    /** Empty if the ring change ends first. */
+    /**
+     * Polls the running resize until a shard's move is in this stage, and suspends the node with this role in it.
+     * Returns empty if the resize finishes before a move was caught.
+     */
     Optional<Caught> spring(String stage, Role role) {
         cluster.findNodes();
         Map<String, Node> byId = nodesById();

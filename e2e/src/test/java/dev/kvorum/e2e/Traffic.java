@@ -9,8 +9,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 
 /**
- * Paced reads, writes and a tenth of increments on a cluster whose nodes come and go. Where there is no Service, the
- * clients do its work: they send to the nodes that were ready at the last probe.
+ * Client load at a fixed rate for a cluster that is being resized: nine tenths reads and writes, one tenth increments.
+ * If the tests cannot reach a Kubernetes Service, this class polls the nodes' readiness itself and sends only to ready
+ * ones.
  */
 final class Traffic implements AutoCloseable {
     private static final int KEYS = 1_000;
@@ -37,7 +38,9 @@ final class Traffic implements AutoCloseable {
         }
     }
 
-    /** Opens new connections, so that a Service gives some to new nodes. */
+    /**
+     * Makes the clients reconnect, so that the Kubernetes Service also routes some connections to newly added nodes.
+     */
     void spread() throws IOException {
         client.reconnect();
     }
@@ -46,14 +49,14 @@ final class Traffic implements AutoCloseable {
         return load.latencies().p99Ms(fromNs, System.nanoTime());
     }
 
-    /** Lets the load run so long, and returns the p99 of that time. */
+    /** Waits for this time while the load runs, and returns the p99 latency of the requests during it. */
     double p99MsOfNext(Duration time) {
         long fromNs = System.nanoTime();
         Awaitility.await().pollDelay(time).forever().until(() -> load.succeeded() + failed() > 0);
         return p99MsSince(fromNs);
     }
 
-    /** How many keys this traffic has made so far. */
+    /** How many distinct keys this load has written so far, counters included. */
     long keys() {
         return load.written() + CounterLoad.COUNTERS;
     }
@@ -66,14 +69,17 @@ final class Traffic implements AutoCloseable {
         return load.failedTwice() + counters.failures().size();
     }
 
-    /** Reads so far that missed an acknowledged write. */
+    /** How many reads so far did not show a write that had been acknowledged before. */
     long lost() {
         return load.failures().stream()
                 .filter(failure -> failure.startsWith("LOST"))
                 .count();
     }
 
-    /** Stops, prints the totals, and asserts that nothing failed, was lost or counted twice. */
+    /**
+     * Stops the load and prints its totals. Asserts that no request failed twice, no acknowledged write was lost, and
+     * no increment was applied twice.
+     */
     void endUnharmed() throws IOException, InterruptedException {
         load.stop();
         CounterLoad.Tally tally = counters.end();

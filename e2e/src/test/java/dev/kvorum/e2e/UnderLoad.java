@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/** Carries out a change of the cluster {@code demo} while clients read and write. */
+/** Runs an action of a test, such as a rolling update, while clients read and write on the shared test cluster. */
 final class UnderLoad {
 
     private static final int KEYS = 2_000;
@@ -23,9 +23,9 @@ final class UnderLoad {
     }
 
     /**
-     * The errors seen by clients that retry once.
+     * The errors that the clients saw during the action under test.
      *
-     * @param failures the requests that failed all the same
+     * @param failures the requests that failed even after one retry, and the reads that missed an acknowledged write
      * @param missing the acknowledged writes that are not there at the end
      */
     record Met(List<String> failures, List<String> missing) {}

@@ -16,9 +16,9 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /**
- * Nodes that lose their volume get their data back from the others, without a person. The properties {@code
- * kvorum.e2e.keys} and {@code kvorum.e2e.valueBytes} set the amount of data, and {@code kvorum.e2e.rate} the most
- * requests a second.
+ * Tests that a node whose persistent volume was deleted gets its data back from the other replicas automatically. The
+ * properties {@code kvorum.e2e.keys} and {@code kvorum.e2e.valueBytes} set the amount of data, and {@code
+ * kvorum.e2e.rate} limits the requests per second.
  */
 class VolumesE2E {
 
@@ -34,7 +34,8 @@ class VolumesE2E {
     private final Ground ground = Grounds.shared();
 
     /**
-     * At the end no volume is left on which the first data were written. Speeds and failed requests are only printed.
+     * Deletes each node's persistent volume in turn, so the data survives only if it is copied to the new volumes. Lost
+     * data fails the test; copy speeds and failed requests are only printed.
      */
     @Test
     void everyVolumeDeletedOneAfterTheOtherLosesNothing() throws Exception {
@@ -76,7 +77,12 @@ class VolumesE2E {
         }
     }
 
-    /** @param copying the node's own figures, in which a key that came from two replicas counts twice */
+    /**
+     * The timing of one node's recovery after its persistent volume was deleted.
+     *
+     * @param wholeNs when all replicas had their data again
+     * @param copying the node's statistics of the data it fetched; a key that came from two replicas counts twice
+     */
     private record Replacement(long deletedNs, long wholeNs, JsonNode copying) {
         void report(Node node, Latencies latencies, long failed) {
             double megabytes = copying.path("bytes").asLong() / 1e6;
@@ -102,7 +108,7 @@ class VolumesE2E {
         ground.kubectl("delete", "pvc", "data-" + node.name(), "--wait=false").mustSucceed();
         ground.kubectl("delete", "pod", node.name(), "--wait=false").mustSucceed();
         Node successor = awaitNewVolume(admin, node.name(), former);
-        // Poll only the node: asking Kubernetes starts a process, which would slow the clients.
+        // Poll the node's admin API and not kubectl, whose processes would take CPU from the measured clients.
         Awaitility.await()
                 .atMost(REBUILD_LIMIT)
                 .pollInterval(Duration.ofMillis(250))
@@ -126,7 +132,7 @@ class VolumesE2E {
                 .orElseThrow();
     }
 
-    @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path of tests.
+    @SuppressWarnings("AnnotateFormatMethod") // Error Prone's @FormatMethod is not on the tests' class path.
     private static void print(String format, Object... values) {
         System.out.println(String.format(Locale.ROOT, format, values));
     }

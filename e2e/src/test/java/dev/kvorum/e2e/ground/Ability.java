@@ -1,26 +1,27 @@
 package dev.kvorum.e2e.ground;
 
 /**
- * What a test may need from its ground, the Kubernetes cluster on which it runs, beyond reading and writing objects.
+ * A capability that an end-to-end test may need from the Kubernetes cluster on which it runs. A test that needs one
+ * that the cluster lacks is skipped.
  */
 public enum Ability {
     /** Tests can run {@code ./kvorum up}, {@code status}, {@code put} and the like. */
     LAUNCHER("only the stand-in is driven by the launcher"),
-    /** Ends the process of a node, as {@code kill -9} does. */
+    /** Tests can kill the process of a node, as {@code kill -9} does. */
     KILL_NODE("the processes of the nodes cannot be reached from here"),
-    /** Stops the process of a node for a while, as {@code kill -STOP} does. */
+    /** Tests can suspend the process of a node for a while, as {@code kill -STOP} does. */
     FREEZE_NODE("the processes of the nodes cannot be reached from here"),
-    /** There is room for a cluster of six nodes. */
+    /** The hosts have enough memory and CPU for a KVCluster of six nodes. */
     SIX_NODES("there is no room for six nodes"),
-    /** Everything in a zone ends at once, and comes back later. */
+    /** Tests can kill all processes in an availability zone at once, and let them start again later. */
     ZONE_AWAY("its machines cannot be switched off from here"),
-    /** A zone runs on, cut off from the others. */
+    /** Tests can cut the network between one zone and the others, while the zone's processes keep running. */
     PARTITION("its network cannot be cut from here"),
-    /** Kubelets are restarted. */
+    /** Tests can restart the kubelets of the Kubernetes nodes. */
     RESTART_KUBELET("it has no kubelets, or they cannot be reached from here"),
     /** Tests can kill the operator, and another one takes over. */
     KILL_OPERATOR("its operator cannot be ended from here"),
-    /** Two operators run, of which one leads. */
+    /** The operator runs with two replicas: an elected leader and a standby. */
     TWO_OPERATORS("only one operator runs there"),
     /** Tests can connect to pod addresses directly. */
     POD_NETWORK("its pods are reached by port-forward alone"),

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The image of an application's pod, for clients inside the cluster: this machine's busybox and nothing else, as an
- * archive that container runtimes import.
+ * Builds the container image for test clients that run as pods inside Kubernetes. The image holds only this computer's
+ * busybox, and is written as a tar archive that container runtimes can import.
  */
 final class ClientImage {
 
@@ -36,7 +36,7 @@ final class ClientImage {
                 .findFirst();
     }
 
-    /** Makes the archive in this directory. */
+    /** Builds the image in this directory, and returns the path of its tar archive. */
     static Path make(Path directory) {
         try {
             Path bin = Files.createDirectories(directory.resolve("root/bin"));

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** How the operator gets onto a cluster. */
+/** A way to install the operator on a Kubernetes cluster and to remove it again: Helm or kustomize. */
 sealed interface Delivery {
 
     String NAMESPACE = "kvorum-system";
@@ -13,7 +13,7 @@ sealed interface Delivery {
 
     void install();
 
-    /** Uninstalls the operator. Helm leaves the CRD and the clusters in place; kustomize does not. */
+    /** Uninstalls the operator. Helm leaves the CRD and all KVClusters in place; kustomize deletes them. */
     void remove();
 
     /** Installs the operator with Helm. */

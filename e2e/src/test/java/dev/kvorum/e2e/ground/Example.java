@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The manifests under {@code examples}, for clusters under another name and of another size. */
+/** The KVCluster manifests in the directory {@code examples}, which tests apply with another name and size. */
 enum Example {
     /** The example for a Kubernetes cluster with hosts in three zones. */
     THREE_ZONES("kvcluster.yaml"),

@@ -25,7 +25,10 @@ final class Forwards implements AutoCloseable {
         this.kubectl = kubectl;
     }
 
-    /** The local address that forwards to the node; waits until its ports are open. */
+    /**
+     * Returns the loopback address that is forwarded to the node's pod. If there is no working port-forward yet, it
+     * starts one and waits until its ports are open.
+     */
     String address(Node node) {
         return byPod.compute(
                         node.name(), (pod, known) -> known != null && known.isStill(node) ? known : next(node, known))

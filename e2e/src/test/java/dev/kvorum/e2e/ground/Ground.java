@@ -33,7 +33,7 @@ public interface Ground extends AutoCloseable {
         throw lacks(Ability.CHART);
     }
 
-    /** The manifest under {@code examples} that fits this ground, for a cluster of another name and size. */
+    /** The example KVCluster manifest that suits this Kubernetes cluster, changed to the given name and size. */
     String example(String cluster, int replicas);
 
     default void apply(String manifest, String... options) {
@@ -49,7 +49,10 @@ public interface Ground extends AutoCloseable {
         }
     }
 
-    /** Forwards the client ports with {@code kubectl port-forward}. Needs {@link Ability#CONTAINERS}. */
+    /**
+     * Forwards the HTTP and Redis ports of a pod or Service to a loopback address, with {@code kubectl port-forward}.
+     * Needs {@link Ability#CONTAINERS}.
+     */
     default PortForward forward(String namespace, String target) {
         throw lacks(Ability.CONTAINERS);
     }
@@ -59,10 +62,10 @@ public interface Ground extends AutoCloseable {
         throw lacks(Ability.CONTAINERS);
     }
 
-    /** The nodes of a cluster that run now, in order of name. */
+    /** The store's nodes that are running now in the KVCluster of this name, sorted by pod name. */
     List<Node> nodes(String cluster);
 
-    /** The same node in a new process; empty if it has not restarted yet. */
+    /** The node after a restart: the same pod name with a new process. Empty if it has not restarted yet. */
     Optional<Node> successor(Node former);
 
     /** When the node's process started, in milliseconds since 1970. */
@@ -103,7 +106,7 @@ public interface Ground extends AutoCloseable {
         throw lacks(Ability.PARTITION);
     }
 
-    /** Ends every partition. */
+    /** Restores the network between all zones after {@link #cutOff}. */
     default void heal() {
         throw lacks(Ability.PARTITION);
     }
@@ -126,12 +129,12 @@ public interface Ground extends AutoCloseable {
         return nodes(cluster).stream().map(Node::address).toList();
     }
 
-    /** Addresses for clients that stay valid when the cluster's pods are replaced. */
+    /** The addresses at which test clients should reach the KVCluster; they stay valid when its pods are replaced. */
     default List<String> doors(String cluster) {
         return addresses(cluster);
     }
 
-    /** Waits until the cluster reports Ready for what it is asked to be now. */
+    /** Waits until the KVCluster has the condition Ready for the current generation of its spec. */
     default void awaitReady(String cluster, Duration limit) {
         kubectl("wait", "--for=condition=Ready", "kvc/" + cluster, "--timeout=" + limit.toSeconds() + "s")
                 .mustSucceed();

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The three grounds, that is, kinds of Kubernetes cluster on which tests can run. Checking whether one is available
- * does not start it.
+ * The kinds of Kubernetes cluster on which the end-to-end tests can run. Each kind can tell whether it is available and
+ * what it supports without being started.
  */
 enum GroundKind {
     STAND_IN("the stand-in") {
@@ -94,7 +94,10 @@ enum GroundKind {
         }
     };
 
-    /** The environment variable that chooses the ground of a run: {@code stand-in}, {@code real} or {@code k3s}. */
+    /**
+     * The environment variable that chooses the Kubernetes cluster for a test run: {@code stand-in} (the local one of
+     * {@code ./kvorum up}), {@code real} or {@code k3s}.
+     */
     static final String CHOICE = "KVORUM_E2E_GROUND";
 
     private final String label;
@@ -112,17 +115,17 @@ enum GroundKind {
                         () -> new IllegalArgumentException(CHOICE + " is " + name + "; use stand-in, real or k3s"));
     }
 
-    /** The ground's name for messages. */
+    /** The name of this kind of Kubernetes cluster, as the test report prints it. */
     String label() {
         return label;
     }
 
-    /** Why this ground cannot be started on this machine; empty if it can. */
+    /** Why this kind of Kubernetes cluster cannot be used on this computer; empty if it can. */
     abstract Optional<String> absence();
 
     abstract Set<Ability> abilities();
 
-    /** Starts the ground, with the operator and the KVCluster {@code demo}. */
+    /** Starts or connects to the Kubernetes cluster, and sets up the operator and the KVCluster {@code demo} on it. */
     abstract Ground start(Path home);
 
     private static Set<Ability> whereHelmIs() {

@@ -15,7 +15,8 @@ public final class Grounds {
     private Grounds() {}
 
     /**
-     * Returns the ground, and starts it on the first call. A failed start is not repeated.
+     * Returns the Kubernetes cluster that all tests share, and starts it on the first call. A failed start is not
+     * repeated.
      *
      * @throws IllegalStateException with the reason if it cannot be started
      */
@@ -34,7 +35,10 @@ public final class Grounds {
         return shared;
     }
 
-    /** The ground as the local cluster of {@code ./kvorum up}, for tests that need {@link Ability#LAUNCHER}. */
+    /**
+     * The shared test cluster, cast to the local one that {@code ./kvorum up} starts. Only for tests that declare
+     * {@link Ability#LAUNCHER}; on other clusters the cast fails.
+     */
     public static StandInGround standIn() {
         return (StandInGround) shared();
     }

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.awaitility.Awaitility;
 
-/** The operator of this checkout on a Kubernetes cluster, and what its clusters look like through the API. */
+/**
+ * Installs this checkout's operator on a Kubernetes cluster, and looks up the pods of the operator and of the store's
+ * nodes with kubectl.
+ */
 final class Installation {
 
     private static final String FORWARDED = "127.3.1.1";
@@ -22,7 +25,11 @@ final class Installation {
     private final Delivery delivery;
     private final Function<Node, String> door;
 
-    /** @param door gives the address at which tests can reach a node */
+    /**
+     * Prepares the installation; nothing is installed before {@link #install}.
+     *
+     * @param door gives the address at which tests can reach a node
+     */
     Installation(Kubectl kubectl, Delivery delivery, Function<Node, String> door) {
         this.kubectl = kubectl;
         this.delivery = delivery;
@@ -62,7 +69,10 @@ final class Installation {
         System.out.println("the operator came with " + delivery);
     }
 
-    /** Waits for the cluster demo, which was applied just now; says how long that took. */
+    /**
+     * Waits until the newly applied KVCluster {@code demo} is Available, prints how long that took, and then waits
+     * until it is Ready.
+     */
     void awaitAvailable() {
         long beganNs = System.nanoTime();
         kubectl.run("wait", "--for=condition=Available", "kvc/demo", "--timeout=" + LIMIT.toSeconds() + "s")
@@ -73,7 +83,10 @@ final class Installation {
                 .mustSucceed();
     }
 
-    /** Takes away what {@link #install} brought, volumes too; Kubernetes finishes it after this JVM has ended. */
+    /**
+     * Deletes the KVClusters with their volume claims, and uninstalls the operator. It does not wait, so Kubernetes may
+     * finish the deletion after this JVM has ended.
+     */
     void remove() {
         kubectl.run("delete", "kvclusters", "--all", "--wait=false");
         kubectl.run("delete", "pvc", "-l", "app.kubernetes.io/name=kvorum", "--wait=false");
@@ -139,7 +152,7 @@ final class Installation {
         return Instant.parse(at).toEpochMilli();
     }
 
-    /** The pod of the operator that leads, or "" while nobody does. */
+    /** The name of the operator pod that holds the leader Lease, or "" if no existing pod holds it. */
     String leader() {
         String holder = kubectl.run(
                         "get",

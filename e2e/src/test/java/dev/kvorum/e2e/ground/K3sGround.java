@@ -10,7 +10,10 @@ import org.testcontainers.k3s.K3sContainer;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.MountableFile;
 
-/** K3s in a container, by Testcontainers: one machine, so its zones are logical ones. */
+/**
+ * Runs the tests on K3s in a Docker container, started by Testcontainers. There is only one Kubernetes node, so the
+ * pods of all three zones run on the same host.
+ */
 final class K3sGround implements InstalledGround {
 
     private static final DockerImageName IMAGE = DockerImageName.parse("rancher/k3s:v1.34.4-k3s1");

@@ -1,15 +1,15 @@
 package dev.kvorum.e2e.ground;
 
 /**
- * A node of a cluster, from one start of its process to its end.
+ * One run of a node of the store, from the start of its process to its end.
  *
- * @param name of its pod, {@code <cluster>-<zone>-<ordinal>}
- * @param process what runs it now; another one after each restart
- * @param address at which tests can reach the node
+ * @param name the name of its pod, {@code <cluster>-<zone>-<ordinal>}
+ * @param process its process id or container id, which changes with each restart
+ * @param address the address at which tests can reach the node
  */
 public record Node(String name, String process, String address) {
 
-    /** The zone's name; clusters are named without a dash here. */
+    /** The zone, cut out of the pod name {@code <cluster>-<zone>-<ordinal>}. Assumes no dash in the cluster's name. */
     public String zone() {
         return name.substring(name.indexOf('-') + 1, name.lastIndexOf('-'));
     }

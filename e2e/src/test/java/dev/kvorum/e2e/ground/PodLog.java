@@ -22,7 +22,10 @@ public final class PodLog {
         this.file = file;
     }
 
-    /** Waits until the first lines have come, so that none of the later ones is missed. */
+    /**
+     * Starts following the pod's log. Returns once the first lines have arrived, so that the caller can then delete the
+     * pod without missing its last lines.
+     */
     static PodLog follow(Kubectl kubectl, String namespace, String pod) {
         try {
             Path file = Files.createTempFile("kvorum-e2e-", ".log");

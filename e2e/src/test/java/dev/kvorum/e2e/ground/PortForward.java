@@ -24,9 +24,9 @@ public final class PortForward implements AutoCloseable {
     }
 
     /**
-     * Starts forwarding, and waits until the ports are open.
+     * Starts forwarding, and waits until the Redis port accepts connections.
      *
-     * @param words the target, its namespace if need be, and the ports, that of RESP among them
+     * @param words kubectl's arguments: the pod or Service, its namespace if needed, and the ports, including 6379
      */
     static PortForward open(Kubectl kubectl, String address, List<String> words) {
         List<String> command = new ArrayList<>(kubectl.command("port-forward", "--address", address));

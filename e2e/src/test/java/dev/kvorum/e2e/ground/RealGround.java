@@ -4,8 +4,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The Kubernetes cluster that {@code KVORUM_E2E_KUBECONFIG} names; its pods must be reachable.
- * {@code KVORUM_E2E_MACHINES} may name a script that loads images and injects faults into its hosts.
+ * Runs the tests on an existing Kubernetes cluster, whose kubeconfig file is named by {@code KVORUM_E2E_KUBECONFIG}.
+ * Its pods must be reachable from this computer. {@code KVORUM_E2E_MACHINES} may name a script that loads images onto
+ * its hosts and injects faults there.
  */
 final class RealGround implements InstalledGround {
 
@@ -52,7 +53,7 @@ final class RealGround implements InstalledGround {
         return Example.THREE_ZONES.manifest(home, cluster, replicas);
     }
 
-    /** The address of the client Service, because replaced pods get new addresses. */
+    /** Clients connect through the KVCluster's Service here, because a replaced pod gets a new address. */
     @Override
     public List<String> doors(String cluster) {
         return List.of(kubectl("get", "service", cluster + "-kv", "-o", "jsonpath={.spec.clusterIP}")

@@ -71,7 +71,10 @@ public final class StandInGround implements Ground {
         return command;
     }
 
-    /** What {@code status} prints of each process, ready or not; a busy stand-in is asked again. */
+    /**
+     * The operator and node processes that {@code ./kvorum status} lists, ready or not. The list is missing when the
+     * local API server is too busy to answer, so the command is repeated until it is there.
+     */
     private JsonNode processes() {
         return Awaitility.await("status tells of the processes")
                 .atMost(Duration.ofSeconds(30))
