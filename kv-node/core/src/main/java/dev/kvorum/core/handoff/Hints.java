@@ -43,7 +43,10 @@ public final class Hints {
     private final TreeMap<NodeId, Mailbox> mailboxes = new TreeMap<>();
     private final LongMap<Writing> writing = new LongMap<>();
 
-    /** After a start, the hints on the disk are counted page by page. This range is left; null when done. */
+    /**
+     * After a start, the hints on the disk are counted page by page. This is the range of their names still to count;
+     * null when done.
+     */
     private Note.@Nullable Range uncounted;
 
     private long countingId;
@@ -67,14 +70,18 @@ public final class Hints {
         return bytes;
     }
 
-    /** Whether no hint for a write of this node would be lost if the process ended now. */
+    /**
+     * Whether every write that this node has answered as coordinator has reached all replicas, or has had its hints
+     * written. If so, the process can stop without losing a hint.
+     */
     public boolean areDurable() {
         return late.isEmpty() && !writing.anyUpTo(Long.MAX_VALUE, one -> one.asker.equals(here.self));
     }
 
     /**
-     * Called when a write has been answered. Each replica that is not in {@code served} gets a hint, unless it or its
-     * fallback still acknowledges the write within {@link #PATIENCE_MS}.
+     * Called when the client of a write has been answered. Stores a hint for each replica that is not in {@code
+     * served}. No hint is needed if, within {@link #PATIENCE_MS}, the replica acknowledges the write or another node
+     * confirms a hint for it.
      */
     public void onAnswered(long id, Key key, List<NodeId> served) {
         int shard = here.shardOf(key);

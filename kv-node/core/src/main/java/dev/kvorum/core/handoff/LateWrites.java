@@ -7,7 +7,10 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Writes that were answered to their clients, but that some replica or its fallback may still acknowledge. */
+/**
+ * Writes whose clients have their answers, but which some replica has not acknowledged yet. They wait here briefly for
+ * that acknowledgement, or for another node to confirm a hint, before this node stores a hint itself.
+ */
 final class LateWrites {
     private record Late(long id, Key key, List<NodeId> missing, long untilMs) {}
 
@@ -32,8 +35,8 @@ final class LateWrites {
     }
 
     /**
-     * Reports the replicas whose acknowledgements are overdue. An acknowledged write is forgotten before its deadline,
-     * or the garbage collector would have to copy a record for every recent write.
+     * Reports each replica whose acknowledgement of a write is overdue. Fully acknowledged writes leave the queue
+     * before their deadline; otherwise the garbage collector would have to copy a record for every recent write.
      */
     void onTick(long nowMs, BiConsumer<NodeId, Key> missed) {
         while (!inOrder.isEmpty() && (inOrder.element().missing.isEmpty() || inOrder.element().untilMs <= nowMs)) {

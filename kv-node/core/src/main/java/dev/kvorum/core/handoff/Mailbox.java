@@ -30,7 +30,8 @@ import java.util.TreeMap;
 
 /**
  * Delivers the hints for one replica: reads a page of them from the disk, sends them, and deletes those that were
- * acknowledged. The others are sent again later. While the replica is away, it only deletes hints that are too old.
+ * acknowledged. The others are sent again later. While the replica is unreachable, this class only deletes obsolete
+ * hints.
  */
 final class Mailbox {
     private static final int ANSWER_MS = 3_000;
@@ -49,10 +50,16 @@ final class Mailbox {
     private final NodeId replica;
     private final Note.Range all;
 
-    /** Keys that already have a key-only hint on the disk. It delivers the newest object, so one is enough. */
+    /**
+     * Keys that already have a hint on the disk that names only the key. Delivery sends the key's newest local object,
+     * so one such hint covers any number of missed writes.
+     */
     private final Set<Key> noted = new HashSet<>();
 
-    /** Shards for which hints were dropped. The replica is told when it is back, and repairs them first. */
+    /**
+     * Shards for which hints were dropped. When the replica is reachable again, it is told to run anti-entropy on them
+     * first.
+     */
     private final BitSet dirty = new BitSet();
 
     private final TreeMap<Long, Note> sent = new TreeMap<>();
@@ -114,8 +121,8 @@ final class Mailbox {
     }
 
     /**
-     * Makes the next tick check the hints. Those for a node that is no replica any more are deleted, to free their
-     * space.
+     * Makes the next timer tick read the hints, even if their replica is unreachable. Hints for shards that it no
+     * longer holds are then deleted, to free their space.
      */
     void onRingChanged() {
         oldestExpiresMs = 0;
@@ -192,7 +199,7 @@ final class Mailbox {
         Hint hint = Hint.of(note);
         Row row = here.table().row(here.shardOf(hint.key()));
         if (!row.entry().isReplica(replica)) {
-            done.add(note); // its successor in the replica set copies the whole shard
+            done.add(note); // obsolete: the node that replaced this replica copies the whole shard
         } else if (here.wallMs() >= expiresMs(hint)) {
             onDropped(hint.key());
             done.add(note);

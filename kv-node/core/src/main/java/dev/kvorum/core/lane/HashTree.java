@@ -7,9 +7,9 @@ import dev.kvorum.core.version.KvObject;
 import java.util.List;
 
 /**
- * A Merkle tree over the objects of a store, by which replicas find out where they differ. Its leaves are the slots.
- * The hash of any range of slots is the XOR of the hashes of its objects, as in Riak's Tictac trees. So a write updates
- * the tree without reading other keys, and the order of writes does not matter.
+ * A Merkle tree over the objects in a node's database, by which replicas find out where they differ. Its leaves are the
+ * 16,384 slots to which keys are hashed. The hash of any range of slots is the XOR of the hashes of its objects, as in
+ * Riak's Tictac trees. So a write updates the tree without reading other keys, and the order of writes does not matter.
  *
  * <p>Not thread-safe. Hashes are stored and compared between builds, so {@link #hashOf} must never change.
  */
@@ -21,7 +21,7 @@ public final class HashTree {
     private final long[] leaves = new long[Slots.COUNT];
     private final long[] branches = new long[Slots.COUNT / BRANCH_SLOTS];
 
-    /** The hash that one object contributes to its slot by XOR; 0 for an absent object. */
+    /** The hash that one object contributes, by XOR, to its key's leaf of the tree; 0 for an absent object. */
     public static long hashOf(Key key, KvObject object) {
         return hashOf(hashOf(key), object);
     }
@@ -38,7 +38,7 @@ public final class HashTree {
         return hash;
     }
 
-    /** What to {@link #apply} to the slot of a key when one object replaces the other. */
+    /** The XOR difference to {@link #apply} to the key's leaf of the tree when {@code next} replaces {@code former}. */
     public static long change(Key key, KvObject former, KvObject next) {
         long keyHash = hashOf(key);
         return hashOf(keyHash, former) ^ hashOf(keyHash, next);
@@ -49,7 +49,9 @@ public final class HashTree {
         return product ^ (product >>> 32);
     }
 
-    /** Changes the hash of a slot. The same change a second time undoes the first. */
+    /**
+     * XORs a change into the hash of a slot, which is one leaf of the tree. Applying the same change again undoes it.
+     */
     public void apply(int slot, long change) {
         leaves[slot] ^= change;
         branches[slot / BRANCH_SLOTS] ^= change;

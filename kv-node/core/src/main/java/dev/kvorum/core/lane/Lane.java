@@ -1,16 +1,16 @@
 package dev.kvorum.core.lane;
 
 /**
- * A fixed part of the cluster's shards: all those with {@code shard % lanes == number}. Each node runs one replication
- * machine per lane, which exchanges messages only with the machines of the same lane on other nodes. So nodes can have
- * different numbers of event loops.
+ * A fixed subset of the cluster's shards: all those with {@code shard % lanes == number}. Each node runs one
+ * replication state machine per lane, which exchanges messages only with those of the same lane on other nodes. Lanes
+ * are distributed over a node's event loops, so nodes can have different numbers of loops.
  *
  * @param number from 0 to {@code lanes - 1}
  * @param lanes how many lanes there are, at least 1; the same on all nodes of a cluster
  */
 public record Lane(int number, int lanes) {
 
-    /** All shards, in a single lane. */
+    /** The lane that holds all shards, for when they are not divided among several replication state machines. */
     public static final Lane WHOLE = new Lane(0, 1);
 
     public Lane {
@@ -23,12 +23,18 @@ public record Lane(int number, int lanes) {
         return shard % lanes == number;
     }
 
-    /** The lane of an id that {@link #next} returned. */
+    /**
+     * The number of the lane, or subset of shards, that issued this id with {@link #next}. Used to route an answer to
+     * the state machine that asked.
+     */
     public static int of(long id, int lanes) {
         return Math.floorMod(id, lanes);
     }
 
-    /** The next id after this one that belongs to this lane. */
+    /**
+     * The smallest id above the given one with {@code id % lanes == number}, so that {@link #of} can tell who issued
+     * it.
+     */
     public long next(long id) {
         return id - id % lanes + number + (id % lanes < number ? 0 : lanes);
     }

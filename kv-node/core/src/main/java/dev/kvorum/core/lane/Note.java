@@ -3,13 +3,13 @@ package dev.kvorum.core.lane;
 import java.util.Arrays;
 
 /**
- * A small record that a machine keeps on its node's disk beside the objects: a hint, or the time up to which a shard's
- * tombstones may be removed (its horizon). Notes are sorted by name, as unsigned bytes. The first byte of the name says
- * which kind it is.
+ * A small record that the replication code keeps on a node's disk beside the objects. It holds either a write for
+ * hinted handoff, or a shard's horizon: the time up to which its tombstones may be purged. Notes are sorted by name, as
+ * unsigned bytes. The first byte of the name says which kind it is.
  *
  * @param content empty to delete the note
  */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares these records
+@SuppressWarnings("ArrayRecordComponent") // equals() is never called, so arrays compared by identity do no harm
 public record Note(byte[] name, byte[] content) {
     public static final byte HORIZON = 1;
     public static final byte HINT = 2;
@@ -22,9 +22,9 @@ public record Note(byte[] name, byte[] content) {
         return name.length + content.length;
     }
 
-    /** The names from {@code from} to {@code to}, exclusive. */
+    /** A range of record names on the disk, from {@code from} inclusive to {@code to} exclusive. */
     public record Range(byte[] from, byte[] to) {
-        /** All names that begin with these bytes, of which the first is the kind. */
+        /** The range of all names with this prefix. Its first byte is the kind of record, such as {@link #HINT}. */
         public static Range of(byte... prefix) {
             int length = prefix.length;
             while (prefix[length - 1] == -1) {

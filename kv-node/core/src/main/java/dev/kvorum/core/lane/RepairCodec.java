@@ -30,7 +30,10 @@ final class RepairCodec {
     private static final int FETCH_REQUEST = 17;
     private static final int FETCH_ANSWER = 18;
 
-    /** Sent only once removal of tombstones has begun, so older builds, which cannot decode it, never get it. */
+    /**
+     * A fetch answer that also says up to which time the sender has purged tombstones. Older builds cannot decode it,
+     * but never get it, because purging begins only when all nodes support it.
+     */
     private static final int FETCH_ANSWER_WITH_HORIZON = 19;
 
     /** The fewest bytes that a stored object takes on the wire: bucket, key length, key, object length. */

@@ -1,10 +1,11 @@
 package dev.kvorum.core.lane;
 
 /**
- * The limits of what a node does in the background, for all its lanes (groups of shards) together.
+ * The limits of a node's background work that keeps replicas equal. They apply to the node as a whole.
  *
- * @param bytesPerSecond the highest rate of all repair work: copies, anti-entropy, checks and hints
- * @param hintBytes the most disk space for hints, the writes that it keeps for replicas that are away
+ * @param bytesPerSecond the highest rate of all repair work: shard copies, anti-entropy, recomputing hashes, and hinted
+ *     handoff
+ * @param hintBytes the most disk space for hints, the writes that the node keeps for unreachable replicas
  * @param hintMs the age at which a hint is dropped
  * @param removeAfterMs how long a deleted or expired key stays on the disk at least
  */

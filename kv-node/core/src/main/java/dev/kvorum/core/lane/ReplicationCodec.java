@@ -47,7 +47,10 @@ public final class ReplicationCodec {
     private static final int YIELD = 13;
     private static final int YIELDED = 14;
 
-    /** The length of an empty list of nodes, which stays in the encoding because earlier builds expect a list. */
+    /**
+     * A {@code Yielded} message ends with an empty list of nodes, because earlier builds expect a list. This is its
+     * length.
+     */
     private static final int NO_NODES = 0;
 
     private ReplicationCodec() {}

@@ -9,7 +9,9 @@ import dev.kvorum.core.version.KvObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that a replication machine may ask its shell to do. */
+/**
+ * The outputs of the replication state machine, which does no I/O itself. The server or the simulator carries them out.
+ */
 public sealed interface ReplicationEffect {
 
     /**
@@ -25,83 +27,92 @@ public sealed interface ReplicationEffect {
      * once a later one is durable, all earlier ones are too.
      *
      * @param object {@link KvObject#ABSENT} to remove the key from the disk
-     * @param hashChange to apply to the key's slot in the store's {@link HashTree}, atomically with the object
+     * @param hashChange to XOR into the key's leaf of the Merkle tree ({@link HashTree}), atomically with the object
      */
     record Store(long storeId, Key key, KvObject object, Durability durability, long hashChange)
             implements ReplicationEffect {}
 
     /**
-     * Several writes to one key were applied together, and only the last result is stored. This reports an intermediate
-     * result. The shell does nothing; the simulator's checkers need it to judge each write.
+     * An intermediate result of several writes to one key that were applied together; only their last result is stored.
+     * The server ignores this effect. The simulator needs it to check each write.
      */
     record Overwritten(Key key, KvObject object) implements ReplicationEffect {}
 
     /**
-     * Read the object stored under the key. The result must reflect at least every store that was reported durable
-     * before.
+     * Read the object stored under the key. The result must reflect every {@link Store} that was already reported
+     * durable.
      */
     record Load(long loadId, Key key) implements ReplicationEffect {}
 
-    /** Read the next page of the objects of these slots in store order, beginning behind the given key. */
+    /**
+     * Read one page of the objects whose keys hash to these slots, in the database's key order. The page begins behind
+     * the key {@code after}, or at the first slot if that is null.
+     */
     record Scan(long scanId, SlotRange slots, @Nullable Key after) implements ReplicationEffect {}
 
-    /** Look up these ranges in the store's {@link HashTree}. Never fails. */
+    /** Look up the hash of each of these slot ranges in the node's Merkle tree ({@link HashTree}). Never fails. */
     record ReadHashes(long id, List<SlotRange> ranges) implements ReplicationEffect {}
 
     /**
-     * Read all objects of these slots, and correct the store's {@link HashTree} where it does not match them. The
-     * machine does not ask for the same slots again before it has the answer.
+     * Read all objects whose keys hash to these slots, and correct the node's Merkle tree where it does not match them.
+     * The same slots are not requested again before the answer has arrived.
      */
     record Rehash(long id, SlotRange slots) implements ReplicationEffect {}
 
-    /** Write or delete these notes, and sync them and all earlier writes. */
+    /**
+     * Write or delete these bookkeeping records, such as hints for handoff, and sync them and all earlier writes to the
+     * disk.
+     */
     record WriteNotes(long id, List<Note> notes) implements ReplicationEffect {}
 
     /**
-     * Delete all objects of these slots and reset their hashes, in one synced write, even if the disk is full. It must
-     * take effect before any later {@link Store}. Answered like {@link WriteNotes}.
+     * Delete all objects whose keys hash to these slots, and reset their Merkle tree hashes. This is one synced write
+     * that must succeed even on a full disk, and take effect before any later {@link Store}. Answered like {@link
+     * WriteNotes}.
      */
     record Drop(long id, SlotRange slots) implements ReplicationEffect {}
 
-    /** Read a page of the notes in this range. */
+    /**
+     * Read from the disk one page of the bookkeeping records, such as hints for handoff, whose names are in this range.
+     */
     record ReadNotes(long id, Note.Range range) implements ReplicationEffect {}
 
     /**
-     * Another node has a newer entry of this shard, so this node's ring is outdated. The shell may fetch the newer ring
-     * at once; sooner or later the authority's log brings it anyway. The authority is the Raft group that decides
-     * nodes, shards and buckets.
+     * Another node knows a newer epoch of this shard, so this node's ring is outdated. The server may fetch the newer
+     * ring at once, but need not: the cluster's Raft log brings it anyway.
      */
     record RingBehind(NodeId ahead, int shard, long epoch) implements ReplicationEffect {}
 
     /**
-     * This machine uses the ring of this epoch, and everything that it began under an earlier entry of a changed shard
-     * has ended or was refused. From now on it acknowledges, returns and stores nothing on behalf of an earlier entry.
-     * The shell reports this to the authority. Emitted once for each ring that the machine was given, in order.
+     * This replication state machine uses the ring of this epoch, and has ended all work on changed shards that it
+     * began under older rings. From now on it acknowledges, returns and stores nothing for requests made under their
+     * old epochs. The server reports this to the cluster's Raft group. Emitted once for each ring, in order.
      */
     record Settled(int lane, long epoch) implements ReplicationEffect {}
 
     /**
-     * All shards of this machine were merged from enough other replicas. The node may vote in reads again once the
-     * machines of all lanes (groups of shards) have reported this.
+     * After a kernel restart, this state machine has recovered its shards' unsynced writes from enough other replicas.
+     * The node counts towards read quorums again once all its replication state machines have reported this.
      */
     record Merged() implements ReplicationEffect {}
 
     /**
-     * This node has copied all data of a shard of which it was an incomplete replica, or deleted those of a shard that
-     * it has left. The shell reports this to the authority, which ignores it if the shard has changed since.
+     * This node has finished copying a shard whose data it lacked, or deleting the data of a shard that it has left.
+     * The server reports this to the cluster's Raft group, which ignores it if the shard has changed since.
      *
-     * @param epoch of the shard's entry
+     * @param epoch the shard's epoch under which the work was done
      */
     record Rebuilt(int shard, long epoch) implements ReplicationEffect {}
 
     /**
-     * An event for the counters.
+     * Count this event in the node's metrics.
      *
-     * @param shard the shard concerned; any shard of the lane if all are concerned, -1 if none is
+     * @param shard the shard concerned. If the event concerns all shards of the emitting state machine, any one of
+     *     them; -1 if it concerns none
      */
     record Trace(Event event, int shard) implements ReplicationEffect {}
 
-    /** The events that are counted. */
+    /** The replication events that the node's metrics count. */
     enum Event {
         FORWARDED,
         FORWARDED_AGAIN,
@@ -116,15 +127,12 @@ public sealed interface ReplicationEffect {
         EXPIRED,
         REFUSED_OVERLOAD,
         ACTOR_RENEWED,
-        /**
-         * This machine was paused for so long that another node may have acted as the home (write coordinator) in its
-         * place.
-         */
+        /** This node paused for so long that another node may have replaced it as a write coordinator. */
         STOOD_STILL,
         PAGE_MERGED,
-        /** A replica was sent the present object of a key because it had not acknowledged the last write. */
+        /** Hinted handoff sent an object to a replica that had missed a write of its key. */
         HINT_SENT,
-        /** A hint was given up, for lack of space or because it was too old. */
+        /** A write kept for hinted handoff was given up, for example for lack of space or because it was too old. */
         HINT_DROPPED,
         /** Anti-entropy found a write on another replica that this node lacked. */
         KEY_FETCHED,

@@ -16,13 +16,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the shell (the server or the simulator) passes to a replication machine: time, requests, messages, and answers
- * from the store.
+ * The inputs that the server or the simulator passes to the replication state machine: time, client requests, messages,
+ * and answers from the disk.
  */
 public sealed interface ReplicationInput {
 
     /**
-     * Time has passed; the shell sends this input every 5 to 10 ms.
+     * A timer tick, which the replication state machine gets every 5 to 10 ms.
      *
      * @param wallMs the wall clock, which may jump, in milliseconds since 1970
      */
@@ -31,7 +31,7 @@ public sealed interface ReplicationInput {
     /** A client request. Answered by exactly one {@link ReplicationEffect.Reply} with the same id. */
     record Submit(long requestId, ClientRequest request) implements ReplicationInput {}
 
-    /** A message from the machine of the same lane (group of shards) on another node. */
+    /** A message from another node, sent by its replication state machine for the same shards. */
     record Received(NodeId from, ReplicationMessage message) implements ReplicationInput {}
 
     /** The object that {@link ReplicationEffect.Store} wrote under this id is as durable as asked. */
@@ -51,7 +51,7 @@ public sealed interface ReplicationInput {
      */
     record LoadFailed(long loadId) implements ReplicationInput {}
 
-    /** One page of objects that {@link ReplicationEffect.Scan} asked for, in store order. */
+    /** One page of objects that {@link ReplicationEffect.Scan} asked for, in the database's key order. */
     record Scanned(long scanId, List<ReplicationMessage.StoredObject> objects, ReplicationMessage.End end)
             implements ReplicationInput {
 
@@ -72,22 +72,31 @@ public sealed interface ReplicationInput {
     /** The {@link ReplicationEffect.Rehash} with this id is done. */
     record Rehashed(long id, long readBytes) implements ReplicationInput {}
 
-    /** The store's answer to {@link ReplicationEffect.WriteNotes} or {@link ReplicationEffect.ReadNotes}. */
+    /**
+     * The database's answer to a read or write of bookkeeping records, such as hints for handoff. See {@link
+     * ReplicationEffect.ReadNotes} and {@link ReplicationEffect.WriteNotes}.
+     */
     sealed interface OfNotes extends ReplicationInput {
         long id();
     }
 
     record NotesWritten(long id) implements OfNotes {}
 
-    /** The first notes of the range, in order; none only if the range is empty. */
+    /**
+     * The first page of the records that {@link ReplicationEffect.ReadNotes} asked for, sorted by name. Empty only if
+     * the range has no records.
+     */
     record NotesRead(long id, List<Note> notes) implements OfNotes {}
 
-    /** The notes could not be read, or may not have been written. */
+    /**
+     * The {@link ReplicationEffect.ReadNotes} or {@link ReplicationEffect.WriteNotes} with this id failed. After a
+     * failed write, the records may or may not be on the disk.
+     */
     record NotesFailed(long id) implements OfNotes {}
 
     /**
-     * Asks for the store's hash tree to be recomputed from the objects, because it is missing or a full check was
-     * requested.
+     * Asks for the node's Merkle tree to be recomputed from all objects on the disk, because the tree is missing or an
+     * administrator requested a check.
      */
     record CheckAsked() implements ReplicationInput {}
 
@@ -98,9 +107,9 @@ public sealed interface ReplicationInput {
      *
      * @param buckets the settings of all buckets, at the index that {@link dev.kvorum.core.ring.Key#bucket()} refers
      *     to; the list never shrinks
-     * @param rows of all shards, by number
+     * @param rows by shard number: the shard's replicas, which of them have a full copy, and whether writes may be lost
      * @param unsettled shards of which some replica may still be working under an earlier epoch
-     * @param features the protocols that all nodes know
+     * @param features the protocol features that all nodes understand
      */
     record RingChanged(
             Ring ring,
@@ -115,7 +124,10 @@ public sealed interface ReplicationInput {
             unsettled = Collections.unmodifiableSortedSet(new TreeSet<>(unsettled));
         }
 
-        /** A ring of which all replicas are complete. */
+        /**
+         * A ring in which every replica has a full copy of its shards, no change is in progress, and all features are
+         * enabled.
+         */
         public RingChanged(Ring ring, List<BucketSettings> buckets) {
             this(
                     ring,
@@ -129,18 +141,20 @@ public sealed interface ReplicationInput {
     /** The other nodes that membership considers alive; replaces the previous set. */
     record MembersChanged(SortedSet<NodeId> alive) implements ReplicationInput {}
 
-    /** The link (connection) to this node is open: messages pass in both directions from now on. */
+    /** The connection to the given node is open: messages pass in both directions from now on. */
     record LinkOpened(NodeId node) implements ReplicationInput {}
 
-    /** The link to this node is closed. Messages are lost from now on, and some sent before may be lost too. */
+    /**
+     * The connection to the given node has closed. Messages are lost from now on, and some sent before may be lost too.
+     */
     record LinkClosed(NodeId node) implements ReplicationInput {}
 
-    /** This node has a new {@link Standing}, which says what it may do with its data. */
+    /** This node has changed to another {@link Standing}, the state that says whether it may serve reads and writes. */
     record StandingChanged(Standing standing) implements ReplicationInput {}
 
     /**
-     * Other nodes may have considered this one dead: it had to refute a suspicion, or its loop paused for longer than a
-     * probe interval. Another replica may have acted as the home (write coordinator) meanwhile.
+     * Other nodes may have considered this one dead: it had to refute a suspicion, or its event loop paused for longer
+     * than a probe interval. Another replica may have coordinated its shards' writes meanwhile.
      */
     record WasAway() implements ReplicationInput {}
 

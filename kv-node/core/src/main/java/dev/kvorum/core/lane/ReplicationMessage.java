@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages between the replication machines of two nodes. Requests to a replica carry the epoch of the sender's
- * shard entry; reads and writes also say how long the sender still waits.
+ * The messages between the replication state machines of two nodes. Requests to a replica carry the shard's epoch in
+ * the sender's ring, so that an outdated ring is noticed. Reads and writes also say how long the sender still waits.
  */
 public sealed interface ReplicationMessage {
 
@@ -23,8 +23,8 @@ public sealed interface ReplicationMessage {
     long id();
 
     /**
-     * This message after {@code ageMs} milliseconds in transit: its sender waits that much less. If no time remains,
-     * the sender has given up.
+     * Returns this message with its remaining timeout reduced by {@code ageMs}, the time that it spent in transit. A
+     * timeout of 0 means that the sender has given up.
      */
     default ReplicationMessage aged(long ageMs) {
         return switch (this) {
@@ -57,37 +57,39 @@ public sealed interface ReplicationMessage {
      * Asks the receiver to coordinate a client request.
      *
      * @param session a random number of the sending process, which tells its requests from those of an earlier process
-     * @param number counts the requests that this session has forwarded to the receiver, which recognises copies by it
-     * @param detour whether the receiver may pass a write on to the home (write coordinator), because the sender cannot
-     *     reach the home itself
+     * @param number counts the requests that this process has forwarded to the receiver, which recognises duplicates by
+     *     it
+     * @param detour whether the receiver may relay a write to the shard's write coordinator, because the sender cannot
+     *     reach that node itself
      */
     record Forward(long id, long session, long number, Detour detour, ClientRequest request)
             implements ReplicationMessage {}
 
-    /** What the receiver of a forwarded write does if it is not the home. */
+    /** What the receiver of a forwarded write does if another node coordinates the shard's writes. */
     enum Detour {
-        /** The receiver tells the sender which node is the home. */
+        /** The receiver only tells the sender which node coordinates the shard's writes. */
         NONE,
         /** The receiver passes the write on to the shard's home, the replica that coordinates its writes. */
         ALLOWED
     }
 
     /**
-     * The given node is the shard's home. Answer to a {@link Forward}, for which nothing was done, or to a {@link
-     * Yield}. Also sent when the sender backs the asking node no longer.
+     * Tells the receiver that the sender considers the node {@code home} the shard's write coordinator. It answers a
+     * {@link Forward}, for which nothing was done, or a request to become the coordinator ({@link Yield}). A replica
+     * also sends it unasked when it stops accepting the receiver as the coordinator.
      */
     record NotHome(long id, NodeId home) implements ReplicationMessage {}
 
     /**
-     * The sender is about to act as the home of this shard, and asks the receiver to back it: to accept it as the only
-     * home.
+     * The sender wants to coordinate the writes of this shard, and asks the receiver to accept it as the only node that
+     * does.
      */
     record Yield(long id, long epoch, int shard) implements ReplicationMessage {}
 
     /**
-     * The sender does not act as the home of this shard. If the id is that of the receiver's {@link Yield}, the sender
-     * accepts the receiver as the home. If it is that of the sender's own, the sender has stopped being the home, and
-     * has sent all its writes before this.
+     * The sender does not coordinate this shard's writes; the id tells two cases apart. If it is that of the receiver's
+     * {@link Yield} request, the sender accepts the receiver as the coordinator. If it is that of the sender's own
+     * earlier request, the sender resigns as the coordinator, and has already sent all its writes.
      */
     record Yielded(long id, int shard) implements ReplicationMessage {}
 
@@ -101,8 +103,9 @@ public sealed interface ReplicationMessage {
     /**
      * Answer to {@link WriteReplica}: the object is durable at the replica that sends this.
      *
-     * @param epoch the shard's epoch at this replica after the store. If it is newer than the coordinator's, the ring
-     *     has changed meanwhile, and the coordinator counts anew under the newer replica set
+     * @param epoch the shard's epoch at this replica when the write became durable. If it is newer than the
+     *     coordinator's, the ring has changed meanwhile, and the coordinator counts acknowledgements anew under the
+     *     newer replica set
      */
     record WriteAck(long id, long epoch) implements ReplicationMessage {}
 
@@ -111,9 +114,9 @@ public sealed interface ReplicationMessage {
 
     /** How much of an object a reader wants to see. */
     enum Detail {
-        /** The digest is enough, unless the object is small. */
+        /** The replica sends only the object's digest, unless the object is small enough to send anyway. */
         DIGEST,
-        /** The object itself. */
+        /** The replica sends the whole object. */
         OBJECT
     }
 
@@ -128,7 +131,8 @@ public sealed interface ReplicationMessage {
     /**
      * The replica refused a request, which had no effect.
      *
-     * @param newer the replica's entry of the shard if that of the asking node is older; null otherwise
+     * @param newer the shard's replica list and epoch as the replica knows them, if the asking node's are older; null
+     *     otherwise
      */
     record Refused(long id, Reason reason, @Nullable ShardEntry newer) implements ReplicationMessage {
 
@@ -138,7 +142,7 @@ public sealed interface ReplicationMessage {
             EPOCH_BEHIND,
             /** The node is not a replica of this shard. */
             NOT_A_REPLICA,
-            /** The node may not serve now, or it is not a complete replica of this shard. */
+            /** The node may not serve at present, for example while it starts, or it has no full copy of this shard. */
             NOT_COMPLETE,
             /** The replica's disk is full. */
             STORAGE_FULL,
@@ -146,29 +150,34 @@ public sealed interface ReplicationMessage {
             STORE_FAILED,
             /** The asking node has stopped waiting. */
             EXPIRED,
-            /** The same request was forwarded before. */
+            /** This forwarded request is a duplicate of one that has already arrived. */
             REPEATED,
             /** The merged object would exceed its size limit. */
             TOO_LARGE,
             /** Too many messages already wait at the replica for a newer ring. */
             OVERLOADED,
             /**
-             * The object has an unknown value so old that it may have been deleted, and its tombstone removed since.
+             * The write contains a value that the replica does not know and that is older than its last purge of
+             * tombstones. The value may have been deleted, and accepting it could bring it back.
              */
             BEFORE_HORIZON,
-            /** The replica's clock has not reached the time before which keys are to be removed. */
+            /** The replica was asked to purge tombstones up to a time that its own clock has not reached yet. */
             CLOCK_BEHIND
         }
     }
 
     /**
-     * Checks that another node answers, and tells it what this node may do with its data and whether it runs steadily.
+     * Checks that another node answers. Also tells it whether the sender may serve reads and writes, and whether it has
+     * recently started or paused.
      *
      * @param wallMs the sender's own wall clock, from which all nodes work out a common one: see {@code Clocks}
      */
     record Probe(long id, Standing standing, Pace pace, long wallMs) implements ReplicationMessage {}
 
-    /** The answer to a {@link Probe}. It tells the same of the node that answers. */
+    /**
+     * The answer to a {@link Probe}. Says whether the answering node may serve, whether it has recently started or
+     * paused, and what its wall clock shows.
+     */
     record ProbeAnswer(long id, Standing standing, Pace pace, long wallMs) implements ReplicationMessage {}
 
     /**
@@ -178,10 +187,13 @@ public sealed interface ReplicationMessage {
     record PageRequest(
             long id, long epoch, int shard, @Nullable Key after) implements ReplicationMessage {}
 
-    /** Answer to {@link PageRequest}: objects in store order. */
+    /** Answer to {@link PageRequest}: the next objects of the shard, in the database's key order. */
     record PageAnswer(long id, int shard, List<StoredObject> objects, End end) implements ReplicationMessage {}
 
-    /** Messages that are only sent when all nodes know their {@link dev.kvorum.core.ring.Feature}. */
+    /**
+     * The messages of hinted handoff, anti-entropy and the purging of tombstones. Older builds cannot decode them, so
+     * each is sent only once all nodes support its {@link dev.kvorum.core.ring.Feature}.
+     */
     sealed interface Upkeep extends ReplicationMessage {}
 
     /** The messages of hinted handoff. */
@@ -194,8 +206,9 @@ public sealed interface ReplicationMessage {
     record HintKept(long id, NodeId replica) implements Handing {}
 
     /**
-     * Delivers a write that a node outside the replica set kept for the receiver. It may be hours old, so a replica
-     * that is still being rebuilt refuses it.
+     * Delivers a write that a node outside the replica set kept as a hint for the receiver. It may be hours old and
+     * contain a value deleted since. So a replica that is still copying the shard, and may not know which tombstones
+     * were purged, refuses it.
      */
     record HandOver(WriteReplica write) implements Handing {
         @Override
@@ -223,7 +236,10 @@ public sealed interface ReplicationMessage {
         }
     }
 
-    /** Answer to {@link SweepStep}, with those of its objects that the replica held in exactly that state. */
+    /**
+     * Answer to {@link SweepStep}: the replica has finished that stage of purging tombstones. After the first stage,
+     * {@code held} lists the keys whose tombstones it holds durably, with the digest that was asked for.
+     */
     record SweepDone(long id, List<DeadKey> held) implements Sweeping {}
 
     /** A deleted or expired key, and the digest of its object. */
@@ -239,11 +255,12 @@ public sealed interface ReplicationMessage {
     record HashAnswer(long id, List<Long> hashes) implements Comparing {}
 
     /**
-     * Asks for those objects in a part of a shard that the sender does not have in the same state.
+     * Asks for the objects in a key range of a shard that the sender lacks or has in another state.
      *
-     * @param after the part begins behind this key; null if it begins with the first of the slots
-     * @param through the last key of the part; null if it ends with the last of the slots
-     * @param held the hashes of the sender's objects in that part
+     * @param slots the hash slots in which the range lies
+     * @param after the range begins behind this key; null if it begins with the first of the slots
+     * @param through the last key of the range; null if it ends with the last of the slots
+     * @param held the hashes of the sender's objects in the range; the receiver sends only objects with other hashes
      */
     record FetchRequest(
             long id,
@@ -254,10 +271,10 @@ public sealed interface ReplicationMessage {
             List<Long> held) implements Comparing {}
 
     /**
-     * Answer to {@link FetchRequest}.
+     * Answer to {@link FetchRequest}: the objects that the asking replica lacks or has in another state.
      *
-     * @param through the last key that was compared, which is earlier than asked if the part is longer than a page
-     *     here; null if the comparison reached the end of the slots
+     * @param through the last key that was compared. It is earlier than requested if the sender has more than a page of
+     *     objects in the range; null if the comparison reached the end of the requested slots
      * @param horizonMs the sender may have removed keys of the shard that were deleted or expired before this time; 0
      *     if it has not
      */

@@ -1,20 +1,19 @@
 package dev.kvorum.core.lane;
 
-/** What a node may do with the data on its disk. */
+/** The state of a node that decides whether it may serve reads and writes from the data on its disk. */
 public enum Standing {
     /** The store is not open yet, or the node has not joined a cluster yet. It refuses every request. */
     STARTING,
     /**
      * The kernel restarted, so writes that were not synced yet may be missing. The node coordinates and acknowledges
-     * writes, but does not vote in reads until it has merged its shards from N−W+1 other replicas.
+     * writes. It does not count towards read quorums until it has copied the missing writes from N−W+1 other replicas.
      */
     MERGING,
-    /** The data are complete: the node coordinates requests, acknowledges writes and votes in reads. */
-    VOTING,
     /**
-     * The node is about to stop. It still takes writes as a replica, but coordinates nothing new and is not the home of
-     * any shard.
+     * The normal state: the node coordinates requests, acknowledges writes, and its answers count towards read quorums.
      */
+    VOTING,
+    /** The node is about to stop. It still stores writes as a replica, but coordinates no new requests. */
     DRAINING,
     /**
      * The data must not be used: the disk was wiped or damaged, a sync failed, or another process runs under this

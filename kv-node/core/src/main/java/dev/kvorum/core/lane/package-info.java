@@ -1,6 +1,6 @@
 /**
- * The contract of the state machine that serves one {@link dev.kvorum.core.lane.Lane} of shards. It consists of
- * settings, inputs, effects and messages: values and their binary form only.
+ * The interface of the replication state machine: its settings, inputs, outputs and messages, as values and in binary
+ * form. A node runs one such state machine for each {@link dev.kvorum.core.lane.Lane}, a fixed subset of the shards.
  */
 @NullMarked
 package dev.kvorum.core.lane;

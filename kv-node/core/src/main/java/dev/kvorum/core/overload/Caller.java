@@ -3,9 +3,9 @@ package dev.kvorum.core.overload;
 import dev.kvorum.core.request.ClientReply;
 
 /**
- * One client's part of the queue behind a {@link Gate}: an HTTP request, or a RESP connection with all its commands. A
- * client that already waits for an answer is slowed down instead of refused. Its replies leave in order, so a refusal
- * could not reach it at once anyway.
+ * Tracks one client's unanswered requests for admission control ({@link Gate}). A client is an HTTP request, or a Redis
+ * protocol connection with all its commands. A client that already waits for an answer is slowed down instead of
+ * refused. Its replies leave in order, so a refusal could not reach it at once anyway.
  */
 public final class Caller {
 
@@ -25,23 +25,23 @@ public final class Caller {
     }
 
     /**
-     * Whether the client's next command has to wait. True only while it has a request in flight, so ask again after the
-     * next answer.
+     * Whether this client's next pipelined command has to wait because of load. True only while the client has a
+     * request in flight, so ask again after the next answer.
      */
     public boolean holdsNextCommand() {
         return begunBytes > 0 && gate.holdsBack(begunBytes);
     }
 
     /**
-     * Whether the next key of an admitted multi-key command has to wait. While the queue is long, only a sixteenth of
-     * the keys are in flight. Otherwise a flood of such commands would block the event loops until the nodes consider
-     * each other dead.
+     * Whether the next key of an admitted multi-key command has to wait. While many requests are unanswered, only a
+     * sixteenth of the command's keys are in flight. Otherwise a flood of such commands would block the event loops
+     * until the nodes consider each other dead.
      */
     public boolean holdsNextKey(int keysInFlight, int keys) {
         return PARTS * keysInFlight >= keys && gate.isLong();
     }
 
-    /** Counts a request of an admitted command, with the size that {@link Gate#bytesOf} gives. */
+    /** Adds an admitted request to the queue of unanswered requests, with the size that {@link Gate#bytesOf} gives. */
     public void begin(int bytes) {
         resize(begunBytes + bytes, reservedBytes);
     }
@@ -62,8 +62,8 @@ public final class Caller {
     }
 
     /**
-     * Takes a failed request out of the queue. It does not count as throughput, or quick failures would make the gate
-     * admit more.
+     * Takes a failed request out of the queue. It does not count as throughput, or quick failures would raise the
+     * admission limit.
      */
     void fail(long nowMs, int bytes) {
         gate.onAnswered(nowMs, 0);

@@ -56,8 +56,9 @@ final class Flow {
     }
 
     /**
-     * The size of a queue in which requests take twice their usual time. As a limit, it grows while admitted requests
-     * are faster than that, and shrinks while they are slower.
+     * The queue size at which requests would take twice their normal latency, at the measured throughput. Used as the
+     * admission limit under overload: it grows while admitted requests are faster than that, and shrinks while they are
+     * slower.
      */
     long targetBytes() {
         return bytesPerSecond * Math.clamp(2 * usualUs, LEAST_TARGET_US, MOST_TARGET_US) / 1_000_000;

@@ -18,8 +18,8 @@ public final class Gate {
     public static final int REQUEST_BYTES = 1_024;
 
     /**
-     * Shedding ends after this time at the latest. A few clients that retry at once cause as many refusals as a real
-     * overload, and only admitting everything again shows the difference.
+     * Load shedding ends after this time at the latest. A few clients that retry immediately cause as many refusals as
+     * a real overload. Only admitting all requests again shows whether the overload is over.
      */
     public static final int SHEDDING_MS = 8_000;
 
@@ -35,7 +35,10 @@ public final class Gate {
 
     private static final int WINDOW_MS = 100;
 
-    /** A queue is slow if it needs this long to empty: half of a request's default timeout. */
+    /**
+     * The queue of unanswered requests counts as slow if it needs this long to empty: half of a request's default
+     * timeout.
+     */
     private static final int SLOW_MS = 1_000;
 
     /**
@@ -74,7 +77,7 @@ public final class Gate {
         return REQUEST_BYTES + key.length + (operation instanceof Operation.Append append ? append.tail().length : 0);
     }
 
-    /** The clients that wait for answers. */
+    /** The number of clients that wait for answers. */
     public int clients() {
         return clients;
     }
@@ -92,7 +95,10 @@ public final class Gate {
         return nowMs < sheddingUntilMs;
     }
 
-    /** The queue size at which new clients may be refused; it is lower while load is shed. */
+    /**
+     * The size of all unanswered requests, in bytes, at which new clients may be refused; it is lower while load is
+     * shed.
+     */
     public long limitBytes(long nowMs) {
         return isShedding(nowMs)
                 ? Math.clamp(flow.targetBytes(), config.leastBytes(), config.pipelineBytes())
@@ -114,7 +120,7 @@ public final class Gate {
 
     /** Whether a client whose requests take this many bytes must wait for an answer before it adds another. */
     boolean holdsBack(long ownBytes) {
-        // Each pipeline keeps a small share. Otherwise one huge command would reduce all others to single requests.
+        // Let each client pipeline a little, or one huge command would limit all others to one request at a time.
         boolean exceedsShare =
                 queuedBytes() >= config.pipelineBytes() && ownBytes >= config.pipelineBytes() / config.clients();
         return exceedsShare || isCrowded() || isAboveTightLimit();
@@ -128,7 +134,10 @@ public final class Gate {
         return clients > config.clients() && queuedBytes() >= config.pipelineBytes();
     }
 
-    /** Records that one client's share of the queue has changed. A client counts as waiting while it has one. */
+    /**
+     * Records that the size of one client's unanswered requests has changed. A client counts as waiting while that size
+     * is above zero.
+     */
     void resize(long fromBytes, long toBytes) {
         flow.add(toBytes - fromBytes);
         if (fromBytes == 0 && toBytes > 0) {

@@ -1,10 +1,10 @@
 package dev.kvorum.core.overload;
 
 /**
- * The limits of a {@link Gate}.
+ * The thresholds at which an event loop's admission control ({@link Gate}) begins to shed load.
  *
  * @param clients an overload begins only if at least this many clients wait for answers when another one arrives
- * @param queueBytes shedding begins at once if their requests take this many bytes
+ * @param queueBytes shedding begins at once if the unanswered requests of these clients take this many bytes
  */
 public record GateConfig(int clients, long queueBytes) {
 
@@ -14,14 +14,17 @@ public record GateConfig(int clients, long queueBytes) {
         }
     }
 
-    /** The queue size at which pipelining clients have to wait, so that the rest stays free for other clients. */
+    /**
+     * The size of all unanswered requests at which pipelining clients have to wait, so that room remains for other
+     * clients.
+     */
     long pipelineBytes() {
         return queueBytes / 4;
     }
 
     /**
-     * The lowest queue limit while load is shed. Without it, an event loop that answered nothing for a moment would
-     * admit nothing.
+     * While load is shed, the limit on unanswered requests follows the measured throughput, but never falls below this.
+     * Otherwise an event loop that answered nothing for a moment would admit nothing.
      */
     long leastBytes() {
         return queueBytes / 512;

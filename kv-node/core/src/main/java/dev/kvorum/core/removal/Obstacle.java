@@ -2,16 +2,21 @@ package dev.kvorum.core.removal;
 
 /** Why the deleted and expired keys of a shard are not removed at present. */
 public enum Obstacle {
-    /** Some node may run a build that does not know removal. */
+    /** Some node may run an older build that cannot take part in removing tombstones. */
     FEATURE_LEVEL,
-    /** A replica is being rebuilt, or is lost. */
+    /** A replica of the shard has lost its data, or is still copying them from the others. */
     REPLICA_INCOMPLETE,
     /** A replica is moving to another node. */
     REPLICA_MOVING,
     /** A replica cannot be reached, or does not answer reads at present. */
     REPLICA_AWAY,
-    /** The clock of a replica is behind by more than {@code removeAfterMs}, so it considers the keys too young. */
+    /**
+     * A replica's clock is behind by more than {@code removeAfterMs}, the least time for which tombstones are kept.
+     * That replica refuses a cut-off time that lies in its future.
+     */
     CLOCK_BEHIND,
-    /** A replica refused the last attempt, for example with a full disk, or did not answer. */
+    /**
+     * A replica refused the last attempt to remove tombstones, for example because its disk is full, or did not answer.
+     */
     ATTEMPT_FAILED
 }

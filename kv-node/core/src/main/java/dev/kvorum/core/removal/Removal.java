@@ -25,16 +25,19 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Schedules the sweeps that remove deleted and expired keys from one lane (group of shards), one shard at a time. A
- * shard is scanned only if it may have a tombstone that is old enough. This node knows that from its last sweep and the
- * writes since; after a start it scans each shard once.
+ * Schedules sweeps, the scans that remove a shard's deleted and expired keys from all its replicas. One instance serves
+ * a subset of the shards, and sweeps one at a time. A shard is scanned only if it may have a tombstone that is old
+ * enough. This node knows that from its last sweep and the writes since; after a start it scans each shard once.
  */
 public final class Removal {
     private static final int LOOK_EVERY_MS = 250;
     private static final int FIRST_PATIENCE_MS = 5_000;
     private static final int MOST_PATIENCE_MS = 1_200_000;
 
-    /** Spaces out the sweeps of large shards: the next one waits half a minute for each megabyte that the last read. */
+    /**
+     * Spaces out the scans for tombstones in large shards. The next scan waits 1 ms for every so many bytes that the
+     * last one read, or half a minute per megabyte.
+     */
     private static final int BYTES_PER_REST_MS = 32;
 
     private static final class Shard {
@@ -99,7 +102,10 @@ public final class Removal {
         }
     }
 
-    /** Starts a sweep of the shard that has been due longest, and records why other shards cannot be swept. */
+    /**
+     * Starts to remove old tombstones from the shard that has been due longest. Also records, for the metrics, why
+     * other shards with old tombstones are blocked.
+     */
     private void look() {
         long horizonMs = here.wallMs() - removeAfterMs();
         List<Obstacle> found = new ArrayList<>();
@@ -156,7 +162,7 @@ public final class Removal {
         } else if (obstacle(running.shard) != null) {
             end(running, 0);
         } else if (running.questionId != 0 && here.nowMs() - running.askedMs > shard.patienceMs) {
-            // Double the timeout: a replica that needs longer to catch up would otherwise fail every sweep.
+            // Double the timeout, or a replica that is slow to fetch missed writes would make every attempt fail.
             shard.patienceMs = Math.min(MOST_PATIENCE_MS, 2 * shard.patienceMs);
             fail(running.questionId, Obstacle.ATTEMPT_FAILED);
         } else {
@@ -179,7 +185,10 @@ public final class Removal {
         }
     }
 
-    /** Aborts the sweep of a shard whose replicas have changed, because new ones have not confirmed its tombstones. */
+    /**
+     * Aborts the removal of tombstones from a shard whose replicas have changed. The new replicas have not confirmed
+     * that they hold those tombstones.
+     */
     public void onEntryChanged(int shard) {
         if (sweep != null && sweep.shard == shard) {
             end(sweep, 0);

@@ -22,19 +22,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's side of a {@link Sweep}, which removes tombstones older than a given time, the horizon. There are three
- * stages. The replica reports each as done only when the requests then in progress have ended.
+ * One replica's part in removing a shard's tombstones that are older than a cut-off time, the horizon. The shard's
+ * first replica leads all replicas through three stages ({@link Sweep}). A replica reports a stage as done only when
+ * its requests in progress have ended, so that a slow read cannot restore a deleted value by read repair.
  *
  * <ol>
- *   <li>Confirm: it reports which of the tombstones it holds durably. From now on it gives new writes timestamps after
- *       the horizon.
+ *   <li>Confirm: the replica reports which of the tombstones it holds durably. From now on it gives new writes
+ *       timestamps after the horizon.
  *   <li>Fence: no replica has the deleted values any more, but late messages and hints may. The replica fetches the
  *       writes that it has missed, and from then on refuses unknown values from before the horizon.
- *   <li>Remove: it deletes the tombstones of keys that were not written again.
+ *   <li>Remove: the replica deletes the tombstones of keys that were not written again.
  * </ol>
  */
 public final class Steps {
-    /** Delivers this replica's answer to the replica that leads the sweep, which may be this node. */
+    /**
+     * Delivers this replica's answer to the replica that leads the removal of the shard's tombstones, which may be this
+     * node.
+     */
     interface Answers {
         void answer(NodeId leader, ReplicationMessage answer);
     }

@@ -35,8 +35,8 @@ final class Sweep {
     private boolean isRead;
 
     /**
-     * The work in progress when the sweep began. The scan waits for it, or it could miss a tombstone that is still
-     * being written.
+     * The work that was in progress on the shard when this removal of tombstones began. The scan waits for it to end,
+     * or it could miss a tombstone that is still being written.
      */
     private final Settling.Round earlierWork;
 
@@ -46,7 +46,10 @@ final class Sweep {
     long askedMs;
     long readBytes;
 
-    /** The earliest time of deletion or expiry among the keys that this sweep leaves. It schedules the next sweep. */
+    /**
+     * The earliest time of deletion or expiry among the keys that this scan leaves on the disk. It decides when the
+     * shard is scanned again.
+     */
     long nextDeathMs = Long.MAX_VALUE;
 
     Sweep(MachineContext here, Steps own, Settling settling, int shard, long horizonMs) {

@@ -34,7 +34,10 @@ final class Answers {
         this.replica = replica;
     }
 
-    /** Answers without checking the sender's epoch: hashes change no data, and only tell it where to look. */
+    /**
+     * Answers another replica's request for Merkle tree hashes. The sender's epoch is not checked: hashes change no
+     * data, and only tell the sender which keys to fetch.
+     */
     void onHashRequest(NodeId from, HashRequest request) {
         long id = here.nextId();
         hashes.put(id, new Asked<>(from, request));
@@ -66,8 +69,8 @@ final class Answers {
     }
 
     /**
-     * Picks from a local page the objects that the asking replica lacks. Its page and the local one may end at
-     * different keys, so the comparison stops at the earlier end.
+     * Picks from a page of local objects those that the asking replica lacks. The key range in the request and the
+     * local page may end at different keys, so the comparison stops at the earlier end.
      */
     private FetchAnswer answer(FetchRequest request, Scanned page) {
         Key cursor = page.cursor();

@@ -17,11 +17,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps comparing one lane (group of shards) with its other replicas, and fetches what this node lacks. A round takes
- * one other node after the other: a {@link Descent} finds the slots that differ, and a {@link Fetch} gets their
- * objects. Nothing is sent unasked, so a node that is far behind catches up at its own pace.
+ * Keeps comparing this node's shards with their other replicas, and fetches the objects that this node lacks. One
+ * instance serves one subset of the shards. Each round visits the other nodes in turn: a {@link Descent} compares
+ * Merkle trees to find the key ranges that differ, and a {@link Fetch} gets their objects. Nothing is sent unasked, so
+ * a node that is far behind catches up at its own pace.
  *
- * <p>After a failure the round goes on with the next node. The next round finds what is left.
+ * <p>After a failure the round goes on with the next node. The next round finds the remaining differences.
  */
 final class AntiEntropy {
 
@@ -33,14 +34,22 @@ final class AntiEntropy {
 
     private final Rehashes rehashes;
 
-    /** The nodes still to be compared with in this round, each with the shards that it shares with this node. */
+    /**
+     * The nodes that the current round of anti-entropy has yet to visit, each with the shards that it shares with this
+     * node.
+     */
     private final TreeMap<NodeId, List<SlotRange>> round = new TreeMap<>();
 
     private final TreeMap<NodeId, Differences> differences = new TreeMap<>();
-    /** Shards that are compared before all others, each with the replicas that are still to be fetched from. */
+    /**
+     * Shards to repair without waiting for a regular round of anti-entropy, each with the replicas still to fetch from.
+     */
     private final TreeMap<Integer, List<NodeId>> urgent = new TreeMap<>();
 
-    /** The list in {@link #urgent} for which the present exchange runs; null if it belongs to a round. */
+    /**
+     * While an {@link #urgent} shard is being compared: its list of replicas still to fetch from. Null during a regular
+     * comparison.
+     */
     private @Nullable List<NodeId> hurried;
 
     private @Nullable Exchange exchange;
@@ -83,8 +92,8 @@ final class AntiEntropy {
     }
 
     /**
-     * Fetches all writes to the shard that other replicas have and this node lacks. Unlike a regular round, it does not
-     * wait to see a difference twice.
+     * Starts to fetch all writes to the shard that other replicas have and this node lacks. Regular anti-entropy
+     * fetches a difference only after seeing it twice, to skip writes in flight; this fetches at first sight.
      */
     void catchUp(int shard) {
         List<NodeId> peers = new ArrayList<>(here.table().row(shard).complete());
@@ -122,7 +131,10 @@ final class AntiEntropy {
         descent.compare(ranges);
     }
 
-    /** Starts the next comparison. Regular rounds and urgent shards take turns, so that neither starves. */
+    /**
+     * Starts the next comparison with another replica. The regular comparisons alternate with those of shards that
+     * {@link #catchUp} asked for, so that neither starves.
+     */
     private void beginNext() {
         boolean isRoundsTurn = hurried != null && (!round.isEmpty() || here.nowMs() >= nextRoundMs);
         hurried = null;
@@ -157,8 +169,8 @@ final class AntiEntropy {
     }
 
     /**
-     * Whether hashes may be compared with this peer. Nodes that do not vote in reads are left out: they are starting,
-     * stopping, fenced, or copying their shards anyway.
+     * Whether Merkle trees may be compared with this peer. Both nodes must be serving reads. A node that is not is
+     * starting, stopping, barred from using its data, or copying its shards anyway.
      */
     private boolean mayCompare(NodeId peer) {
         return here.table().has(Feature.ANTI_ENTROPY)

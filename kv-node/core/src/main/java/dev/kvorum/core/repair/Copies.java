@@ -34,11 +34,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Copies whole shards from other replicas, page by page, and merges them into this node's data. Each shard is copied
- * from as many complete replicas as together hold every acknowledged write. A replica can be copied from even if it is
- * itself recovering unsynced writes: only what it holds on its disk counts.
+ * from enough replicas that together they hold every acknowledged write. A replica can be copied from even if it is
+ * itself recovering unsynced writes: only the data on its disk count.
  *
- * <p>With each request this node sends the hashes of what it has, and gets only the other objects. So the second
- * replica sends next to nothing, and a copy that a crash has interrupted costs only reading until it reaches new keys.
+ * <p>With each request this node sends the hashes of its own objects, and gets only the other objects. So the second
+ * replica sends next to nothing. After a crash the copy starts over, but objects that have already arrived are not sent
+ * again.
  */
 final class Copies {
 
@@ -62,13 +63,15 @@ final class Copies {
         int page;
         int pageAtLastRetry = -1;
         int silentRetries;
-        /** When the rate limit of a move allows the next page. */
+        /**
+         * When the shard is moving to this node: the earliest time for the next page under that move's own rate limit.
+         */
         long notBeforeMs = Long.MIN_VALUE;
 
         long askedMs;
         long pageBytes;
 
-        /** Whether the next page waits for the throttle. */
+        /** Whether this copy is between two pages, and waits until the rate limits allow the next one. */
         boolean rests;
         /** Whether the last page has been merged. */
         boolean isRead;
@@ -98,7 +101,9 @@ final class Copies {
     private long elapsedMs;
     private long lastTickMs;
 
-    /** @param copied is told each shard that was merged from enough replicas */
+    /**
+     * @param copied is called with a shard's number once that shard has been copied from enough replicas
+     */
     Copies(MachineContext here, LocalObjects objects, IntConsumer copied) {
 
         this.here = here;
@@ -169,7 +174,11 @@ final class Copies {
         return here.table().row(shard).predecessorOf(here.self);
     }
 
-    /** A replica that is recovering unsynced writes cannot be the only source, because it may lack some. */
+    /**
+     * Whether the shard may be copied from this replica. A shard that is moving to this node is copied only from the
+     * replica that this node replaces. That replica must not be recovering from a kernel restart, because it may then
+     * lack unsynced writes.
+     */
     private boolean isSource(int shard, NodeId replica) {
         NodeId only = predecessor(shard);
         return only == null || (only.equals(replica) && here.view().isOpenVoting(replica));
@@ -203,8 +212,9 @@ final class Copies {
     }
 
     /**
-     * Whether the next page may be requested. While clients are served, only one page is in flight. Recovering unsynced
-     * writes is not throttled: after a power failure of all nodes, no read succeeds until it is over.
+     * Whether the next page of a shard copy may be requested. While clients are active, only one page is in flight.
+     * Copying that recovers unsynced writes after a kernel restart is not throttled: after a power failure of all
+     * nodes, no read succeeds until it is over.
      */
     private boolean mayAsk() {
         if (here.standing() == Standing.MERGING) {
@@ -243,7 +253,7 @@ final class Copies {
         here.send(stream.source, question);
     }
 
-    /** Handles a page in the older format without hashes, which is used until all nodes know anti-entropy. */
+    /** Handles a page of a shard copy in the older protocol without hashes, used until all nodes know anti-entropy. */
     void onPage(NodeId from, PageAnswer page) {
         Key through = new Scanned(page.id(), page.objects(), page.end()).cursor();
         onAnswer(from, new FetchAnswer(page.id(), page.objects(), through, 0));
@@ -275,8 +285,9 @@ final class Copies {
     }
 
     /**
-     * Stores the source's horizon, the time up to which it may have removed tombstones. Even 0 is written: the sync
-     * also makes durable the objects that were not sent because this node already had them.
+     * At the end of a shard copy, stores the time up to which the source may have purged tombstones. Even 0 is written,
+     * because the write syncs the disk. That makes durable the objects that were not sent because this node already had
+     * them.
      */
     private void keepHorizon(Stream stream, long horizonMs) {
         stream.unmerged++;
@@ -356,9 +367,9 @@ final class Copies {
     }
 
     /**
-     * Called from time to time while a shard is copied. If no page has arrived since the last call, asks for it again,
-     * less and less often: a slow disk may need seconds for a page. Only when the source cannot be reached is the shard
-     * copied again from its beginning. Returns whether the stream was known.
+     * Handles the periodic timer of a shard copy. If no page has arrived since the last call, repeats the request, less
+     * and less often: a slow disk may need seconds for a page. Only if the source is unreachable does the copy start
+     * over. Returns false if no copy has this id.
      */
     boolean onRetry(long streamId) {
         Stream stream = streams.get(streamId);
@@ -378,7 +389,7 @@ final class Copies {
         return true;
     }
 
-    /** Sets a timer for another try if no replica can be copied from at present. */
+    /** Sets a timer for another try if shards remain to be copied, but no copy could be started. */
     void retryIfIdle() {
         if (streams.size() == 0 && !missing.isEmpty()) {
             here.timers.at(here.nowMs() + RETRY_MS, 0, Timers.Cause.RETRY);

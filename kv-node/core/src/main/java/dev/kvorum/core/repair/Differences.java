@@ -7,12 +7,13 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
 /**
- * The slots in which the hashes of this node and one other replica differ, and what to do about each.
+ * Tracks the Merkle tree leaves (hash slots) in which this node and one other replica differ, and decides when to fetch
+ * their keys.
  *
- * <p>Most differences are writes on their way, and are gone at the next comparison. A difference is <em>lasting</em>
- * if the XOR of the two hashes is the same twice in a row. Writes to other keys that reach both replicas do not change
- * that XOR. A lasting difference is fetched at once. A slot with a key that is written all the time never shows the
- * same XOR twice, so any slot that keeps differing is fetched too, less and less often.
+ * <p>Most differences are writes in flight, and are gone at the next comparison. A difference is <em>lasting</em> if
+ * the XOR of the two replicas' hashes is the same twice in a row. Writes to other keys that reach both replicas do not
+ * change that XOR. A lasting difference is fetched at once. A slot with a key that is written all the time never shows
+ * the same XOR twice, so any slot that keeps differing is fetched too, less and less often.
  */
 final class Differences {
 
@@ -20,8 +21,8 @@ final class Differences {
     private static final int MOST_WAIT_MS = 600_000;
 
     /**
-     * If a slot still differs this long after a fetch, its hash is recomputed. The delay lets the other replica fetch
-     * first, in case that one is behind.
+     * If a Merkle tree leaf still differs this long after its keys were fetched, this node recomputes its hash from the
+     * objects. The delay lets the other replica fetch first, in case that replica is the one behind.
      */
     static final int DOUBT_MS = 5_000;
 
@@ -60,21 +61,23 @@ final class Differences {
 
     private final TreeMap<Integer, Difference> bySlot = new TreeMap<>();
 
-    /** Takes the result of a comparison: the XOR of the two hashes for each slot in which they differ. */
+    /**
+     * Records the result of a Merkle tree comparison: for each leaf that differs, the XOR of the two replicas' hashes.
+     */
     void onCompared(SortedMap<Integer, Long> found, long nowMs) {
         bySlot.keySet().retainAll(found.keySet());
         found.forEach((slot, xor) ->
                 bySlot.computeIfAbsent(slot, first -> new Difference(nowMs)).see(xor, nowMs));
     }
 
-    /** The slots whose keys are to be compared now. */
+    /** The Merkle tree leaves (hash slots) whose keys are to be fetched from the other replica now. */
     BitSet due(long nowMs) {
         BitSet due = new BitSet();
         bySlot.forEach((slot, difference) -> due.set(slot, difference.isDue(nowMs)));
         return due;
     }
 
-    /** Called when this node has all that the other replica held in the slot. */
+    /** Called when this node has fetched and merged all objects that the other replica held in this hash slot. */
     void onFetched(int slot, long nowMs) {
         Difference difference = Objects.requireNonNull(bySlot.get(slot));
         if (difference.stage != Stage.LASTING) {
@@ -84,7 +87,10 @@ final class Differences {
         difference.waitsSinceMs = nowMs;
     }
 
-    /** Reports the slots that a fetch did not make equal, once per fetch. This node's hash of them may be wrong. */
+    /**
+     * Reports each Merkle tree leaf that still differs some time after its keys were fetched, once per fetch. This
+     * node's hash of the leaf may be wrong, so the caller recomputes it.
+     */
     void doubt(long nowMs, IntConsumer doubted) {
         bySlot.forEach((slot, difference) -> {
             if (difference.stage == Stage.FETCHED && nowMs - difference.waitsSinceMs >= DOUBT_MS) {
@@ -95,8 +101,8 @@ final class Differences {
     }
 
     /**
-     * Adds to the set the slots that differed in the same way twice in a row. Returns the age of the oldest such
-     * difference in milliseconds.
+     * Adds to {@code slots} the Merkle tree leaves that differed in the same way in two comparisons in a row. Returns
+     * the age of the oldest such difference in milliseconds.
      */
     long lasting(long nowMs, BitSet slots) {
         long oldestMs = 0;

@@ -3,7 +3,10 @@ package dev.kvorum.core.repair;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.MachineContext;
 
-/** One step of anti-entropy with another replica. It waits for one answer at a time, from that node or the store. */
+/**
+ * One phase of anti-entropy with another replica: comparing hashes, or fetching objects. It waits for one answer at a
+ * time, from that replica or from the local database.
+ */
 abstract sealed class Exchange permits Descent, Fetch {
 
     /** The timeout for an answer. Without it, a request lost on a broken connection would stall anti-entropy. */

@@ -19,16 +19,16 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets from another replica the objects in which it differs from this node, page by page. This node reads a page of
- * its own objects and sends their hashes. The other replica answers with those of its objects whose hashes are not
- * among them, and this node merges them.
+ * Gets from another replica the objects in which it differs from this node, page by page. This node reads a page of its
+ * own objects and sends their hashes. The other replica answers with those of its objects whose hashes are not among
+ * them, and this node merges them.
  *
- * <p>A page begins in a slot that differs, and may run on through further slots of the shard. With few keys in each
- * slot, that saves most round trips.
+ * <p>A page begins in a hash slot that the Merkle trees showed to differ, and may run on through further slots of the
+ * shard. With few keys in each slot, that saves most round trips.
  */
 final class Fetch extends Exchange {
 
-    /** The slots that are still to be compared, and who is told when one is done. */
+    /** The hash slots whose keys are still to be compared, and a callback for each slot that is finished. */
     record Work(BitSet slots, IntConsumer done) {}
 
     private final LocalObjects objects;
@@ -61,7 +61,10 @@ final class Fetch extends Exchange {
         here.emit(new ReplicationEffect.Scan(nextQuestion(), range, after));
     }
 
-    /** Ignores the answer that is on its way, if it is for this shard. The page begins again at the next tick. */
+    /**
+     * If this fetch waits for a page of the given shard, discards the coming answer. The page is requested again at the
+     * next timer tick.
+     */
     void askAgain(int shard) {
         if (unmerged == 0 && here.ring().shardOf(range.first()) == shard) {
             stopWaiting();

@@ -12,17 +12,17 @@ import dev.kvorum.core.shard.MachineContext;
 import java.util.TreeMap;
 
 /**
- * Decides which shards of this lane (group of shards) must be copied from other replicas, and reports those that have
- * been:
+ * Decides which shards of one replication state machine must be copied from other replicas, and reports when they have
+ * been. There are three reasons to copy:
  *
  * <ul>
  *   <li><b>Merge.</b> After the kernel restarted, writes that were not synced may be missing. The node copies all
- *       shards of which it is a complete replica, and votes in reads only after that.
- *   <li><b>Rebuild.</b> On a new volume everything is missing. The node copies the shards of which it is an incomplete
- *       replica. When it has one, it reports that, and the authority (the cluster's Raft group) makes its replica
- *       complete. It begins a shard only when no replica works under an earlier epoch any more. Otherwise a write that
- *       was still being acknowledged by the lost volume could be missing in the copy.
- *   <li><b>Move.</b> The target of a move is an incomplete replica, too. It copies from the replica that it replaces.
+ *       shards of which it had a full copy, and counts towards read quorums only after that.
+ *   <li><b>Rebuild.</b> On a new, empty disk everything is missing. The node copies each of its shards and reports it
+ *       to the cluster's Raft group, which then lets the replica serve reads. The copy begins only when no replica
+ *       works under an earlier epoch of the shard any more. Otherwise it could miss a write whose quorum still counts
+ *       an acknowledgement from the lost disk.
+ *   <li><b>Move.</b> When a replica moves to this node, the node copies the shard from the replica that it replaces.
  * </ul>
  */
 public final class MissingShards {
@@ -31,14 +31,17 @@ public final class MissingShards {
     private final Lane lane;
     final Copies copies;
 
-    /** Shards that were rebuilt and reported, each with the epoch of its entry. */
+    /**
+     * Shards that this node has copied in full and reported to the cluster's Raft group, each with its epoch at that
+     * time. They are not copied again while the report is processed.
+     */
     private final TreeMap<Integer, Long> rebuilt = new TreeMap<>();
 
     private boolean merging;
 
     /**
-     * Whether this lane has recovered the unsynced writes that it may have lost. It must not start again while the node
-     * waits for its other lanes.
+     * Whether the unsynced writes that a kernel restart may have lost are recovered for this instance's shards. Keeps
+     * the recovery from starting again while the node still waits for its other shards.
      */
     private boolean merged;
 
@@ -49,8 +52,8 @@ public final class MissingShards {
     }
 
     /**
-     * Starts, continues or stops copying. Called when the node's standing (what it may do with its data), the ring or
-     * the reachable nodes changed.
+     * Starts, continues or stops the copying of shards from other replicas. Called when the ring, the reachable nodes,
+     * or this node's permission to serve its data has changed.
      */
     public void reconsider() {
         boolean mustMerge = here.standing() == Standing.MERGING && here.hasRing();
@@ -62,7 +65,7 @@ public final class MissingShards {
             merging = false;
             copies.clear();
         }
-        // Rebuild even while recovering unsynced writes, or two such nodes could wait for each other for ever.
+        // Copy missing shards even while recovering unsynced writes; else two such nodes could block each other.
         if (here.coordinates() && here.hasRing()) {
             here.table().lacking().forEach(this::expectRebuild);
         } else if (!merging) {
@@ -96,7 +99,7 @@ public final class MissingShards {
         if (here.table().copySources(shard) > 0) {
             copies.add(shard);
         } else {
-            // No replica is left to copy from, and a person has accepted the loss.
+            // No replica is left to copy from, and a person has accepted the data loss. Report the shard as copied.
             onCopied(shard);
         }
     }
@@ -120,9 +123,9 @@ public final class MissingShards {
     }
 
     /**
-     * Called when the replicas of a shard have changed. Drops the running transfers of the shard and starts again with
-     * the replicas that are complete now. Shards already merged stay merged. If this node is no longer a complete
-     * replica, it does not merge the shard.
+     * Called when the replicas of a shard have changed. An unfinished copy of the shard is dropped, so that it starts
+     * again from the replicas that have all data now. Recovery of unsynced writes restarts only if this node still
+     * counts as having a full copy.
      */
     void onEntryChanged(int shard) {
         if (copies.remove(shard) && merging) {
@@ -131,8 +134,8 @@ public final class MissingShards {
     }
 
     /**
-     * Called when shards were split, or when a bucket's write level fell. Acknowledged writes may then be on fewer
-     * replicas than the copying so far relied on.
+     * Discards all progress in copying shards. Called when shards were split, or when a bucket's write quorum was
+     * lowered. Acknowledged writes may then be on fewer replicas than the copying so far assumed.
      */
     public void startOver() {
         copies.clear();
@@ -151,7 +154,10 @@ public final class MissingShards {
         copies.onFailed(streamId);
     }
 
-    /** Called from time to time while shards are copied. */
+    /**
+     * Handles the retry timer of a shard copy: repeats an unanswered request, and starts copies that could not start
+     * before.
+     */
     public void onRetry(long streamId) {
         boolean wasStreaming = copies.onRetry(streamId);
         reconsider();

@@ -8,10 +8,15 @@ import dev.kvorum.core.shard.Throttle;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the store recompute the hashes of slots from their objects, a few slots at a time. */
+/**
+ * Makes the database recompute leaves of its Merkle tree from the stored objects, a few leaves (hash slots) at a time.
+ */
 final class Rehashes {
 
-    /** The bytes to read at a time. The number of slots that this takes is estimated from the previous read. */
+    /**
+     * About this many bytes of objects are read at a time to recompute hashes. How many hash slots that covers is
+     * estimated from the previous read.
+     */
     private static final int PIECE_BYTES = 1 << 20;
 
     private static final int MOST_SLOTS = 64;

@@ -18,7 +18,10 @@ import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Replica;
 
-/** All repair work of one lane (group of shards), under one throttle: copying whole shards, anti-entropy and checks. */
+/**
+ * All repair work of one replication state machine, under one rate limit: copying whole shards, anti-entropy, and
+ * recomputing the Merkle tree.
+ */
 public final class Repair implements Fetching {
 
     private static final int PROGRESS_EVERY_MS = 250;
@@ -47,7 +50,7 @@ public final class Repair implements Fetching {
         return missingShards;
     }
 
-    /** The progress of this lane's repair work, at most 250 ms old. May be called from any thread. */
+    /** The progress of shard copies and anti-entropy, at most 250 ms old. May be called from any thread. */
     public RepairProgress progress() {
         return progress;
     }
@@ -141,7 +144,10 @@ public final class Repair implements Fetching {
         antiEntropy.onMerged(id);
     }
 
-    /** Called when another replica refused a request, or the store failed. Ids of other work are ignored. */
+    /**
+     * Called when another replica refused the request with this id, or the local database failed it. Ids that do not
+     * belong to repair are ignored.
+     */
     public void onFailed(long id) {
         answers.onScanFailed(id);
         rehashes.onFailed(id);

@@ -2,7 +2,9 @@ package dev.kvorum.core.repair;
 
 import java.util.OptionalLong;
 
-/** How far the repair work of a lane (group of shards) has got, or that of several lanes together. */
+/**
+ * The progress of shard copies and anti-entropy, for one of a node's replication state machines or summed over several.
+ */
 public record RepairProgress(Copying copying, Comparing comparing) {
 
     public static final RepairProgress NONE = new RepairProgress(new Copying(0, 0, 0, 0, 0), new Comparing(0, 0, 0, 0));
@@ -19,7 +21,10 @@ public record RepairProgress(Copying copying, Comparing comparing) {
             return elapsedMs == 0 ? 0 : bytes * 1_000 / elapsedMs;
         }
 
-        /** An estimate that takes all shards to be equally large. Empty until the first one is done. */
+        /**
+         * Estimates the time until all shards are copied, assuming that they are equally large. Empty until the first
+         * is done.
+         */
         public OptionalLong secondsLeft() {
             return shardsDone == 0
                     ? OptionalLong.empty()
@@ -39,10 +44,11 @@ public record RepairProgress(Copying copying, Comparing comparing) {
     /**
      * The state of anti-entropy.
      *
-     * @param comparisons how often the hashes of a lane were compared with those of another node
-     * @param differingSlots slots with a lasting difference to a reachable replica; each has a key that differs
+     * @param comparisons how many Merkle tree comparisons with another node have finished
+     * @param differingSlots leaves of the tree that differed from a reachable replica in the same way twice in a row;
+     *     each has a key that differs
      * @param oldestMs for how long the oldest of these differences has been the same
-     * @param uncheckedSlots slots whose hashes are yet to be computed anew from the objects
+     * @param uncheckedSlots leaves whose hashes are yet to be computed anew from the objects
      */
     public record Comparing(long comparisons, int differingSlots, long oldestMs, int uncheckedSlots) {
 

@@ -13,21 +13,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a request is refused, has to wait a little, or may proceed, before anything is done for it. Waiting
- * requests are tried again at each tick, in the order in which they came.
+ * Decides whether a client request is refused, has to wait a little, or may proceed, before anything is done for it.
+ * Waiting requests are tried again at each timer tick, in the order in which they came.
  *
  * <p>A node that has just started or paused can reach few other replicas yet, so it would refuse requests that succeed
- * a moment later. It lets them wait until enough replicas are live, and refuses them only if that takes longer than
- * {@link #PATIENCE_MS}.
+ * a moment later. It lets them wait until enough replicas are reachable, and refuses them only if that takes longer
+ * than {@link #PATIENCE_MS}.
  */
 final class Admission {
 
     /**
-     * How long after a start or a pause of this node requests wait for replicas. Links are usually open again sooner.
+     * For this long after this node has started or paused, requests wait for unreachable replicas instead of failing.
+     * The connections to them usually open sooner.
      */
     static final int PATIENCE_MS = 2_000;
 
-    /** Receives the requests that may proceed. */
+    /** Receives the client requests that have been waiting, to try them again. */
     interface Entrance {
         void enter(Origin origin, ClientRequest request);
     }
@@ -63,8 +64,8 @@ final class Admission {
     }
 
     /**
-     * Lets a request wait while the home (write coordinator) of its shard is changing. Nothing was done for the request
-     * yet.
+     * Lets a request wait while the nodes agree on which of them coordinates its shard's writes. The request must have
+     * had no effect yet, because it later starts from the beginning.
      */
     void hold(Origin origin, ClientRequest request, long deadlineMs) {
         early.add(new Early(origin, request, deadlineMs));
@@ -95,7 +96,7 @@ final class Admission {
     private boolean meetsEnough(ClientRequest request) {
         int shard = here.shardOf(request.key());
         Row row = here.table().row(shard);
-        // An incomplete replica does not become complete while a request waits, so its vote is not waited for.
+        // Do not wait for replicas that are still copying the shard: they will not answer reads in time anyway.
         int voters = Math.min(request.levels().read(), row.voters().size());
         return here.live(row.voters()) >= voters
                 && row.count(here::isLive) >= request.levels().write();

@@ -25,12 +25,15 @@ import dev.kvorum.core.version.KvObject;
 import java.util.List;
 
 /**
- * Carries out the client requests of one lane (group of shards). Passes each answer of a replica or the store, each
- * timer and each change of the ring to the read, write or forwarded request that it concerns.
+ * Carries out the client requests for the shards of one replication state machine. Passes each answer of a replica or
+ * the disk, each timer and each ring change to the read, write or forwarded request that it concerns.
  */
 public final class Coordinator implements Settling.Requests {
 
-    /** Hears of each write when its clients have their answers, and looks after replicas that still lack it. */
+    /**
+     * Is told when the clients of a write have their answers, so that it can keep hints for replicas that have not
+     * acknowledged the write.
+     */
     public interface Unacknowledged {
         void onAnswered(long id, Key key, List<NodeId> acked);
     }
@@ -69,7 +72,9 @@ public final class Coordinator implements Settling.Requests {
         requests.take(new Origin.Door(requestId), request);
     }
 
-    /** Tries again the requests that wait for a home (write coordinator) or for more live replicas. */
+    /**
+     * Tries again the requests that wait for a shard's write coordinator to be agreed, or for more reachable replicas.
+     */
     public void retryWaiting() {
         requests.retryWaiting();
     }
@@ -89,7 +94,10 @@ public final class Coordinator implements Settling.Requests {
         }
     }
 
-    /** A node that is stopping or incomplete must not coordinate a write, but can still say which node is the home. */
+    /**
+     * Whether this node accepts a forwarded request. A node that is shutting down or still copying the shard cannot
+     * coordinate. It still accepts a write if it can redirect it to the node that does.
+     */
     private boolean mayTake(ClientRequest request) {
         int shard = here.shardOf(request.key());
         boolean knowsHome = request.operation() instanceof Operation.Write && here.home(shard) != null && here.serves();
@@ -109,8 +117,9 @@ public final class Coordinator implements Settling.Requests {
     }
 
     /**
-     * Called when a replica has accepted this node as the home. Sends it the writes in progress again, because its
-     * earlier acknowledgements may not have counted.
+     * Called when a further replica has accepted this node as the shard's write coordinator. Sends it again the
+     * unfinished writes that depend on the present value, such as increments. Its earlier acknowledgements of those
+     * were not counted.
      */
     public void onBacked(Claim claim, NodeId backer) {
         for (ClientOperation operation : operations.inOrder()) {
@@ -172,7 +181,10 @@ public final class Coordinator implements Settling.Requests {
         }
     }
 
-    /** Returns false if the timer belongs to no read in progress. */
+    /**
+     * Handles a retry timer, which ends a read's wait for read repair. Returns false if the timer belongs to no read in
+     * progress.
+     */
     public boolean onRetry(long operationId) {
         if (operations.get(operationId) instanceof ReadOperation read) {
             reads.onRepairLate(read);

@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Sends a write to a fallback for each replica that is away: the next live node of the preference list, which keeps it
- * as a hint. In a sloppy bucket such a hint counts towards W while too few replicas are live.
+ * For each unreachable replica, sends a write to a fallback: the next reachable node outside the replica set, which
+ * keeps it for hinted handoff. In a bucket with sloppy quorums, such a hint counts towards W while too few replicas are
+ * reachable.
  */
 final class Fallbacks {
-    /** A node that was asked to keep a write for a replica. */
+    /** A node outside the replica set that was asked to keep a write as a hint for an unreachable replica. */
     static final class StandIn {
         final NodeId replica;
         final NodeId fallback;
@@ -31,8 +32,8 @@ final class Fallbacks {
     }
 
     /**
-     * Sends the write to a fallback node for each replica that is away. Called when the write is replicated, and again
-     * when the reachable nodes change.
+     * For each unreachable replica, asks a node outside the replica set to keep the write as a hint. Called when the
+     * write is replicated, and again when the reachable nodes change.
      */
     void send(WriteOperation lead) {
         List<StandIn> former = lead.standIns;
@@ -45,8 +46,8 @@ final class Fallbacks {
     }
 
     /**
-     * The fallbacks of this write: those already asked, and a new one for each other replica that is away. No node is
-     * the fallback of two replicas.
+     * Chooses the nodes that keep this write as a hint, one for each unreachable replica. Nodes that were asked before
+     * stay chosen if they have stored the hint or are still reachable. No node stands in for two replicas.
      */
     private List<StandIn> choose(WriteOperation write) {
         if (here.ring().nodes().size() == here.ring().factor()) {
@@ -76,7 +77,7 @@ final class Fallbacks {
         }
     }
 
-    /** The replicas that hold the write, or will get it from a fallback. */
+    /** The replicas that have acknowledged the write, or for which another node has stored it as a hint. */
     static List<NodeId> served(WriteOperation lead) {
         if (lead.standIns.isEmpty()) {
             return lead.acked;
@@ -87,8 +88,9 @@ final class Fallbacks {
     }
 
     /**
-     * Whether hints may count towards W for this write. Never if it depends on the present value, as an increment does:
-     * two coordinators could each reach W with different nodes.
+     * Whether hints on nodes outside the replica set may count towards W for this write (a sloppy quorum). Never true
+     * for a write that depends on the present value, such as an increment: two coordinators could each reach W with
+     * different nodes.
      */
     boolean isSloppy(WriteOperation write) {
         return here.table().isSloppy(write.key())
@@ -97,14 +99,17 @@ final class Fallbacks {
                         < write.levels().write();
     }
 
-    /** The given replicas, plus the reachable fallback nodes whose hints would count towards W for this write. */
+    /**
+     * The given replicas, plus the reachable nodes that could keep hints for the others, if this write may use a sloppy
+     * quorum.
+     */
     List<NodeId> withReachable(List<NodeId> replicas, WriteOperation write) {
         return isSloppy(write) ? with(replicas, choose(write).stream()) : replicas;
     }
 
     /**
-     * The given replicas, plus the fallback nodes whose stored hints count towards W. At least one real replica must
-     * hold the write, because hints may be dropped.
+     * The given replicas, plus the nodes that have stored hints for the others, if this write may use a sloppy quorum.
+     * Hints count only once a replica that serves reads holds the write, because hints may be dropped.
      */
     List<NodeId> withKept(List<NodeId> replicas, WriteOperation write) {
         boolean counts = isSloppy(write) && here.table().row(write.shard).hasVoterAmong(replicas);

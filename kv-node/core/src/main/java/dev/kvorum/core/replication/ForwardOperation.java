@@ -16,8 +16,8 @@ final class ForwardOperation extends ClientOperation {
      * The route of a forwarded request.
      *
      * @param target the node that is asked to coordinate the request
-     * @param redirections how often a target has named another node as the home
-     * @param detour whether the target may pass a write on to the home
+     * @param redirections how often a target has named another node as the shard's write coordinator
+     * @param detour whether the target may relay a write to the coordinator, instead of only naming that node
      */
     record Way(NodeId target, int redirections, Detour detour) {}
 
@@ -45,8 +45,8 @@ final class ForwardOperation extends ClientOperation {
     }
 
     /**
-     * The same request on another route. The target may have answered an earlier attempt already. The new id makes sure
-     * that a late copy of that answer is not taken for the answer to this attempt.
+     * A copy of this forwarded request for another route. It gets a new id, so that a late duplicate of the answer to
+     * the previous attempt is not taken for the answer to this one.
      */
     ForwardOperation redirected(long newId, Way newWay) {
         return new ForwardOperation(newId, origin, request, shard, deadlineMs, newWay);

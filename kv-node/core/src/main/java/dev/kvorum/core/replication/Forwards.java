@@ -28,10 +28,16 @@ final class Forwards {
 
     private static final int MOST_REFUSALS = 3;
 
-    /** After so many redirections the nodes still disagree about the home, so the request waits for the next tick. */
+    /**
+     * If a write is redirected more often, the nodes still disagree about who coordinates its shard. The write then
+     * waits for the next timer tick and starts over.
+     */
     private static final int MOST_REDIRECTIONS = 3;
 
-    /** How much longer than the coordinator this node waits, so that the coordinator's own answer can still arrive. */
+    /**
+     * This node waits this long beyond a forwarded request's deadline, so that the coordinator's answer can still
+     * arrive.
+     */
     private static final int GRACE_MS = 50;
 
     private final MachineContext here;
@@ -49,10 +55,9 @@ final class Forwards {
     }
 
     /**
-     * Whether this is the first copy of the forwarded request. Must be checked before anything else. If a second copy
-     * were refused for another reason, the sender would believe that the first one was refused, although it may have
-     * been applied. If the first copy was refused and the second one accepted, the write could be applied twice,
-     * because the sender has already sent it to another node.
+     * Whether a forwarded request arrives for the first time. Must be checked before any other reason to refuse it,
+     * because the sender takes an ordinary refusal to mean that nothing was applied, and tries another node. Refusing a
+     * duplicate that way, or accepting the duplicate of a refused request, could apply a write twice.
      */
     boolean isFirst(NodeId from, Forward forward) {
         return taken.computeIfAbsent(from, node -> new ReplayWindow()).take(forward.session(), forward.number());
@@ -70,7 +75,10 @@ final class Forwards {
         begin(new ForwardOperation(here.nextId(), origin, request, shard, deadlineMs, way));
     }
 
-    /** Sends a write to a node that can reach the home, because this node cannot. */
+    /**
+     * Forwards a write to {@code guide}, a replica that relays it to the shard's write coordinator, which this node
+     * cannot reach.
+     */
     void startOver(WriteOperation write, NodeId guide) {
         here.trace(Event.FORWARDED, write.shard);
         var way = new Way(guide, 0, Detour.ALLOWED);
@@ -98,10 +106,10 @@ final class Forwards {
     }
 
     /**
-     * Called when the target of a forwarded write did nothing because it considers another node the home. The write
-     * goes to that node. If this node cannot reach it, or does not know it as a complete replica yet, the write goes
-     * back to the target, which then passes it on. If nodes keep naming each other, or name this one, their views are
-     * still changing, and the write waits.
+     * Called when the target of a forwarded write did nothing and named another node as the shard's write coordinator.
+     * This node forwards the write there. If that node is unreachable, or not yet known to have a full copy, the first
+     * target is asked to relay the write. If targets keep redirecting, or name this node, the coordinator is still
+     * changing, and the write waits.
      */
     void onNotHome(NodeId from, NotHome answer) {
         if (operations.get(answer.id()) instanceof ForwardOperation forward && from.equals(forward.target)) {
@@ -128,9 +136,10 @@ final class Forwards {
     }
 
     /**
-     * A write is given up early only if the link (connection between nodes) has closed. A home that is merely silent
-     * may still apply it until its deadline. If the client were told sooner, that could happen after the client's next
-     * write, and replace it.
+     * Called when the reachable nodes have changed. A forwarded read whose target is gone goes to another replica. A
+     * forwarded write is given up early only if the connection has closed, because a target that is merely slow may
+     * apply it until its deadline. A client that was told sooner might send its next write, which the late one could
+     * then replace.
      */
     void onViewChanged(ForwardOperation forward) {
         if (forward.isRead() && !here.view().isLive(forward.target)) {
@@ -167,7 +176,7 @@ final class Forwards {
                 ? nextTarget(forward)
                 : null;
         if (next == null && here.table().row(forward.shard).move() != null) {
-            // Nodes hear of the stages of a move at different times, and agree again in a moment.
+            // A replica of the shard is moving, and nodes learn of each stage at different times. Retry shortly.
             operations.remove(forward.id);
             admission.hold(forward.origin, forward.request, forward.deadlineMs);
         } else if (next == null) {

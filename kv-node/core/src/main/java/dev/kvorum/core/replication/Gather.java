@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A question about one key that this node asks several replicas, and their answers. */
+/** A read of one key from several replicas, with the answers received so far. */
 final class Gather {
 
     /** One replica's answer. The object is null if the replica sent only the object's digest. */
@@ -71,7 +71,9 @@ final class Gather {
         return true;
     }
 
-    /** One of the objects received, which stands for all if all answers agree. Null if only digests came. */
+    /**
+     * Any one of the objects that the replicas sent, for use when all their digests agree. Null if only digests came.
+     */
     @Nullable
     KvObject anyObject() {
         for (Answer answer : answers) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Gathers {
 
-    /** Receives the answers to each question, or hears that too few replicas can answer it. */
+    /** Is told when enough replicas have answered the read of a key, or when too few can. */
     interface Listener {
         void onGathered(Gather gather);
 
@@ -52,7 +52,7 @@ final class Gathers {
     }
 
     /**
-     * Asks again because no answer contained all writes in the client's context. This time one more replica is asked,
+     * Repeats a read whose answers lack writes that the client says it has seen. This time one more replica is asked,
      * and each is asked for the whole object.
      */
     void widen(ClientOperation owner, Gather former) {
@@ -88,8 +88,8 @@ final class Gathers {
         lessOutstanding(from);
         ShardEntry entry = here.entry(gather.shard);
         if (answer.epoch() > entry.epoch()) {
-            // The replica has a newer ring, in which it may not hold this shard any more. Keep waiting: when this node
-            // gets that ring, the question starts again.
+            // The replica has a newer ring, in which it may not hold this shard any more, so its answer does not count.
+            // The read starts again when this node gets that ring.
             gather.asked.add(from);
             moreOutstanding(from);
             here.emit(new ReplicationEffect.RingBehind(from, gather.shard, answer.epoch()));
@@ -135,8 +135,8 @@ final class Gathers {
     }
 
     /**
-     * Asks all questions about this shard again, because its replicas have changed. Late answers to the old ones are
-     * ignored.
+     * Restarts all reads of this shard's keys, because its replicas have changed. Late answers to the earlier requests
+     * are ignored.
      */
     void onEntryChanged(int shard) {
         for (Gather gather : gathers.inOrder()) {
@@ -180,17 +180,18 @@ final class Gathers {
     }
 
     /**
-     * Whether some replica cannot be read yet only because it has not accepted this node as the home (write
-     * coordinator). The hedge timer checks again.
+     * Whether some replica is left to read that has only not yet accepted this node as the shard's write coordinator.
+     * If so, the read waits instead of failing, and the timer for hedged requests checks again.
      */
     private boolean awaitsBackers(Gather gather) {
         return voters(gather.shard).stream().anyMatch(replica -> mayAsk(gather, replica));
     }
 
     /**
-     * Whether a new home must not rely on this replica for a write that depends on the present value. A replica that
-     * still backs the former home may acknowledge an increment of that home after it has answered this one. With three
-     * replicas that can only be the former home itself, whose answer includes its own writes.
+     * Whether a new write coordinator must not read this replica before a write that depends on the present value, such
+     * as an increment. A replica that has not accepted the new coordinator could answer the read, and then still
+     * acknowledge an increment of the old one. With three replicas that can only be the old coordinator itself, whose
+     * answer includes its own writes.
      */
     private boolean mayBackAnother(Gather gather, NodeId replica) {
         if (!(gather.owner instanceof WriteOperation write) || write.tenure == null) {
@@ -222,16 +223,17 @@ final class Gathers {
     }
 
     /**
-     * At least one answer must contain the object and not only its digest. The replica that is asked first sends it:
-     * this node, if it is a replica.
+     * Whether to ask the next replica for the whole object or only its digest. A read needs the object once, so the
+     * first replica asked always sends it. That is this node, if it is a replica.
      */
     private static Detail wanted(Gather gather) {
         return gather.asked.size() + gather.answers.size() == 1 ? Detail.OBJECT : gather.detail;
     }
 
     /**
-     * The best replica that was not asked yet. Prefers this node, then live nodes to silent ones, steady nodes, nodes
-     * in this node's zone, and the node with the fewest unanswered questions from this one.
+     * The best replica that was not asked yet. In order, prefers this node, nodes that answer probes, nodes that have
+     * not recently started or paused, and nodes in this node's zone. Among equals, takes the one with the fewest
+     * unanswered reads from this node.
      */
     private @Nullable NodeId nextCandidate(Gather gather) {
         NodeId best = null;
@@ -277,8 +279,9 @@ final class Gathers {
     }
 
     /**
-     * The best replica to coordinate a read in place of this node; null if none can vote. Even a silent one is better
-     * than a node that is no replica, because the removal of tombstones waits only for the reads of replicas.
+     * The best other replica to coordinate a read in place of this node; null if none can serve reads. Even a slow
+     * replica is safer than coordinating on a node outside the replica set. The purging of tombstones waits only for
+     * reads that replicas coordinate.
      */
     @Nullable
     NodeId bestReplica(int shard, List<NodeId> except) {

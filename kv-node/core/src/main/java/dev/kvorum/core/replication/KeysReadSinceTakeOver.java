@@ -3,9 +3,9 @@ package dev.kvorum.core.replication;
 import dev.kvorum.core.ring.Key;
 
 /**
- * The keys that a home (write coordinator) has read from enough replicas, and then written, since it last took over. It
- * may overwrite them without asking other replicas again. The set is bounded: a forgotten key costs one extra read,
- * never a value.
+ * The keys that a write coordinator may overwrite without first reading other replicas. It has read and written each of
+ * them since the last take-over, an event after which another node may have coordinated the shard's writes. The set is
+ * bounded: a forgotten key costs one extra read, never a value.
  *
  * <p>Each key is kept as 64 bits of a keyed hash over bucket, key and number of the take-over, so that a new take-over
  * invalidates all entries at once. Two keys collide with probability 2⁻⁶⁴. The hash has a random key, so different keys

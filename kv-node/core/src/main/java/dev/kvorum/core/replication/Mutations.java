@@ -36,8 +36,8 @@ final class Mutations {
     private static final Result CONDITION_FAILED = new Result.ConditionFailed();
 
     /**
-     * How far the time in a client's context may be ahead of the cluster's clock. No node of this cluster can have
-     * issued a context that is further ahead.
+     * How far the timestamp in a client's causal context may be ahead of the cluster's clock. No node of this cluster
+     * can have issued one that is further ahead, so such a write is refused.
      */
     private static final long MAX_AHEAD_MS = 3_600_000L * 3;
 
@@ -60,7 +60,7 @@ final class Mutations {
 
     Result apply(WriteOperation write) {
         if (here.remainingMs(write.deadlineMs) == 0) {
-            // The timer may be late. The client may have given up and sent a newer write, which must stay.
+            // The deadline timer may fire late. By now the client may have sent a newer write, which must not be lost.
             return refused(ErrorCode.TIMEOUT, "the deadline passed before the write's turn");
         }
         long shownHlc = write.request.contextHlc();
@@ -124,8 +124,8 @@ final class Mutations {
     }
 
     /**
-     * What is replaced by a write that was computed from the present value: the values that the client's context
-     * covers, and in any case the present value, even if the context does not cover it.
+     * The version that a write such as an increment replaces: the client's causal context, plus the value from which
+     * the result was computed. Null if the client sent no context; the write then replaces all values.
      */
     private static @Nullable Version withRead(WriteOperation write, @Nullable Sibling current) {
         Version context = write.request.context();
@@ -133,8 +133,8 @@ final class Mutations {
     }
 
     /**
-     * A new dot (write id) for this write. A forged context may claim dots that this actor (writer id) has not issued
-     * yet; the write then uses a new actor.
+     * Issues the write's id in the version vector: this node's actor id and the next counter. If a forged context from
+     * a client already includes that counter, the node switches to a new actor id.
      */
     private Dot nextDot(WriteOperation write) {
         Version context = write.request.context() == null ? Version.EMPTY : write.request.context();
@@ -170,8 +170,11 @@ final class Mutations {
     }
 
     /**
-     * @param context the version whose values are replaced; null to replace everything that this home (write
-     *     coordinator) has seen
+     * Builds the object and the reply for a write of the value {@code fresh}, or refuses it if the object exceeds a
+     * limit.
+     *
+     * @param context the version whose values are replaced; null to replace all values that this node has seen of the
+     *     key
      */
     private Result written(WriteOperation write, Sibling fresh, @Nullable Version context) {
         Version replaced = context != null && here.table().keepsLastWrite(write.key())

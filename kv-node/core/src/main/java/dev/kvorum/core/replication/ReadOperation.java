@@ -20,15 +20,15 @@ final class ReadOperation extends ClientOperation {
     KvObject merged = KvObject.ABSENT;
 
     /**
-     * Whether the client's context is so old that its writes may have been deleted and their tombstones removed.
-     * Possibly no replica covers it any more, so the read does not wait for one that does.
+     * Whether the client's causal context is so old that the writes in it may have been deleted, and their tombstones
+     * purged. Possibly no replica knows those writes any more, so the read does not insist on finding them.
      */
     boolean isContextOld;
 
-    /** Replicas that hold the object {@link #merged}. */
+    /** Replicas that are known to hold {@link #merged}, the merge of all answers to this read. */
     final List<NodeId> holders = new ArrayList<>(3);
 
-    /** Replicas that were sent the object {@link #merged} and have not answered. */
+    /** Replicas that are to store {@link #merged} as read repair, and have not acknowledged it yet. */
     final List<NodeId> repairing = new ArrayList<>(3);
 
     ReadOperation(long id, Origin origin, ClientRequest request, int shard, long deadlineMs) {

@@ -96,7 +96,7 @@ final class Reads {
         } else if (isHeld(read, nodes)) {
             answer(read, object, nodes, Repair.NONE_NEEDED);
         } else if (object.isAbsent()) {
-            nodes.add(here.entry(read.shard).replicas().getLast()); // an absent key needs no copy
+            nodes.add(here.entry(read.shard).replicas().getLast()); // absent key: count it without a repair
             answer(read, object, nodes, Repair.NONE_NEEDED);
         } else {
             repair(read, gather);
@@ -104,8 +104,8 @@ final class Reads {
     }
 
     /**
-     * Whether R replicas hold what the client is shown. While a replica moves, that must be so in the old and the new
-     * set. Otherwise a later read, of the other set, could show an older value.
+     * Whether R replicas hold the object that the client will be shown. While a replica is moving to another node, both
+     * the old and the new replica set need R. Otherwise a later read from the other set could show an older value.
      */
     private boolean isHeld(ReadOperation read, List<NodeId> holders) {
         return here.table().row(read.shard).count(holders)
@@ -117,7 +117,10 @@ final class Reads {
         return context == null || object.version().covers(context) || (read.isContextOld && hasOwnCopy(gather));
     }
 
-    /** Whether this node's replica has answered. If it has moved away during the read, its new node stands for it. */
+    /**
+     * Whether this node's own replica is among those that answered the read. If that replica is moving to another node,
+     * an answer of that node counts too.
+     */
     private boolean hasOwnCopy(Gather gather) {
         Move move = here.table().row(gather.shard).move();
         return gather.hasAnswered(here.self)
@@ -149,7 +152,10 @@ final class Reads {
         }
     }
 
-    /** If the replicas that answered are too few in one set of a move, all others are asked to store the state, too. */
+    /**
+     * While a replica is moving to another node, read repair needs R holders in both the old and the new replica set.
+     * If those that answered are too few, adds all other reachable replicas to the repair.
+     */
     private void addSparesOfMove(ReadOperation read) {
         if (here.table().row(read.shard).hasTwoSets() && !mayBeHeld(read)) {
             for (NodeId replica : here.entry(read.shard).replicas()) {
@@ -208,8 +214,8 @@ final class Reads {
     }
 
     /**
-     * Called when a replica cannot store the merged state. Asks another replica to store it. If too few are left, the
-     * client gets its answer with the note that the repair is pending.
+     * Called when a replica cannot store the merged object of a read repair. Asks another replica to store it. If too
+     * few are left, the client gets the object anyway, with the repair marked as pending.
      */
     void onRepairRefused(ReadOperation read, NodeId node) {
         if (!read.repairing.remove(node)) {
@@ -229,9 +235,10 @@ final class Reads {
     }
 
     /**
-     * Called when the replicas of the shard have changed. The objects read so far remain valid, but a replica that took
-     * the merged state may have lost it since, so the read does not wait for the repair. A read that still waits for
-     * answers starts again by itself, with the replicas that are complete now.
+     * Called when the replicas of the shard have changed. A read that waits for read repair is answered now, with the
+     * repair marked as pending. Its result is still valid, but replicas that acknowledged the repair may have lost
+     * their data since. A read that still collects answers is restarted by {@link Gathers}, or fails if the shard may
+     * have lost writes.
      */
     void onEntryChanged(ReadOperation read) {
         switch (read.phase) {
@@ -259,7 +266,10 @@ final class Reads {
         }
     }
 
-    /** Called when half of the remaining time has passed. If the repair is not finished, the client is answered now. */
+    /**
+     * Called when read repair has used up half of the time that the request had left. The client is answered now, with
+     * the repair marked as pending, instead of running into its timeout.
+     */
     void onRepairLate(ReadOperation read) {
         if (read.phase == Phase.REPAIRING) {
             answerPending(read);
@@ -281,7 +291,10 @@ final class Reads {
         }
     }
 
-    /** Sends the merged state to the remaining replicas too, without waiting for their acknowledgements. */
+    /**
+     * After a read repair has reached R replicas, sends the merged object to the other reachable ones, without waiting
+     * for acknowledgements.
+     */
     private void repairOthers(ReadOperation read) {
         for (NodeId replica : here.entry(read.shard).replicas()) {
             if (here.isLive(replica) && !read.holders.contains(replica) && !read.repairing.contains(replica)) {

@@ -11,7 +11,11 @@ import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.shard.Claim;
 import dev.kvorum.core.shard.MachineContext;
 
-/** Decides which node coordinates a request: this one, the shard's home, or another replica. */
+/**
+ * Decides which node coordinates a client request, and starts or forwards it. A write goes to the one replica that
+ * currently coordinates the shard's writes. A read stays on this node if it can serve the shard, and otherwise goes to
+ * another replica.
+ */
 final class Requests {
 
     private final MachineContext here;
@@ -80,8 +84,9 @@ final class Requests {
     }
 
     /**
-     * Whether too few replicas of a moving shard have accepted this node as the home so far. If the next stage made
-     * another node the home, they never would, and the write could not be acknowledged.
+     * Whether a write must wait because a replica is moving, and fewer than W replicas have accepted this node as the
+     * write coordinator. The next stage of the move may choose another coordinator. The missing replicas would then
+     * never accept this node, and a write already sent could not be acknowledged.
      */
     private boolean awaitsMove(WriteOperation write, Claim tenure) {
         Row row = here.table().row(write.shard);
@@ -97,8 +102,9 @@ final class Requests {
     }
 
     /**
-     * Whether this write must wait because no majority has accepted this node as the home. It could not be
-     * acknowledged, but would stay on this disk, and might later count as newer than the increments of the true home.
+     * Whether a write that needs a majority must wait, because no majority has accepted this node as the write
+     * coordinator. The write could not be acknowledged, but would stay on this disk. Later it might win over the
+     * increments of the coordinator that the majority did accept.
      */
     private boolean lacksBackers(WriteOperation write, Claim tenure) {
 
@@ -108,8 +114,8 @@ final class Requests {
     }
 
     /**
-     * Lets a write wait until this node is the home. But if a replica has named another home, which this node cannot
-     * reach, that replica passes the write on.
+     * Lets a write wait until the replicas have accepted this node as the shard's write coordinator. If a replica has
+     * named another coordinator that this node cannot reach, the write is relayed through that replica instead.
      */
     private void waitForHome(WriteOperation write) {
         Claim claim = here.homes.claim(write.shard);
@@ -122,8 +128,8 @@ final class Requests {
     }
 
     /**
-     * Sends a write to the home. But if it came from a node that can reach the home, that node is told to send it
-     * there.
+     * Forwards a write to {@code home}, the node that coordinates the shard's writes. If another node forwarded the
+     * write here and did not ask for a relay, that node is only told where to send it.
      */
     private void goToHome(Origin origin, ClientRequest request, int shard, long deadlineMs, NodeId home) {
         if (origin instanceof Origin.Peer(NodeId node, long id, Detour detour) && detour == Detour.NONE) {

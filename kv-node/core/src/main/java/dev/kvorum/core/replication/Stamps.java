@@ -5,22 +5,23 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 
 /**
- * The two timestamps that a new write can get. Clients without contexts see the sibling with the highest timestamp.
+ * The two timestamps that a new write can get. Of several concurrent values, a plain read returns the one with the
+ * highest timestamp.
  *
- * <p>A home (write coordinator) that is cut off may store increments that nobody acknowledges. If these counted as
- * newer than those of the next home, the counter would go back when the two nodes meet again. So a write that is
- * derived from the present value gets the lowest possible timestamp. The next home adds a margin that exceeds any run
- * of such writes, whatever its clock says.
+ * <p>A write coordinator that is cut off may store increments that nobody acknowledges. If these counted as newer than
+ * those of its successor, the counter would go back when the two nodes meet again. So a write that is derived from the
+ * present value gets the lowest possible timestamp. The successor adds a margin that exceeds any run of such writes,
+ * whatever its clock says.
  *
  * @param now for a write that replaces the value: the time of the cluster's clock
  * @param derived for an increment, an append or a new expiry: the timestamp after that of the present value. If the
- *     home has just read other replicas, it is at least the time at which it asked them
+ *     coordinator has just read other replicas, it is at least the time at which it asked them
  */
 record Stamps(long now, long derived) {
     /**
-     * The margin that a home adds to a timestamp of another writer, to outrank that writer's unacknowledged increments.
-     * It exceeds the number of writes that a lane (group of shards) has in progress, and equals a quarter of a
-     * millisecond.
+     * The margin that a coordinator adds to the timestamp of a value that another process wrote. That process may have
+     * stored unacknowledged increments of the value, each raising the timestamp by one, and the new write must win over
+     * them. The margin exceeds the number of writes that can be in progress, and equals a quarter of a millisecond.
      */
     private static final int LEAP = 1 << 14;
 

@@ -3,7 +3,10 @@ package dev.kvorum.core.replication;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.shard.MachineContext;
 
-/** Decides how many other replicas a home (write coordinator) must read before it overwrites a key. */
+/**
+ * Decides how many other replicas a write coordinator must read before it overwrites a key, so that it does not miss a
+ * value that its predecessor acknowledged.
+ */
 final class TakeOverReads {
 
     private final MachineContext here;
@@ -15,10 +18,12 @@ final class TakeOverReads {
     }
 
     /**
-     * How many other replicas must be read before this write can be applied. None if this home has read the key since
-     * it took over, or if an unconditional write comes with a context that says what it replaces. Otherwise the write
-     * could miss a value that the previous home acknowledged, and clients would then see that value again beside the
-     * new one. In a bucket that keeps the last write, a missed value could even have a later timestamp and win.
+     * How many other replicas must be read before this write can be applied. Without that read, the write could miss a
+     * value that a previous coordinator acknowledged, and clients would see that value beside the new one. In a
+     * last-write-wins bucket, the missed value could even have a later timestamp and win.
+     *
+     * <p>No read is needed if this node has read the key since another node could last have coordinated it. Nor is one
+     * needed for an unconditional write whose causal context says what it replaces, except in a last-write-wins bucket.
      */
     int needed(WriteOperation write) {
         boolean saysWhatItOverwrites = write.request.context() != null
@@ -45,8 +50,8 @@ final class TakeOverReads {
     }
 
     /**
-     * Notes that this write was applied on top of everything acknowledged so far, so the key's next write needs no
-     * read.
+     * If this write was preceded by a read of enough replicas to see all acknowledged writes, remembers its key. The
+     * key's next write then needs no such read.
      */
     void remember(WriteOperation write) {
         if (write.hasTakenOver) {

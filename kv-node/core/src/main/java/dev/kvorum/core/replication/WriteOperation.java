@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A client write that this node coordinates, from the queue of its key to the last acknowledgement. */
+/**
+ * A client write that this node coordinates, from when it is queued behind other writes of its key until it is
+ * answered.
+ */
 final class WriteOperation extends ClientOperation implements LocalObjects.ClientWrite {
 
     /** How far the write has got. Only in {@link #ACKING} can any part of it have been stored or sent. */
@@ -29,16 +32,16 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     Phase phase = Phase.WAITING;
 
     /**
-     * The first write of the group that was applied together with this one; this write itself if it is the first or
-     * alone. The result of the group is stored, sent and acknowledged under the id of its lead.
+     * Queued writes of one key are applied as a group, and only the final result is stored and replicated. This is the
+     * group's first write, whose id those messages carry; it may be this write itself.
      */
     WriteOperation lead = this;
 
-    /** The next write of the group, which was applied to the result of this one. */
+    /** When queued writes of one key are applied as a group: the write that was applied to the result of this one. */
     @Nullable
     WriteOperation next;
 
-    /** The object that the key had on this node when the write's turn came. */
+    /** The object that the key had on this node just before this write was applied. */
     KvObject local = KvObject.ABSENT;
 
     /** The object to which the write is applied: {@link #local}, merged with what other replicas returned. */
@@ -51,30 +54,36 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     long takeOver;
 
     /**
-     * A timestamp from before the home (write coordinator) asked other replicas for the key; 0 if it knows the key
-     * without asking.
+     * A timestamp taken just before this node reads the key from other replicas; an increment gets at least this
+     * timestamp. It is 0 if the node already knows the key's newest value.
      */
     long askedHlc;
 
-    /** The claim under which this node accepted the write as the home. */
+    /**
+     * The period as the shard's write coordinator in which this node accepted the write. If that period ends before the
+     * write is applied, the write starts over.
+     */
     @Nullable
     Claim tenure;
 
     /**
-     * Whether {@link #base} contains everything that was acknowledged before this node took over as home. If so, this
-     * node need not ask other replicas before later writes of the key.
+     * Whether {@link #base} contains all writes of the key that earlier coordinators of the shard acknowledged. If so,
+     * this node need not read other replicas before later writes of the key.
      */
     boolean hasTakenOver;
 
     /**
-     * Whether this write to a sloppy bucket proceeds although too few replicas could be read first. Values that it has
-     * not seen stay as siblings.
+     * Whether this write goes ahead under a sloppy quorum, although too few replicas could be read first. Values that
+     * it has not seen are not replaced, and stay as concurrent values.
      */
     boolean readsTooFew;
 
     // ---- state of the whole group, kept in its first write
 
-    /** The object that the last write of the group produced. */
+    /**
+     * The object to store and replicate: the result of this write, or of the last one that was applied in a group with
+     * it.
+     */
     KvObject written = KvObject.ABSENT;
 
     final List<NodeId> acked = new ArrayList<>(3);
@@ -86,21 +95,21 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     boolean isHeldHere;
 
     /**
-     * The newest epoch of the shard in any acknowledgement. No client is answered before this node has reached that
-     * epoch.
+     * The newest epoch of the shard that a replica reported in an acknowledgement. The client is not answered until
+     * this node has that ring too, because the quorum must be counted in the newer replica set.
      */
     long countsFromEpoch;
 
-    /** How many writes of the group are not answered yet. */
+    /** Of the writes that were applied as a group with this one, itself included: how many are not answered yet. */
     int open = 1;
 
     /**
-     * Whether the result of these writes depends on the value that they replaced. If so, an acknowledgement counts only
-     * if its replica accepts this node as the home.
+     * Whether this write, or one applied in a group with it, depends on the value that it replaced, as an increment
+     * does. If so, only replicas that accept this node as the write coordinator count towards W.
      */
     boolean isDependent;
 
-    /** The latest deadline in the group. */
+    /** The latest deadline among this write and those that were applied in a group with it. */
     long lastDeadlineMs;
 
     WriteOperation(
@@ -110,7 +119,10 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
         this.lastDeadlineMs = deadlineMs;
     }
 
-    /** Joins the group of {@code first}. As the last write so far, this one determines the result of the group. */
+    /**
+     * Adds this write to the group of writes of its key that are stored and replicated under the id of {@code first}.
+     * This write's result, {@code object}, replaces the group's result so far.
+     */
     void follow(WriteOperation first, KvObject object) {
         lead = first;
         first.written = object;
@@ -119,14 +131,18 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     }
 
     /**
-     * Whether an acknowledgement of this replica proves that the next home will read the write. A replica that does not
-     * back this home may have been read by another one before the write reached it.
+     * Whether an acknowledgement of this replica counts towards W. For a write such as an increment, the replica must
+     * accept this node as the write coordinator. Otherwise a new coordinator may have read the replica before the write
+     * arrived, and computed the same number.
      */
     boolean isFoundOn(NodeId replica) {
         return !isDependent || tenure == null || tenure.isBackedBy(replica);
     }
 
-    /** Whether replicas are sent and acknowledge this write: it is the first of its group, and has been applied. */
+    /**
+     * Whether this write was applied and sent to the replicas under its own id. Of writes that are applied as a group,
+     * only the first is.
+     */
     boolean isSent() {
         return phase == Phase.ACKING && lead == this;
     }

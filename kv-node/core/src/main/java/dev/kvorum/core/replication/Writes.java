@@ -24,15 +24,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coordinates client writes. Waits for the key's turn, reads other replicas first if another home (write coordinator)
- * may have written, and applies the write. Then it sends the result to all replicas, and answers once W of them hold
- * it. Writes that wait for the same key are applied as a group, but each gets its own answer.
+ * Coordinates client writes. A write waits behind earlier modifications of its key. If another node may have
+ * coordinated the key meanwhile, other replicas are read first. Then the write is applied and sent to all replicas, and
+ * the client is answered once W of them hold it. Writes that wait for the same key are applied as a group, but each
+ * gets its own answer.
  */
 final class Writes {
 
-    /**
-     * The most writes of one key that are applied in one step. The lane (group of shards) does nothing else meanwhile.
-     */
+    /** The most queued writes of one key that are applied together. The event loop does nothing else meanwhile. */
     private static final int GROUP_MOST = 256;
 
     private final MachineContext here;
@@ -111,7 +110,7 @@ final class Writes {
     void onGathered(WriteOperation write, Gather gather) {
         write.base = write.base.merge(gather.merged());
         if (write.takeOver != here.homes.takeOver(write.shard)) {
-            // Another home may have written during the read, so the answers may be outdated. Read again.
+            // Another node may have coordinated writes during the read, so the answers may be outdated. Read again.
             commitOnceTakenOver(write);
             return;
         }
@@ -130,8 +129,8 @@ final class Writes {
      */
     private void commit(WriteOperation first) {
         if (first.tenure != here.homes.tenure(first.shard)) {
-            // Since the write was accepted, another home may have written something that this node has not read.
-            // Nothing was stored yet, so the write starts over and goes to whichever node is the home now.
+            // This node lost its role as coordinator after accepting the write, so it may have missed other writes.
+            // Nothing was stored yet, so the write starts over and goes to the current coordinator.
             operations.remove(first.id);
             admission.hold(first.origin, first.request, first.deadlineMs);
             objects.finish(first.key());
@@ -165,7 +164,10 @@ final class Writes {
         }
     }
 
-    /** Whether {@code next} can join the group: it could be applied at once alone, and asks for the same durability. */
+    /**
+     * Whether the queued write {@code next} can be applied and stored together with the writes before it. It must be
+     * ready without a read of other replicas, and ask for the same durability.
+     */
     private boolean mayFollow(WriteOperation next, @Nullable WriteOperation lead) {
         next.takeOver = here.homes.takeOver(next.shard);
         return here.serves()
@@ -174,7 +176,10 @@ final class Writes {
                 && (lead == null || lead.levels().durability() == next.levels().durability());
     }
 
-    /** Applies one write. Returns the lead of the group: its first write that produced a new object. */
+    /**
+     * Applies one of a group of writes to the same key. Returns the group's first write that produced a new object,
+     * under whose id the result is replicated; null if none has yet.
+     */
     private @Nullable WriteOperation apply(WriteOperation write, @Nullable WriteOperation lead) {
         switch (mutations.apply(write)) {
             case Mutations.Result.Refused(Failed failed) -> end(write, failed);
@@ -195,7 +200,10 @@ final class Writes {
         return lead;
     }
 
-    /** Shows clients why their conditions failed, once the state they were checked against is durable. */
+    /**
+     * For each write in the group whose condition failed, starts to wait until the object that was checked is durable.
+     * The client is shown that object, and a crash must not take it back.
+     */
     private void showFailed(WriteOperation first) {
         for (WriteOperation write = first; write != null; write = write.next) {
             if (write.phase == Phase.CONDITION_FAILED) {
@@ -227,7 +235,7 @@ final class Writes {
         }
     }
 
-    /** Called when the state for which the write's condition failed is durable, so that the client may see it. */
+    /** Answers a write whose condition failed, now that the key's object is durable and may be shown to the client. */
     void onConditionSeen(WriteOperation write, KvObject object) {
         if (!object.version().covers(write.local.version())) {
             onConditionUnseen(write);
@@ -248,8 +256,9 @@ final class Writes {
     }
 
     /**
-     * Called when the local disk has refused a write. One that depends on the present value ends as {@code unknown}.
-     * The next increment may not see it, so two clients could otherwise get the same number.
+     * Called when the local disk has refused a write. If the write depends on the present value, as an increment does,
+     * its client is told {@code unknown}. The next increment may not see it, so after a success two clients could get
+     * the same number.
      */
     void onSelfNotStored(WriteOperation lead) {
         for (WriteOperation write = lead; lead.isDependent && write != null; write = write.next) {
@@ -292,8 +301,8 @@ final class Writes {
     }
 
     /**
-     * Called when the shard's replicas have changed. A replica that acknowledged earlier may have lost its volume
-     * since, so only this node's own durable copy still counts. The write is sent to the other replicas again, and
+     * Called when the shard's replicas have changed. A replica that acknowledged the write earlier may have lost its
+     * disk since, so only this node's own durable copy still counts. The write is sent to the other replicas again, and
      * their acknowledgements are counted anew.
      */
     void onEntryChanged(WriteOperation write) {
@@ -336,7 +345,7 @@ final class Writes {
                         + write.lead.acked.size());
     }
 
-    /** Gives up on the write. The answer is {@code not_applied} or {@code unknown}, depending on how far it got. */
+    /** Fails the write: as {@code not_applied} if nothing was stored or sent yet, otherwise as {@code unknown}. */
     private void abandon(WriteOperation write, ErrorCode code, String why) {
         switch (write.phase) {
             case WAITING, CONDITION_FAILED -> end(write, Failed.notApplied(code, why));
@@ -353,7 +362,10 @@ final class Writes {
         return "too few replicas of shard " + write.shard + " are reachable from node " + here.self.shortName();
     }
 
-    /** The first write stays registered until its whole group is answered, because acknowledgements carry its id. */
+    /**
+     * Answers the write's client. Of writes that were applied as a group, the first stays in {@link #operations} until
+     * all are answered, because the replicas' acknowledgements carry its id.
+     */
     private void end(WriteOperation write, ClientReply reply) {
         if (write.isAnswered()) {
             return;

@@ -3,7 +3,7 @@ package dev.kvorum.core.request;
 import dev.kvorum.core.ring.Durability;
 
 /**
- * What a request achieved. The client is told this with the answer.
+ * How many replicas, in how many zones, took part in a successful request. The client is told this with the answer.
  *
  * @param replicas how many replicas answered the read or hold the write
  * @param zones in how many zones these replicas are
@@ -17,11 +17,15 @@ public record Achieved(int replicas, int zones, Durability durability, long epoc
      * answered.
      */
     public enum Repair {
-        /** The replicas agreed, or they do now. */
+        /** The replicas that were counted hold the same state, either from the start or after read repair. */
         NONE_NEEDED,
-        /** A replica has not confirmed the merged state. A later read of the key repairs it. */
+        /**
+         * Read repair did not reach enough replicas before the client was answered. A later read of the key repairs it.
+         */
         PENDING,
-        /** A sloppy write: some of the nodes that were counted keep it as a hint for a replica that is away. */
+        /**
+         * The write used a sloppy quorum: some of the counted nodes only keep it as a hint for an unreachable replica.
+         */
         HINTED
     }
 }

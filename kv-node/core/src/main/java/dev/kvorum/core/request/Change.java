@@ -8,9 +8,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of an {@link Operation.Modify}, such as {@code INCR}, applied to the newest live value of a key. The
- * replica that coordinates the write computes it to write the new value. Its answer carries the object that it found,
- * and the node that talks to the client computes the same result from it, to tell the client the new number or length.
+ * The result of an {@link Operation.Modify}, such as {@code INCR}, applied to the newest live value of a key. It is
+ * computed twice. The coordinator computes it to write the new value, and answers with the object from before the
+ * write. The node to which the client is connected computes it again from that object, to report the new number or
+ * length.
  */
 public sealed interface Change {
 

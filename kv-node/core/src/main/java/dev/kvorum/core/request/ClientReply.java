@@ -16,7 +16,8 @@ public sealed interface ClientReply {
     /**
      * The answer to a write that W replicas hold.
      *
-     * @param context what the client may overwrite with its next write
+     * @param context the causal context that the client sends with its next write, to say which values that write
+     *     replaces
      * @param contextHlc the timestamp to hand back with that context
      * @param digest the ETag of the state that the write left at the coordinator
      * @param previous the object before this write, as the coordinator had it

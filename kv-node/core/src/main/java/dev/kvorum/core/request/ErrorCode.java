@@ -1,8 +1,8 @@
 package dev.kvorum.core.request;
 
 /**
- * Why a request failed. Clients rely on the words in these constants, so the words never change. The network carries
- * the ordinal, so new constants go to the end.
+ * Why a request failed. Clients rely on the strings, such as {@code bad_request}, so these never change. Messages
+ * between nodes carry the ordinal, so new constants go to the end.
  */
 public enum ErrorCode {
     BAD_REQUEST("bad_request"),

@@ -1,6 +1,6 @@
 package dev.kvorum.core.request;
 
-/** When the value expires that a write leaves behind. */
+/** Says when the value that a write stores will expire. */
 public sealed interface Expiry {
 
     /** The longest time to live, about 4,400 years. It is short enough that adding it to a clock cannot overflow. */

@@ -8,8 +8,8 @@ import dev.kvorum.core.wire.WireWriter;
 /**
  * How many replicas must answer a request.
  *
- * @param read replicas whose state a read must cover, 1..N
- * @param write replicas that must hold a write before it is acknowledged, 1..N
+ * @param read the read quorum R: how many replicas a read compares, 1..N
+ * @param write the write quorum W: how many replicas must hold a write before it is acknowledged, 1..N
  * @param durability how safe a write must be on a replica before that replica counts
  * @param zones in how many different zones the replicas that acknowledge a write must be, at least 1
  */
@@ -22,7 +22,7 @@ public record Levels(int read, int write, Durability durability, int zones) {
         }
     }
 
-    /** How many live replicas are needed: with fewer, reads or writes of these levels fail. */
+    /** How many replicas must be reachable for both reads and writes to reach these quorums. */
     public int replicas() {
         return Math.max(read, write);
     }

@@ -14,8 +14,8 @@ public sealed interface Operation {
     }
 
     /**
-     * Writes this value in place of everything that the client's context covers. Without a context it replaces
-     * everything that the home, the replica that coordinates the write, has seen of the key.
+     * Writes this value in place of those that the client has seen, according to the causal context that it sent.
+     * Without a context, it replaces all values that the write's coordinator has seen of the key.
      */
     @SuppressWarnings("ArrayRecordComponent") // nobody calls equals(), and a copy would slow down each write
     record Put(Kind kind, String contentType, byte[] value, Expiry expiry, Condition condition) implements Write {}
@@ -55,6 +55,6 @@ public sealed interface Operation {
      *
      * @param tail the caller must not modify it afterwards
      */
-    @SuppressWarnings("ArrayRecordComponent") // not compared and not copied, as in Put
+    @SuppressWarnings("ArrayRecordComponent") // nobody calls equals(), and a copy would slow down each write
     record Append(byte[] tail) implements Modify {}
 }

@@ -1,6 +1,6 @@
 package dev.kvorum.core.request;
 
-/** What a failed request may have left behind. */
+/** Whether a write that failed may have taken effect anyway. */
 public enum Outcome {
     /**
      * Nothing was written, nor will be: the write was neither stored by its coordinator nor sent, or every node that

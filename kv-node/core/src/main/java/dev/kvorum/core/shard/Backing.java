@@ -9,13 +9,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's promise to accept only one node at a time as the home (write coordinator) of a shard, which is called
- * backing it. The replica backs the node that it considers the home itself.
+ * A replica's promise to accept only one node at a time as a shard's write coordinator. The code calls that node the
+ * home, and the promise backing it. A replica backs only the node that it would itself choose as the home.
  *
- * <p>While a home that this node backs can be reached, no other one is backed, until the first says that it has
- * stopped. If it has been silent, or another node has been the home in this node's view for
- * {@link Claims#MOST_WAIT_MS}, this node tells it that it is not backed any more. Links preserve the order of messages,
- * so the former home hears that before any acknowledgement of this node that the next home may not know of.
+ * <p>Normally the replica backs a new home only after the old one has said that it has stopped. It stops waiting for
+ * that if the old home is unreachable, or if the new one has waited for {@link Claims#MOST_WAIT_MS}. It then tells the
+ * old home that the promise has ended. Connections preserve the order of messages, so the old home learns this before
+ * any later acknowledgement arrives. It therefore never counts an acknowledgement of a write that the new home may have
+ * missed.
  */
 final class Backing {
 
@@ -29,9 +30,9 @@ final class Backing {
     }
 
     /**
-     * A node's request to become the home (write coordinator) of a shard, which this replica has not granted yet.
+     * Another node's request to become the write coordinator of a shard, which this replica has not granted yet.
      *
-     * @param told the node that this replica last told the asker is the home instead; null if it has not replied
+     * @param told the node that this replica last named to the asker as the coordinator; null if it has not replied
      */
     private record Asked(Yield claim, @Nullable NodeId told, long sinceMs, long untilMs) {}
 
@@ -40,7 +41,10 @@ final class Backing {
     private final TreeMap<Integer, Backed> backed = new TreeMap<>();
     private final TreeMap<Question, Asked> asked = new TreeMap<>();
 
-    /** By shard: the time by which a home that was replaced without its consent must have noticed that. */
+    /**
+     * By shard: the time by which a write coordinator that this replica dropped without its consent has stopped
+     * writing.
+     */
     private final TreeMap<Integer, Long> stoppedMs = new TreeMap<>();
 
     Backing(MachineContext here, Links links) {
@@ -60,7 +64,10 @@ final class Backing {
                         : new Asked(claim, null, here.nowMs(), untilMs));
     }
 
-    /** Called when the given node has stopped being the home. Everything that it wrote has arrived before that. */
+    /**
+     * Called when a node reports that it has stopped coordinating the shard's writes, so this replica may accept a
+     * successor. Messages arrive in order, so all writes of that node are already here.
+     */
     void onStopped(NodeId home, int shard) {
         Backed former = backed.get(shard);
         if (former != null && former.home.equals(home)) {
@@ -70,8 +77,9 @@ final class Backing {
     }
 
     /**
-     * Called when the link (connection) to a node was closed or is a new one. Acknowledgements that this node sent
-     * before do not reach it any more, and the node does not count later ones until it is backed anew.
+     * Called when the connection to a node has closed or reopened. This replica stops accepting that node as a write
+     * coordinator. That is safe: acknowledgements on the old connection no longer arrive, and the node asks to be
+     * accepted again before it relies on new ones.
      */
     void onLinkChanged(NodeId node) {
         backed.entrySet().removeIf(entry -> {
@@ -84,12 +92,18 @@ final class Backing {
         asked.keySet().removeIf(question -> question.asker.equals(node));
     }
 
-    /** A node that has left a replica set is not told when the home changes, so its promise ends. */
+    /**
+     * Forgets the accepted write coordinator of each shard that this node no longer replicates. Former replicas are not
+     * told when the coordinator changes, so the record would go stale.
+     */
     void forgetDepartedShards() {
         backed.keySet().removeIf(shard -> !here.entry(shard).isReplica(here.self));
     }
 
-    /** A home may still be writing to both halves of a shard, so the promise to it holds for both. */
+    /**
+     * Called after shards were split. The write coordinator that this replica accepted for the parent shard stays
+     * accepted for both halves, because it may still be writing to both.
+     */
     void onSplit(int formerShards) {
         for (int shard = formerShards; shard < here.ring().shards(); shard++) {
             Backed whole = backed.get(shard % formerShards);
@@ -107,15 +121,19 @@ final class Backing {
     }
 
     /**
-     * The time after which no former home of the shard writes. A home that cannot hear the other replicas any more
-     * notices that within a second. An increment that it makes until then is not acknowledged, but stays on its disk.
-     * If it were later than those of the next home, it would count as the newest value once both nodes meet again.
+     * The time by which all former write coordinators of the shard have stopped writing. A coordinator that is cut off
+     * needs up to a second to notice, and may store unacknowledged increments until then. Its successor delays its own
+     * increments until this time. Otherwise a stale increment could have the later timestamp, and win when the two
+     * nodes meet again.
      */
     long formerStoppedMs(int shard) {
         return stoppedMs.getOrDefault(shard, 0L);
     }
 
-    /** Answers the waiting requests of nodes that want to be the home, where that can be decided by now. */
+    /**
+     * Answers the waiting requests of nodes that want to coordinate a shard's writes. A request that cannot be granted
+     * yet keeps waiting until it expires.
+     */
     void answer() {
         if (asked.isEmpty()) {
             return;
@@ -145,9 +163,11 @@ final class Backing {
     }
 
     /**
-     * Accepts the given node as the shard's only home, unless another home may still rely on this replica.
+     * Accepts {@code home} as the shard's only write coordinator. Returns false, and changes nothing, while this
+     * replica must still wait for the previous coordinator to stop.
      *
-     * @param sinceMs when the claim was first heard of
+     * @param sinceMs when this replica first heard the node's request; the wait for the previous coordinator starts
+     *     then
      */
     boolean back(int shard, NodeId home, long claim, long sinceMs) {
         Backed former = backed.get(shard);

@@ -8,17 +8,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt of this node to be the home (write coordinator) of a shard. It begins when the node asks the replicas to
- * back it, and ends when another node is the home, or when this one has to ask anew.
+ * One attempt of this node to be a shard's home, the replica that coordinates its writes. The attempt begins when the
+ * node asks the other replicas to accept it. It ends when another node takes the role, or when this node has to ask
+ * again, for example after a pause.
  */
 public final class Claim {
 
     enum State {
-        /** The node waits until a majority of the replicas accepts it as the home. */
+        /** The node waits until a majority of the shard's replicas accepts it as the write coordinator. */
         ASKING,
-        /** The node acts as the home. */
+        /** The node coordinates the shard's writes. */
         HOME,
-        /** The node accepts no writes under this claim any more. Replicas may still acknowledge earlier ones. */
+        /** The node has stopped coordinating the shard's writes. Replicas may still acknowledge those sent earlier. */
         ENDED
     }
 
@@ -26,27 +27,35 @@ public final class Claim {
     final int shard;
     final long sinceMs;
 
-    /** This node's previous claim to the shard. Acknowledgements of writes made under it may still arrive. */
+    /**
+     * This node's previous attempt to coordinate the shard's writes. Kept because acknowledgements of writes from that
+     * period may still arrive.
+     */
     @Nullable
     Claim former;
 
     State state = State.ASKING;
 
-    /** Whether the backers were told that this node is not the home any more. */
+    /** Whether this node has told the other replicas that it no longer coordinates the shard's writes. */
     boolean hasStopped;
 
-    /** Whether the node became the home although it could not reach a majority of the replicas. */
+    /**
+     * Whether this node began to coordinate the shard's writes although it could not reach a majority of the replicas.
+     */
     public boolean isAlone;
 
     /**
-     * When this home may begin with writes that depend on the value they replace: see {@link Backing#formerStoppedMs}.
+     * The time until which this new write coordinator delays increments and other writes that depend on the present
+     * value. Before then, its predecessor may still be writing: see {@link Backing#formerStoppedMs}.
      */
     public long dependentFromMs;
 
-    /** The last answer of a replica that named another node as the home; null if none did. */
+    /** The last reply in which a replica named another node as the shard's write coordinator; null if there is none. */
     public @Nullable Guide guide;
 
-    /** A replica that considers another node the home, and can pass writes on to it. */
+    /**
+     * A replica, {@code node}, that considers {@code home} the shard's write coordinator and can relay writes to it.
+     */
     public record Guide(NodeId node, NodeId home) {}
 
     private long stageEpoch;
@@ -59,13 +68,14 @@ public final class Claim {
         this.sinceMs = sinceMs;
         this.former = former;
         if (former != null && former.former != null) {
-            // Claims this old are no longer told when a replica turns to another home, so none may count for them.
+            // Only this node's last two attempts to be write coordinator hear when a replica withdraws its acceptance.
+            // Older ones must therefore stop counting on any replica.
             former.former.backers.clear();
             former.former = null;
         }
     }
 
-    /** Whether this replica accepts writes from no other home. */
+    /** Whether the given replica has promised to accept this node, and no other, as the shard's write coordinator. */
     public boolean isBackedBy(NodeId replica) {
         return backers.contains(replica);
     }
@@ -75,7 +85,7 @@ public final class Claim {
         guide = guide != null && guide.node.equals(backer) ? null : guide;
     }
 
-    /** Called when this replica backs another home. */
+    /** Called when the given replica no longer accepts this node as the shard's write coordinator. */
     void lose(NodeId backer) {
         backers.remove(backer);
         if (former != null) {
@@ -84,8 +94,8 @@ public final class Claim {
     }
 
     /**
-     * Called when the connection to this node is a new one. It may be a new process, which does not know whom it
-     * backed.
+     * Called when the connection to a replica has closed or reopened. The replica may have restarted and forgotten that
+     * it accepted this node as the write coordinator, so it must be asked again.
      */
     void forget(NodeId node) {
         lose(node);
@@ -93,7 +103,10 @@ public final class Claim {
         guide = guide != null && guide.node.equals(node) ? null : guide;
     }
 
-    /** Whether it is time to ask this replica for the first time, or again after the given number of milliseconds. */
+    /**
+     * Whether to ask the replica now to accept this node as the write coordinator. True the first time, and when the
+     * last request is {@code againMs} old; the time of the new request is then recorded.
+     */
     boolean asks(NodeId replica, long nowMs, int againMs) {
         Long last = askedMs.get(replica);
         if (last != null && nowMs - last < againMs) {
@@ -104,8 +117,9 @@ public final class Claim {
     }
 
     /**
-     * Forgets nodes that have left the replica set: if they return, they do not know whom they backed. At a new stage
-     * of a move the others are asked again at once, because they do not answer requests of an earlier epoch.
+     * Adapts to the shard's current replica set. Nodes that have left are forgotten: if they return, they will not
+     * remember that they accepted this node as the write coordinator. If a replica is moving and the shard's epoch has
+     * risen, unanswered requests are repeated at once, because replicas ignore those of an older epoch.
      */
     void follow(Row row) {
         backers.retainAll(row.replicas());
@@ -116,7 +130,7 @@ public final class Claim {
         }
     }
 
-    /** The replicas that were asked to accept this node as the home. */
+    /** The replicas that were asked to accept this node as the shard's write coordinator. */
     List<NodeId> asked() {
         return List.copyOf(askedMs.keySet());
     }

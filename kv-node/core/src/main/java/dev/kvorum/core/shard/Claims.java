@@ -11,27 +11,26 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sure that a shard has one home (write coordinator) at a time. Otherwise two nodes could give the same number to
- * two {@code INCR}.
+ * Makes sure that only one node at a time coordinates the writes of a shard. That node is called the home. With two
+ * homes, two {@code INCR} commands could return the same number.
  *
- * <p>Each node works out the home from its own view, and views differ for a moment, or for as long as a link
- * (connection between nodes) is broken. So a node that finds itself the home first asks the other replicas to back it,
- * and begins when it and its backers are a majority of the replica set. A replica backs one home at a time
- * ({@link Backing}). Until then client writes wait in {@code Admission}, or go to the home of which another replica
- * tells.
+ * <p>Each node works out the home from the nodes that it can reach, so nodes disagree after a failure or while a
+ * connection is broken. A node that finds itself the home therefore first asks the other replicas to accept it. Each
+ * replica accepts one home at a time ({@link Backing}). The node begins once a majority, itself included, has accepted
+ * it. Until then client writes wait in {@code Admission}, or are relayed to a home that another replica has named.
  *
- * <p>A home that loses its majority stops, and asks again. If the result of a write depends on the value that it
- * replaces, the home counts only acknowledgements of its backers. Any other replica may already back the next home.
- * That one may have read the key before this write arrived.
+ * <p>A home that loses its majority stops, and asks again. For a write that depends on the present value, it counts
+ * only acknowledgements of replicas that accept it. Any other replica may already serve the next home, which may have
+ * read the key before the write arrived.
  *
- * <p>A node that can reach no majority begins alone after {@link #MOST_WAIT_MS}, for buckets whose writes need fewer
- * replicas.
+ * <p>A node that cannot reach a majority begins alone after {@link #MOST_WAIT_MS}, so that writes with a W below a
+ * majority can go on.
  */
 public final class Claims {
 
     /**
-     * How long a replica waits for the former home to resign before it accepts a new one anyway. By then each node has
-     * noticed which others are silent.
+     * How long a replica waits for a shard's former write coordinator to resign before it accepts a new one anyway.
+     * That is long enough for every node to notice which peers have stopped answering probes.
      */
     public static final int MOST_WAIT_MS = 2 * Links.SILENT_MS;
 
@@ -42,10 +41,13 @@ public final class Claims {
     private final Lane lane;
     private final Backing backing;
 
-    /** By shard: this node's claims to be the home that some replica has not accepted yet. */
+    /** By shard: this node's attempts to be the write coordinator that some replica has not accepted yet. */
     private final TreeMap<Integer, Claim> open = new TreeMap<>();
 
-    /** For each shard that this node has just taken over: from when on no former home writes any more. */
+    /**
+     * For each shard whose writes this node has just begun to coordinate: the time by which its predecessor has
+     * stopped.
+     */
     private final TreeMap<Integer, Long> undisputedMs = new TreeMap<>();
 
     private boolean begun;
@@ -58,7 +60,8 @@ public final class Claims {
     }
 
     /**
-     * Whether this node became the home of a shard since the last call. If so, the writes that wait for it can go on.
+     * Whether this node has become the write coordinator of a shard since the last call. If so, the caller retries the
+     * client writes that were waiting for that.
      */
     public boolean haveBegun() {
         boolean any = begun;
@@ -66,7 +69,11 @@ public final class Claims {
         return any;
     }
 
-    /** Called at the end of each step, when it is known of which shards this node is the home. */
+    /**
+     * Asks the replicas to accept this node for each shard whose writes it should now coordinate, and resigns where it
+     * no longer should. Called after each input to the replication state machine, which may have changed the
+     * coordinators.
+     */
     public void look() {
         if (here.homes.haveMoved()) {
             for (int shard = lane.number(); shard < here.ring().shards(); shard += lane.lanes()) {
@@ -89,7 +96,10 @@ public final class Claims {
         }
     }
 
-    /** Tells the others that this node is not the home any more. They have received all that it wrote before this. */
+    /**
+     * Tells the other replicas that this node no longer coordinates the shard's writes. Messages arrive in order, so
+     * the replicas get all its writes before this notice.
+     */
     private void stop(Claim claim) {
         claim.state = Claim.State.ENDED;
         claim.hasStopped = true;
@@ -108,8 +118,9 @@ public final class Claims {
     }
 
     /**
-     * Makes this home read each key from other replicas once more, when the former home must have stopped. Increments
-     * take their timestamp from that read, and so outrank all that the former home stored.
+     * Once the shard's previous write coordinator must have stopped, makes this node read each key from other replicas
+     * again before overwriting it. An increment takes its timestamp from that read, so it wins over anything that the
+     * previous coordinator stored.
      */
     private void readAgainIfUndisputed(int shard) {
         if (here.nowMs() >= undisputedMs.getOrDefault(shard, 0L)) {
@@ -184,9 +195,10 @@ public final class Claims {
     }
 
     /**
-     * Called when another node does not act as the home of a shard: it backs a claim of this node, or gives up its own.
+     * Handles a message by which another replica either accepts this node as a shard's write coordinator, or resigns
+     * from that role itself.
      *
-     * @return the claim if a home has a new backer
+     * @return this node's claim to the role if the sender accepted it while it was already coordinating; otherwise null
      */
     public @Nullable Claim onYielded(NodeId from, Yielded message) {
         Claim claim = here.homes.claim(message.shard());
@@ -203,7 +215,10 @@ public final class Claims {
         return isHome ? claim : null;
     }
 
-    /** Called when a replica names another home in answer to a claim, or backs this node no longer. */
+    /**
+     * Called when a replica names another node as the shard's write coordinator. The replica thereby rejects this
+     * node's request for that role, or withdraws its earlier acceptance.
+     */
     public void onNotHome(NodeId from, NotHome message) {
         for (int shard = lane.number(); here.hasRing() && shard < here.ring().shards(); shard += lane.lanes()) {
             Claim claim = here.homes.claim(shard);
@@ -228,7 +243,10 @@ public final class Claims {
         links.onClosed(node);
     }
 
-    /** The link to this node was closed or is a new one: it may be a new process that backs another home. */
+    /**
+     * Called when the connection to a node has closed or reopened. The node may have restarted, so promises between it
+     * and this node to accept each other as write coordinators no longer hold.
+     */
     private void onLinkChanged(NodeId node) {
         backing.onLinkChanged(node);
         for (int shard = lane.number(); here.hasRing() && shard < here.ring().shards(); shard += lane.lanes()) {
@@ -241,7 +259,10 @@ public final class Claims {
         }
     }
 
-    /** Called when a replica no longer accepts this node as the home, so that it is asked again. */
+    /**
+     * Resumes asking the replicas that do not accept this node as the write coordinator, unless it has given up that
+     * attempt.
+     */
     private void reopen(Claim claim) {
         if (claim.state != Claim.State.ENDED) {
             open.put(claim.shard, claim);
@@ -262,7 +283,10 @@ public final class Claims {
         goOn();
     }
 
-    /** Called when shards were split. Homes claim each half anew, and are backed for both until then. */
+    /**
+     * Called after shards were split. A write coordinator must ask the replicas again for each half. Until it has,
+     * replicas keep accepting the parent shard's coordinator for both halves.
+     */
     public void onSplit(int formerShards) {
         here.homes.endAllTenures();
         backing.onSplit(formerShards);

@@ -7,11 +7,11 @@ import java.util.TreeMap;
  * The cluster's clock as this node sees it. The node compares its own wall clock with those that other nodes report,
  * and follows the one that is furthest ahead.
  *
- * <p>Clients that use no contexts are shown the write with the latest timestamp. Suppose each home (write coordinator)
- * used only its own clock. One home dies and leaves a write on its disk. The next home, whose clock is behind,
- * acknowledges a newer write. When the first node returns, clients would be shown its older write. A value could also
- * expire at once on a node whose clock is ahead. So all nodes follow the same clock, and keep following the last report
- * of a node that is gone.
+ * <p>Of two concurrent values, a plain read returns the one with the later timestamp. Suppose each node stamped writes
+ * with its own clock. A shard's write coordinator dies and leaves a write on its disk. Its successor, whose clock is
+ * behind, acknowledges a newer write. When the first node returns, clients would be shown its older write. A value
+ * could also expire at once on a node whose clock is ahead. So all nodes follow the same clock, and keep following the
+ * last report of a node that is gone.
  */
 public final class Clocks {
 
@@ -27,15 +27,15 @@ public final class Clocks {
     private long ownMs;
     private long aheadMs;
 
-    /** Takes note of this node's own wall clock. */
+    /** Records this node's wall clock, {@code wallMs}, as an offset from its monotonic clock, {@code nowMs}. */
     public void own(long nowMs, long wallMs) {
         ownMs = wallMs - nowMs;
         findAhead();
     }
 
     /**
-     * Takes note of a peer's wall clock. The report took some time to arrive, so the peer's clock shows slightly more
-     * by now.
+     * Records the wall clock that a peer reported. The report's time in transit is ignored, so the peer's clock is
+     * slightly underestimated.
      */
     void told(NodeId peer, long nowMs, long wallMs) {
         Long former = told.put(peer, wallMs - nowMs);
@@ -57,7 +57,10 @@ public final class Clocks {
         return nowMs + ownMs;
     }
 
-    /** What the cluster's clock shows, in milliseconds since 1970. */
+    /**
+     * The cluster's time in milliseconds since 1970: the furthest ahead of this node's and its peers' plausible wall
+     * clocks.
+     */
     long clusterMs(long nowMs) {
         return nowMs + ownMs + aheadMs;
     }

@@ -1,12 +1,18 @@
 package dev.kvorum.core.shard;
 
-/** What the removal of tombstones needs from anti-entropy. */
+/**
+ * The part of anti-entropy that the purging of tombstones uses. A replica must fetch the writes that it has missed
+ * before it starts to refuse old values.
+ */
 public interface Fetching {
     /** Starts to fetch all writes to the shard that other replicas have and this node lacks. */
     void catchUp(int shard);
 
     boolean isCatchingUp(int shard);
 
-    /** Discards the answers to fetches of this shard that are in flight, because they may contain deleted values. */
+    /**
+     * Discards the answers to anti-entropy fetches of this shard that are still in flight. They may contain deleted
+     * values whose tombstones are about to be purged.
+     */
     void forgetAnswers(int shard);
 }

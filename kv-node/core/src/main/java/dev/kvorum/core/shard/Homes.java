@@ -7,8 +7,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The home of each shard of one lane (group of shards), as this node sees it: the replica that coordinates the shard's
- * writes. Also keeps track of the periods in which this node itself acts as a home.
+ * Records which replica this node considers the home, that is the write coordinator, of each shard that one replication
+ * state machine serves. Also tracks the periods in which this node has that role itself.
  */
 public final class Homes {
 
@@ -24,7 +24,7 @@ public final class Homes {
         this.lane = lane;
     }
 
-    /** Makes room for the shards of the first ring, or for those that a split has added. */
+    /** Grows the per-shard arrays when the node gets its first ring, or when a split has added shards. */
     void resize(int shards) {
         int former = claims.length;
         if (former < shards) {
@@ -32,7 +32,8 @@ public final class Homes {
             takeOvers = Arrays.copyOf(takeOvers, shards);
             claims = Arrays.copyOf(claims, shards);
             for (int shard = former; former > 0 && shard < shards; shard++) {
-                // Counting from 0 would make keys pass for read that were last read before an earlier take-over.
+                // A new shard continues its parent's count of coordinator changes. Restarting at 0 would repeat counts,
+                // so keys last read under an earlier count would wrongly seem up to date.
                 takeOvers[shard] = takeOvers[shard % former];
                 claims[shard] = claims[shard % former];
             }
@@ -55,7 +56,10 @@ public final class Homes {
         }
     }
 
-    /** Whether, since the last call, the home of a shard has changed or this node has to take a shard over again. */
+    /**
+     * Whether, since the last call, the write coordinator of a shard has changed, or this node must ask the replicas to
+     * accept it in that role again.
+     */
     boolean haveMoved() {
         boolean any = moved;
         moved = false;
@@ -63,14 +67,18 @@ public final class Homes {
     }
 
     /**
-     * Counts the events after which another node may have written to the shard as its home. If this node has read a key
-     * before the latest of them, it must read the key again before it overwrites it ({@code KeysReadSinceTakeOver}).
+     * A counter that rises whenever another node may have coordinated writes of the shard. If this node last read a key
+     * from other replicas at a lower count, it must read the key again before overwriting it ({@code
+     * KeysReadSinceTakeOver}).
      */
     public long takeOver(int shard) {
         return takeOvers[shard];
     }
 
-    /** Called when another node may have written to this shard as its home, although this node still is the home. */
+    /**
+     * Makes this node read each key of the shard from other replicas again before overwriting it. Called when another
+     * node may have coordinated writes meanwhile.
+     */
     void takeOverAgain(int shard) {
         takeOvers[shard]++;
     }
@@ -81,7 +89,10 @@ public final class Homes {
         }
     }
 
-    /** The last claim of this node to the shard, also if it has ended; null if there was none, or no such shard. */
+    /**
+     * This node's latest attempt to be the shard's write coordinator, even if it has ended. Null if there was none, or
+     * if the shard does not exist.
+     */
     public @Nullable Claim claim(int shard) {
         return shard >= 0 && shard < claims.length ? claims[shard] : null;
     }
@@ -91,8 +102,9 @@ public final class Homes {
     }
 
     /**
-     * The claim under which this node acts as the shard's home; null while it does not. A write that was accepted under
-     * one claim must not be applied under another, because a different home may have written in between.
+     * Identifies this node's current period as the shard's write coordinator; null while it does not have that role. A
+     * write that was accepted in one period must not be applied in the next, because another coordinator may have
+     * written in between.
      */
     public @Nullable Claim tenure(int shard) {
         Claim claim = claims[shard];
@@ -104,7 +116,10 @@ public final class Homes {
         takeOvers[claim.shard]++;
     }
 
-    /** Ends this node's claim, if it has one. It claims the shard anew if it still finds itself the home. */
+    /**
+     * Makes this node stop coordinating the shard's writes. If it is still the preferred replica for that role, it then
+     * asks the other replicas to accept it again.
+     */
     void endTenure(int shard) {
         Claim claim = claims[shard];
         if (claim != null) {

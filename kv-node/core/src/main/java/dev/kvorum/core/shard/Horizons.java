@@ -29,12 +29,18 @@ public final class Horizons {
         return shard < horizonsMs.length ? horizonsMs[shard] : 0;
     }
 
-    /** A timestamp that new writes must exceed, or other replicas would refuse them. */
+    /**
+     * The lowest timestamp that a new write of the shard may get. Replicas may refuse an older value, because they
+     * cannot tell it from a deleted one whose tombstone was purged.
+     */
     public long leastHlc(int shard) {
         return shard < announcedMs.length ? Hlc.next(announcedMs[shard], -1) : 0;
     }
 
-    /** Makes new writes get timestamps after this horizon, because other replicas may soon refuse older ones. */
+    /**
+     * Makes new writes of the shard get timestamps after {@code horizonMs}. Tombstones up to that time are about to be
+     * purged, and replicas will then refuse unknown values that are older.
+     */
     public void announce(int shard, long horizonMs) {
         if (shard >= announcedMs.length) {
             announcedMs = Arrays.copyOf(announcedMs, 2 * shard + 1);
@@ -43,7 +49,10 @@ public final class Horizons {
         announcedMs[shard] = Math.max(announcedMs[shard], horizonMs);
     }
 
-    /** Raises the shard's horizon in memory. Returns the record that the caller must write to the disk. */
+    /**
+     * Raises, in memory, the time before which the shard's tombstones may have been purged. Returns the record that the
+     * caller must write to the disk.
+     */
     public Note raise(int shard, long horizonMs) {
         announce(shard, horizonMs);
         known.set(shard);
@@ -53,7 +62,10 @@ public final class Horizons {
                 new WireWriter().putLong(horizonsMs[shard]).toBytes());
     }
 
-    /** Gives shards that were split off the horizons of their parents. Returns the records to write to the disk. */
+    /**
+     * After a split, gives each new shard its parent's cut-off time for purged tombstones. Returns the records that the
+     * caller must write to the disk.
+     */
     List<Note> inherit(ShardLayout layout, Lane lane) {
         List<Note> notes = new ArrayList<>(0);
         for (int shard = layout.founded(); shard < layout.shards(); shard++) {
@@ -66,7 +78,7 @@ public final class Horizons {
         return notes;
     }
 
-    /** Loads a horizon that an earlier process wrote to the disk. */
+    /** At startup, loads from a record on the disk the time before which a shard's tombstones may have been purged. */
     public void restore(Note note) {
         raise(new WireReader(note.name(), 1, Short.BYTES).getShort(), new WireReader(note.content()).getLong());
     }

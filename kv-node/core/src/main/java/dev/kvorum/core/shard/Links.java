@@ -12,11 +12,11 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Keeps track of which other nodes can take requests: membership says they are alive, their link is open and answers,
- * and their data allow them to serve.
+ * Keeps track of which other nodes can take requests. Such a node is alive according to the membership protocol, has an
+ * open connection, answers probes, and reports that it may serve its data.
  *
- * <p>Membership takes seconds to suspect a node. This class notices at once when a link closes, and after
- * {@link #SILENT_MS} when a probe is not answered. The only consequence is that requests go to other nodes.
+ * <p>The membership protocol takes seconds to suspect a node. This class notices a closed connection at once, and an
+ * unanswered probe after {@link #SILENT_MS}. The only consequence is that requests go to other nodes.
  */
 public final class Links {
 
@@ -26,8 +26,8 @@ public final class Links {
     private static final int PROBE_EVERY_MS = 100;
 
     /**
-     * If a tick comes more than this after the last one, this node itself paused, and the silence of its peers proves
-     * nothing.
+     * A longer gap between two timer ticks means that this node itself paused. Its peers are then not blamed for
+     * unanswered probes.
      */
     private static final int OWN_PAUSE_MS = 250;
 
@@ -66,7 +66,7 @@ public final class Links {
         peer.open = true;
         peer.silent = false;
         peer.waitingSinceMs = -1;
-        // The peer may be a new process. What the old one said about itself no longer counts.
+        // The peer may have restarted, so forget the state that it reported on the old connection.
         peer.standing = Standing.STARTING;
         peer.pace = Pace.WARMING_UP;
         probe(node, peer);
@@ -125,7 +125,10 @@ public final class Links {
         }
     }
 
-    /** Tells every peer if this node has become steady or is warming up again, before this step sends anything else. */
+    /**
+     * Tells every peer at once when this node has finished its warm-up, or has to warm up again after a pause. Peers
+     * choose write coordinators by that, so it goes out before any message that the current input causes.
+     */
     public void tellPace() {
         if (here.pace() != toldPace) {
             toldPace = here.pace();
@@ -133,7 +136,10 @@ public final class Links {
         }
     }
 
-    /** Tells every connected peer now what this node may do with its data, and whether it runs steadily. */
+    /**
+     * Sends a probe to every connected peer now. The probe also tells the peer whether this node may serve reads and
+     * writes, and whether it has finished its warm-up.
+     */
     public void probeAll() {
         for (var entry : peers.entrySet()) {
             if (entry.getValue().open) {
@@ -142,7 +148,7 @@ public final class Links {
         }
     }
 
-    /** Whether {@link #view} may return something else than at its last call. */
+    /** Whether the set of reachable nodes, or their state, may have changed since {@link #view} was last called. */
     public boolean hasChanged() {
         return changed;
     }
@@ -169,7 +175,9 @@ public final class Links {
         return those;
     }
 
-    /** Whether that node can be reached and may still be working on writes, even if it is about to stop. */
+    /**
+     * Whether the given node is reachable and may still be working on writes. Includes a node that is shutting down.
+     */
     boolean serves(NodeId node) {
         Peer peer = peer(node);
         return peer.open && !peer.silent && (isOpen(node) || peer.standing == Standing.DRAINING);

@@ -6,16 +6,16 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The other nodes that this node currently considers reachable. A node is not live if membership suspects it, if its
- * link is closed, if it has been silent for 500 ms, or if it says that it cannot serve. Used to choose coordinators,
- * never to decide which nodes own a shard. A link is the connection between two nodes.
+ * The other nodes that this node currently considers reachable. Used to choose coordinators, never to decide which
+ * nodes own a shard.
  *
- * @param live nodes that can take writes and coordinate
- * @param steady live nodes that have warmed up; they are preferred as homes (write coordinators)
- * @param voting live nodes whose answers count as read votes
- * @param open nodes behind an open link, including silent ones. They are asked when the live ones do not suffice,
- *     because a node that is merely slow usually still answers before the deadline
- * @param openVoting nodes in {@code open} whose answers count as read votes
+ * @param live nodes that can take writes and coordinate. The membership protocol does not suspect them, their
+ *     connection is open, they answer probes within 500 ms, and they report that they can serve
+ * @param steady live nodes that have not recently started or paused; they are preferred as write coordinators
+ * @param voting live nodes whose answers count towards a read quorum
+ * @param open connected nodes that can serve, including those that leave probes unanswered. They are asked when the
+ *     live ones do not suffice, because a node that is merely slow usually still answers before the deadline
+ * @param openVoting nodes in {@code open} whose answers count towards a read quorum
  */
 public record LiveView(
         SortedSet<NodeId> live,
@@ -44,12 +44,18 @@ public record LiveView(
         return steady.contains(node);
     }
 
-    /** Whether the given node may still answer a message, even if it has been silent. */
+    /**
+     * Whether the given node is connected and last reported that it can serve, even if it has left probes unanswered
+     * since.
+     */
     public boolean isOpen(NodeId node) {
         return open.contains(node);
     }
 
-    /** Whether the given node may still cast a read vote, even if it has been silent. */
+    /**
+     * Whether the given node is connected and its answers count towards a read quorum, even if it has left probes
+     * unanswered.
+     */
     public boolean isOpenVoting(NodeId node) {
         return openVoting.contains(node);
     }

@@ -17,14 +17,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The current objects of this lane's shards on this node. Looks first at objects that are still on their way to the
- * disk (the pending map), then at the store, which is the database on the disk. A lane is a group of shards that one
- * thread serves.
+ * Gives one replication state machine access to this node's current objects. Looks first at objects that are still
+ * being written to the disk, then at the database.
  *
- * <p>Modifications of a key run one at a time, in the order in which they arrive. While two objects of a key are on
- * their way to the disk, the next client write also waits until one of them has arrived or is {@linkplain #release
- * released}. Writes that come meanwhile can then be applied together and stored once. A read that finds a pending
- * object waits until it is durable; otherwise a client could see a value that a crash then takes back.
+ * <p>Modifications of a key run one at a time, in the order in which they arrive. While two objects of a key are being
+ * written, the next client write waits until the older one is stored or {@link #release} is called. Writes that come
+ * meanwhile can then be applied together and stored once. A read that finds an object still being written waits until
+ * it is durable; otherwise a client could see a value that a crash then takes back.
  */
 public final class LocalObjects {
 
@@ -36,20 +35,26 @@ public final class LocalObjects {
     /** A task that reads the object of a key, changes it and stores the result. */
     public sealed interface Modification extends Turn permits ClientWrite, Merge, Sweeper {}
 
-    /** Confirms or removes the object of a deleted or expired key, if it still has this digest. */
+    /**
+     * Confirms that the tombstone of a deleted or expired key is durable, or purges it. Does nothing if the key's
+     * object no longer has this digest.
+     */
     public record Sweeper(Key key, long digest, long stepId) implements Modification {}
 
     /** A write of a client that this node coordinates. */
     public non-sealed interface ClientWrite extends Modification {}
 
-    /** A task that changes nothing. When its turn comes, everything that was queued for the key before it has run. */
+    /**
+     * A marker in a key's task queue that changes nothing. When it reaches the front, all earlier tasks of the key have
+     * run.
+     */
     record Reach(Key key, Settling.Milestone milestone) implements Turn {}
 
     /** Merges an object that came from another replica into the local one, then continues with {@code after}. */
     public record Merge(Key key, KvObject incoming, Durability durability, long deadlineMs, AfterStore after)
             implements Modification {}
 
-    /** A look at the object of a key, without changing it. */
+    /** A read-only look-up of a key's local object. Each subtype says who waits for the result. */
     public sealed interface Look {
         Key key();
 
@@ -57,10 +62,13 @@ public final class LocalObjects {
 
         record ForPeer(NodeId from, long id, Key key, Detail detail, long deadlineMs) implements Look {}
 
-        /** A look-up of the object to send to a replica that has missed a write of this key ({@code Hints}). */
+        /** A look-up for hinted handoff: the object found is sent to a replica that has missed a write of this key. */
         record ForHint(NodeId replica, long id, Key key) implements Look {}
 
-        /** Shows a client the state for which the condition of its write failed, once that state is durable. */
+        /**
+         * A look-up after a conditional write failed. It delays the answer until the object that the client will be
+         * shown is durable.
+         */
         record ForCondition(long operationId, Key key) implements Look {}
     }
 
@@ -89,7 +97,7 @@ public final class LocalObjects {
         @Nullable
         List<Look> looks;
 
-        /** The previous object of this key, if it was still on its way to the disk when this one was handed over. */
+        /** The previous object of this key, if it was still being written to the disk when this one was submitted. */
         @Nullable
         Submitted former;
 
@@ -124,7 +132,7 @@ public final class LocalObjects {
         return submitted.size();
     }
 
-    /** Puts the modification into the queue of its key. If none is in progress, it starts at the end of this step. */
+    /** Puts the modification into the queue of its key. If the queue is idle, the next {@link #runReady} starts it. */
     public void modify(Modification modification) {
         ArrayDeque<Turn> queue = turns.get(modification.key());
         if (queue == null) {
@@ -149,9 +157,9 @@ public final class LocalObjects {
     }
 
     /**
-     * Lets the next write of this key start although earlier objects are still on their way to this node's disk. Called
-     * once the clients of the newest write have their answers, so that a slow disk on this node does not delay the next
-     * ones.
+     * Lets the next client write of this key start, although earlier ones have not reached this node's disk. Called
+     * when other replicas have already acknowledged the newest write, or it has failed. A slow local disk then does not
+     * delay further writes.
      */
     public void release(Key key) {
         Submitted newest = pending.get(key);
@@ -160,9 +168,7 @@ public final class LocalObjects {
         }
     }
 
-    /**
-     * Notes that the next client write of the key need not wait for this object to reach the disk, and lets it start.
-     */
+    /** Lets the key's next client write start without waiting any longer for this object to reach the disk. */
     private void end(Submitted store) {
         store.ended = true;
         store.former = null;
@@ -184,8 +190,8 @@ public final class LocalObjects {
     }
 
     /**
-     * Starts every modification whose turn has come. Called once at the end of each step; a loop instead of recursion,
-     * so that a long queue cannot overflow the stack.
+     * Starts every modification that has reached the front of its key's queue. Called after each input to the
+     * replication state machine. Uses a loop instead of recursion, so that a long queue cannot overflow the stack.
      */
     public void runReady() {
         for (Turn next = ready.poll(); next != null; next = ready.poll()) {
@@ -215,7 +221,10 @@ public final class LocalObjects {
 
     // ---- work begun before the replicas of a shard changed
 
-    /** Puts a marker for a ring change at the end of each queue of modifications that belongs to a changed shard. */
+    /**
+     * Appends a marker to the task queue of each busy key in the shards of {@code round}. Once all markers are reached,
+     * the modifications that were queued before this call have run.
+     */
     void mark(Settling.Round round) {
         turns.forEach((key, queue) -> {
             if (round.concerns(here.shardOf(key))) {
@@ -301,7 +310,7 @@ public final class LocalObjects {
             uncover(entry.key);
         }
         end(entry);
-        // The object may be on the disk all the same, but until a later write is durable, a crash can remove it.
+        // A failed write may be readable, yet a crash can remove it. Count it as unsynced until a later one is durable.
         newestUnsynced = here.nextId();
         here.renewActor();
         entry.afters.forEach(listener::onNotDurable);
@@ -311,8 +320,8 @@ public final class LocalObjects {
     }
 
     /**
-     * Called when the newest object of a key could not be written. If an older one is still on its way to the disk, the
-     * next modification must build on that one.
+     * Called when the newest object of a key could not be written. If an older object of the key is still being
+     * written, it becomes the current one, on which the next modification builds.
      */
     private void uncover(Key key) {
         for (Submitted older : submitted.inOrder()) {

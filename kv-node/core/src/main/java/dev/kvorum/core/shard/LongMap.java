@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LongMap<V> {
 
-    /** A table of this length stays, so that a load which comes in waves does not resize it each time. */
+    /** The table does not shrink below this length, so that load which comes in waves does not resize it each time. */
     private static final int KEPT_LENGTH = 512;
 
     private long[] keys = new long[64];

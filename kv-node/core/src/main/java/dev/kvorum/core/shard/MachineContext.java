@@ -27,8 +27,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all parts of one replication machine share: the step in progress, the ring, the live view, and what the node may
- * do with its data. It also issues timestamps, request ids and dots (the ids of writes).
+ * The state that all parts of one replication state machine share: the time, the ring, the reachable nodes, and whether
+ * this node may serve its data. Also collects their output, and issues timestamps and ids for requests and writes.
  */
 public final class MachineContext implements ShardOutlook {
 
@@ -82,9 +82,9 @@ public final class MachineContext implements ShardOutlook {
     }
 
     /**
-     * Called when this node paused or was suspected, so that another node may have acted as the home (write
-     * coordinator). This node takes over again wherever it is the home, and has to warm up first, because whatever
-     * caused the pause may happen again.
+     * Called when this node paused or was suspected of being dead, so another node may have coordinated its shards'
+     * writes. This node must be accepted as coordinator again, and reread keys before overwriting them. It also
+     * restarts its warm-up, in which other replicas are preferred as coordinators, because the pause may recur.
      */
     public void fall() {
         homes.takeOverAllAgain();
@@ -129,20 +129,20 @@ public final class MachineContext implements ShardOutlook {
         return (int) Math.max(0, Math.min(Integer.MAX_VALUE, deadlineMs - nowMs));
     }
 
-    /** What the cluster's clock shows, in milliseconds since 1970. */
+    /** The cluster's common wall-clock time ({@link Clocks}), in milliseconds since 1970. */
     public long wallMs() {
         return clocks.clusterMs(nowMs);
     }
 
     /**
-     * The time at which values count as expired or not: the cluster's clock, but never before a timestamp issued or
-     * shown already.
+     * The time by which expiry is judged: the cluster's wall clock, but no earlier than this node's last timestamp or
+     * the client's. So a clock that steps back does not revive an expired value.
      */
     public long nowHlcMs(long shownHlc) {
         return Math.max(wallMs(), Math.max(Hlc.millis(lastHlc), Hlc.millis(shownHlc)));
     }
 
-    /** A new timestamp, later than all that this machine has issued, and later than {@code above}. */
+    /** A new hybrid logical clock timestamp, later than {@code above} and all that this object has issued. */
     public long nextHlc(long above) {
         lastHlc = Hlc.next(wallMs(), Math.max(lastHlc, above));
         return lastHlc;
@@ -157,9 +157,9 @@ public final class MachineContext implements ShardOutlook {
     }
 
     /**
-     * Switches to a new actor id, under which this node numbers its writes. After a failed write to the disk, later
-     * dots of the old actor would claim that this node holds the lost write. After a forged context, they may already
-     * be claimed although they were never issued.
+     * Switches to a new actor id, the id under which this node counts its writes in version vectors. After a failed
+     * disk write, a higher count of the old id would falsely imply that this node has seen the lost write. Also needed
+     * when a client's forged version vector already includes counts that were never issued.
      */
     public void renewActor() {
         actor = random.nextLong();
@@ -177,9 +177,9 @@ public final class MachineContext implements ShardOutlook {
     }
 
     /**
-     * Ids start at a random number, so that an answer to an earlier process of this node is not mistaken for one to
-     * this process. Each id encodes its lane ({@link Lane#of}), so that answers from the store and from other nodes
-     * reach the right machine. A lane is a group of shards that one thread serves.
+     * A new id for a request to another node or the disk. Ids start at a random number, so that answers to an earlier
+     * process are not mistaken for current ones. Each id also encodes which of the node's replication state machines
+     * gets the answer ({@link Lane#of}).
      */
     public long nextId() {
         lastId = lane.next(lastId);
@@ -208,15 +208,12 @@ public final class MachineContext implements ShardOutlook {
         return table().row(shard).entry();
     }
 
-    /**
-     * Whether this node is a complete replica of the shard. Only complete replicas coordinate, vote, and are merged
-     * from.
-     */
+    /** Whether this node has a full copy of the shard, which it needs to coordinate, answer reads or be copied from. */
     public boolean isComplete(int shard) {
         return table().isOwn(shard);
     }
 
-    /** Whether reads of the shard go to this node. The source of a move stays complete for a while after they stop. */
+    /** Whether reads of the shard go to this node. Late in a move, the old replica has all data but is not read. */
     public boolean isRead(int shard) {
         return table().isRead(shard);
     }
@@ -229,7 +226,7 @@ public final class MachineContext implements ShardOutlook {
         return "node " + self.shortName() + " is no complete replica of shard " + shard;
     }
 
-    /** Whether the shard is stopped, because acknowledged writes may be lost and nobody has accepted that yet. */
+    /** Whether the shard refuses requests, because acknowledged writes may be lost and no person has accepted that. */
     public boolean hasStopped(int shard) {
         return table().row(shard).loss() == Loss.POSSIBLE;
     }
@@ -272,7 +269,7 @@ public final class MachineContext implements ShardOutlook {
         diskFull = false;
     }
 
-    /** Uses this table, with its new ring, from now on. Homes and take-overs are worked out anew. */
+    /** Switches to a new ring and bucket settings, and works out each shard's write coordinator again. */
     public void becomeTable(Table next) {
         Table former = table;
         table = next;
@@ -282,7 +279,7 @@ public final class MachineContext implements ShardOutlook {
             emit(new ReplicationEffect.WriteNotes(nextId(), inherited));
         }
         if (former != null) {
-            // Between the two rings there may have been others that this node never saw, with other homes.
+            // This node may have skipped rings under which other nodes coordinated writes, so it must reread keys.
             next.changedSince(former).forEach(homes::takeOverAgain);
             if (next.hasWeakerWrites(former)) {
                 homes.takeOverAllAgain();
@@ -303,10 +300,7 @@ public final class MachineContext implements ShardOutlook {
         }
     }
 
-    /**
-     * Whether a replica of the shard is reachable again. While it could not hear this node, it may have acted as the
-     * home.
-     */
+    /** Whether a replica of the shard is reachable again. While it was cut off, it may have coordinated writes too. */
     private boolean hasReturned(ShardEntry entry, LiveView former) {
         for (NodeId replica : entry.replicas()) {
             if (view.isLive(replica) && !former.isLive(replica)) {
@@ -328,7 +322,7 @@ public final class MachineContext implements ShardOutlook {
         return votes(standing);
     }
 
-    /** Whether a node with this standing votes in reads. */
+    /** Whether the answers of a node in the given state count towards a read quorum. */
     public boolean votes(Standing of) {
         return of == Standing.VOTING;
     }
@@ -362,8 +356,8 @@ public final class MachineContext implements ShardOutlook {
     }
 
     /**
-     * The first steady replica among the live complete ones; if none is steady, the first live one; null if none is
-     * live.
+     * The shard's write coordinator: the first reachable replica with a full copy, preferring those that have not
+     * recently started or paused. Null if there is none.
      */
     @Override
     public @Nullable NodeId home(int shard) {

@@ -38,7 +38,9 @@ public final class Replica {
     /** A message that waits because its sender has a newer ring than this node. */
     record Parked(NodeId from, ReplicationMessage message, long deadlineMs) {}
 
-    /** Receives the waiting messages again once this node has the newer ring. */
+    /**
+     * Receives the messages that were held back because their sender had a newer ring, once this node's ring changes.
+     */
     public interface Again {
         void receive(NodeId from, ReplicationMessage message);
     }
@@ -73,8 +75,8 @@ public final class Replica {
     }
 
     /**
-     * Handles a hint that another node kept for this one. A replica that is being rebuilt refuses it: it may not know
-     * yet which tombstones were removed, and could bring a deleted value back.
+     * Handles a write that another node delivers by hinted handoff. A replica that is still copying the shard refuses
+     * it. That replica may not know yet which tombstones were purged, and could bring a deleted value back.
      */
     public void onHandOver(NodeId from, WriteReplica write) {
         if (shows(from, write.id(), here.shardOf(write.key()))) {
@@ -110,8 +112,9 @@ public final class Replica {
     }
 
     /**
-     * Checks again, when the key's turn comes, whether a write from another node may be applied. It may have waited for
-     * so long that this node was fenced, the shard's replica set changed, or the coordinator gave up.
+     * Checks again, when a write from another node reaches the front of its key's queue, whether it may be applied.
+     * During the wait this node may have stopped serving, the shard's replica set may have changed, or the deadline may
+     * have passed.
      */
     private boolean mayApply(NodeId from, long id, int shard, long epoch, long deadlineMs) {
         if (here.nowMs() > deadlineMs) {
@@ -218,8 +221,9 @@ public final class Replica {
     // ---- checks of epoch and completeness
 
     /**
-     * Whether this node's data are complete enough to answer another node; sends a refusal if not. Also checked after
-     * the data have been read, because the node may have been fenced or become incomplete meanwhile.
+     * Whether this node is serving and has a full copy of the shard, so that it may show its data to another node.
+     * Sends a refusal if not. Callers check again after reading from the disk, because either condition may have
+     * changed meanwhile.
      */
     public boolean shows(NodeId asker, long id, int shard) {
         boolean complete = here.isComplete(shard);

@@ -7,14 +7,13 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Finds out when all work that began before a ring change has ended, so that this node can report it to the authority
- * ({@link ReplicationEffect.Settled}). Each piece of work gets a higher id than the one before, so what began before
- * the change has a smaller id. A merge that is queued for a key has no id yet: a {@link Milestone} goes to the end of
- * that queue, and the merge is done when the milestone is reached. The authority is the Raft group that decides nodes,
- * shards and buckets.
+ * Finds out when all work that this node began before a ring change has ended. The cluster's Raft group waits for that
+ * report ({@link ReplicationEffect.Settled}) to know that no replica still acts on the old ring.
  *
- * <p>First waits for all requests, look-ups and scans that could still submit a store, then for the stores submitted by
- * then. Changes are reported in order, even when several overlap.
+ * <p>Ids only grow, so earlier work is recognised by its lower id. A merge that waits in a key's queue has no id yet,
+ * so a {@link Milestone} is queued behind it. This class first waits for all requests, look-ups and scans that could
+ * still start a disk write, then for the disk writes started by then. Changes are reported in order, even when several
+ * overlap.
  */
 public final class Settling {
 
@@ -31,18 +30,20 @@ public final class Settling {
         }
     }
 
-    /** A ring change, and the earlier work that must end before the change is reported. */
+    /** One wait for the work that was in progress on some shards at a given moment, usually that of a ring change. */
     public static final class Round {
         final long epoch;
         private final BitSet shards = new BitSet();
 
-        /** Work with a higher id began after the change and is not waited for. */
+        /**
+         * The newest id at the moment when the wait began. Work with a higher id started later and is not waited for.
+         */
         private final long lastId;
 
         private int milestones;
 
         /**
-         * The id of the last disk write to wait for; 0 while operations from before the change may still begin further
+         * The id of the last disk write to wait for. It is 0 as long as the awaited requests may still start further
          * disk writes.
          */
         private long lastStoreId;
@@ -65,7 +66,9 @@ public final class Settling {
 
     /** The client requests that this node is working on. */
     public interface Requests {
-        /** Whether a request with an id up to {@code lastId} concerns a shard that has changed. */
+        /**
+         * Whether a request with an id up to {@code lastId} is still in progress on one of the shards of {@code round}.
+         */
         boolean hasAny(Round round, long lastId);
     }
 
@@ -82,7 +85,7 @@ public final class Settling {
         this.replica = replica;
     }
 
-    /** Called when a new ring has changed the entries of these shards. */
+    /** Called when a new ring has changed these shards. Starts to wait for the work that is in progress on them. */
     public void begin(List<Integer> changed) {
         Round round = new Round(here.ring().epoch(), changed, here.nextId());
         objects.mark(round);
@@ -91,8 +94,8 @@ public final class Settling {
     }
 
     /**
-     * Reports the ring changes whose earlier work has ended. Called at each tick; cheap when there is nothing to wait
-     * for.
+     * Reports each ring change for which all work begun under the previous ring has ended. Called at each timer tick;
+     * cheap when there is nothing to wait for.
      */
     public void look() {
         for (Round round = rounds.peek(); round != null && isOver(round); round = rounds.peek()) {
@@ -101,7 +104,10 @@ public final class Settling {
         }
     }
 
-    /** Marks the work that is in progress on this shard. The caller asks {@link #isOver} until it has ended. */
+    /**
+     * Starts a wait for the work that is now in progress on this shard. The caller polls {@link #isOver} with the
+     * result.
+     */
     public Round watch(int shard) {
         Round round = new Round(here.ring().epoch(), List.of(shard), here.nextId());
         objects.mark(round);

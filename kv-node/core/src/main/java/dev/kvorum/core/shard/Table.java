@@ -17,8 +17,9 @@ import java.util.Map;
 import java.util.SortedSet;
 
 /**
- * Prepares the ring, the state of each shard's replicas (its row) and the buckets for look-ups by shard and key. They
- * tell whether this node may coordinate, and how many replicas must be read. Built anew whenever one of them changes.
+ * The ring, the state of each shard's replicas and the bucket settings, indexed for look-ups by shard and key. Tells,
+ * for example, whether this node may coordinate a shard, and how many replicas must be read. Built anew whenever any of
+ * these inputs changes.
  */
 public final class Table {
 
@@ -68,12 +69,12 @@ public final class Table {
         return rows.get(shard);
     }
 
-    /** Whether all nodes know this protocol. */
+    /** Whether every node of the cluster understands the messages of this feature, so that it may be used. */
     public boolean has(Feature feature) {
         return features.contains(feature);
     }
 
-    /** The nodes that may keep hints for a replica of the shard, best first. */
+    /** The nodes outside the shard's replica set that may keep hinted writes for the given replica, best first. */
     public List<NodeId> fallbacks(int shard, NodeId replica) {
         return has(Feature.FALLBACKS)
                 ? fallbacks.computeIfAbsent(new Place(shard, replica), first -> ring.fallbacksFor(shard, replica))
@@ -84,12 +85,12 @@ public final class Table {
         return knowsBucket(key) && buckets.get(key.bucket()).sloppy();
     }
 
-    /** Whether there is such a shard. Numbers from other nodes are checked with this. */
+    /** Whether a shard with this number exists. Used to validate shard numbers in messages from other nodes. */
     public boolean hasShard(int shard) {
         return shard >= 0 && shard < rows.size();
     }
 
-    /** Whether this node is a complete replica of the shard. */
+    /** Whether this node is a replica of the shard and has a full copy of its data. */
     boolean isOwn(int shard) {
         return own[shard];
     }
@@ -98,12 +99,12 @@ public final class Table {
         return read.get(shard);
     }
 
-    /** The shards of which this node is a replica that lacks data. */
+    /** The shards that are assigned to this node, but whose data it has yet to copy from other replicas. */
     public List<Integer> lacking() {
         return lacking;
     }
 
-    /** Whether the shard's barrier has passed: no replica works under an earlier epoch any more. */
+    /** Whether all replicas have finished the work that they began before the shard's last change in the ring. */
     public boolean isSettled(int shard) {
         return !unsettled.contains(shard);
     }
@@ -118,8 +119,8 @@ public final class Table {
     }
 
     /**
-     * How many complete replicas a new home (write coordinator) must read, itself included, to see all acknowledged
-     * writes of the key.
+     * How many replicas a shard's new write coordinator must read, itself included, to see all acknowledged writes of
+     * the key: N−W+1.
      */
     public int takeOverReads(Key key, int shard) {
         return row(shard)
@@ -127,8 +128,8 @@ public final class Table {
     }
 
     /**
-     * How many other complete replicas this node must copy from to have every acknowledged write of any bucket. Its own
-     * replica does not count, because it may lack some.
+     * From how many other replicas this node must copy the shard to have every acknowledged write of any bucket. Its
+     * own replica does not count, because it may lack some.
      */
     public int copySources(int shard) {
         Row row = row(shard);
@@ -136,7 +137,7 @@ public final class Table {
         return Math.min(others, row.toSeeAll(weakestWrite));
     }
 
-    /** The error message for clients of a stopped shard. */
+    /** The error message for clients of a shard that refuses requests because it may have lost acknowledged writes. */
     public String possibleLoss(int shard) {
         Row row = row(shard);
         return "shard " + shard + " has " + row.complete().size() + " complete replicas of "
@@ -163,7 +164,7 @@ public final class Table {
 
     // ---- what changed
 
-    /** The shards whose row is not the same as in the former table. */
+    /** The shards that are new since the former table, or whose epoch, replicas or state of replicas differ from it. */
     public List<Integer> changedSince(Table former) {
         List<Integer> changed = new ArrayList<>();
         for (int shard = 0; shard < ring.shards(); shard++) {
@@ -174,7 +175,10 @@ public final class Table {
         return changed;
     }
 
-    /** Whether the write level of a bucket fell, so that writes may be on fewer replicas than the former table says. */
+    /**
+     * Whether some bucket's write quorum W is lower than in the former table. New writes may then be on fewer replicas
+     * than earlier reads and copies assumed.
+     */
     public boolean hasWeakerWrites(Table former) {
         for (int number = 0; number < Math.min(buckets.size(), former.buckets.size()); number++) {
             if (buckets.get(number).write().of(ring.factor())

@@ -1,26 +1,26 @@
 package dev.kvorum.core.shard;
 
 /**
- * Paces the repair work of one lane (group of shards). The lane keeps to its share of the node's limit in bytes per
- * second. While it serves clients, it also rests after each page for longer than the page took. A page takes longer
- * when a disk, a processor or the network is busy, so repair slows down whichever of them is the bottleneck.
+ * Limits the rate of background repair in one replication state machine, to its share of the node's bytes per second.
+ * While clients are active, repair also pauses after each page of objects for longer than the page took. A page takes
+ * longer when a disk, a processor or the network is busy, so repair slows down whichever of them is the bottleneck.
  */
 public final class Throttle {
 
     private static final int REST_FACTOR = 4;
 
     /**
-     * The longest pause after a page. Repair must finish even on an overloaded node, because the data have too few
-     * copies until then.
+     * The longest pause of repair after a page of objects. Repair must finish even on an overloaded node, because the
+     * data have too few copies until then.
      */
     private static final int MOST_REST_MS = 250;
 
-    /** For so long after the last request, clients count as active. */
+    /** Clients count as active for this long after their last request. Repair runs slower while they are. */
     private static final int CLIENTS_MS = 100;
 
     /**
-     * Unused allowance is saved for this long. Paused work resumes only at ticks, and would otherwise never reach the
-     * permitted rate.
+     * Repair may catch up on this many milliseconds of unused rate limit. Paused repair resumes only at timer ticks,
+     * and would otherwise never reach the permitted rate.
      */
     private static final int BURST_MS = 20;
 
@@ -47,8 +47,8 @@ public final class Throttle {
     }
 
     /**
-     * Charges a finished page to the rate limit. The time that the page took counts as part of the wait which its bytes
-     * require.
+     * Charges a finished page of objects to the rate limit. The delay that its bytes require counts from {@code
+     * begunMs}, when the page was started.
      */
     public void spend(long bytes, long begunMs, long nowMs) {
         paidUntilUs = Math.max(paidUntilUs, (begunMs - BURST_MS) * 1_000) + bytes * 1_000_000 / bytesPerSecond;

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 final class TimerQueue {
 
     /**
-     * A new timer that is due before more than this many queued ones is refused, so that adding takes constant time.
+     * {@link #offer} refuses a timer that would have to be inserted ahead of more than this many others, so that adding
+     * takes constant time.
      */
     private static final int MOST_OVERTAKEN = 64;
 

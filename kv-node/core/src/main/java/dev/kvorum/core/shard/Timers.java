@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Times at which an operation has to be checked again. Timers of operations that have ended are ignored. */
 public final class Timers {
 
-    /** Why the operation has to be checked. */
+    /** Why a timer was set for an operation. */
     public enum Cause {
         DEADLINE,
         HEDGE,
@@ -29,7 +29,9 @@ public final class Timers {
     private final EnumMap<Cause, TimerQueue> byCause = new EnumMap<>(Cause.class);
     private final List<TimerQueue> queues = new ArrayList<>();
 
-    /** The few timers that came too far out of order for their queue. */
+    /**
+     * The few timers that a {@link TimerQueue} refused, because they are due much earlier than those set before them.
+     */
     private final PriorityQueue<Timer> strays = new PriorityQueue<>();
 
     private long order;

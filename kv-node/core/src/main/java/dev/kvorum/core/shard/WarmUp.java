@@ -1,14 +1,14 @@
 package dev.kvorum.core.shard;
 
 /**
- * Decides whether this node runs steadily enough to be a home (write coordinator), by the time between the steps of its
- * machine. The shell (the server or the simulator) sends at least a tick every 10 ms.
+ * Decides whether this node has run without pauses for long enough to be preferred as a write coordinator. Pauses show
+ * as gaps between the inputs of the replication state machine, which normally gets a timer tick at least every 10 ms.
  *
  * <p>A process that has just started still compiles its code and fills its caches, and on a busy computer it can pause
- * for longer than other nodes wait. As a home it would let one write after the other end as {@code unknown}, and a
- * retry would meet the next pause. So other replicas are preferred as homes until it has run for a while without
- * pauses. If it pauses again soon, the next warm-up takes twice as long, up to a limit. Similar ideas: slow start in
- * load balancers; the damping of flapping routes (RFC 2439).
+ * for longer than other nodes wait. As a coordinator it would let one write after the other end as {@code unknown}, and
+ * a retry would meet the next pause. So other replicas are preferred until it has run for a while without pauses. If it
+ * pauses again soon, the next warm-up takes twice as long, up to a limit. Similar ideas: slow start in load balancers;
+ * the damping of flapping routes (RFC 2439).
  */
 public final class WarmUp {
 
@@ -16,14 +16,15 @@ public final class WarmUp {
     static final int LONGEST_MS = 8_000;
 
     /**
-     * After a pause this long, another node may have become the home. A little less than the time for which peers wait.
+     * After this node has paused for this long, another node may have replaced it as a write coordinator. A little less
+     * than the time that peers wait for the answer to a probe.
      */
     public static final int FALL_MS = Links.SILENT_MS - 100;
 
     /** A pause this long during the warm-up makes the warm-up start again. */
     static final int HITCH_MS = 200;
 
-    /** A pause more than this long after the previous one does not lengthen the warm-up. */
+    /** Repeated pauses of the node double its warm-up time, unless they are at least this far apart. */
     static final int FORGIVEN_AFTER_MS = 60_000;
 
     private boolean begun;
@@ -33,10 +34,10 @@ public final class WarmUp {
     private long steadyFromMs;
 
     /**
-     * Called at each step, before its input is handled.
+     * Measures the gap since the previous input to the replication state machine. Called before each input is handled.
      *
-     * @return whether the machine paused for so long that another node may have acted as the home; the caller then
-     *     calls {@link #fall}
+     * @return whether this node paused for so long that another may have replaced it as a write coordinator; the caller
+     *     then calls {@link #fall}
      */
     boolean step(long nowMs) {
         long gapMs = nowMs - lastStepMs;
@@ -52,14 +53,17 @@ public final class WarmUp {
         return gapMs >= FALL_MS;
     }
 
-    /** Starts the warm-up. How steadily the node ran before does not count. */
+    /** Starts the warm-up from now. Time that the node has already run without pauses does not count towards it. */
     void begin(long nowMs) {
         begun = true;
         lastFallMs = nowMs;
         steadyFromMs = nowMs + waitMs;
     }
 
-    /** Called when another node acted as the home in place of this one, or may have. Restarts the warm-up. */
+    /**
+     * Restarts the warm-up, because another node may have replaced this one as a write coordinator. If the previous
+     * warm-up began less than a minute ago, the new one takes twice as long, up to a limit.
+     */
     void fall(long nowMs) {
         boolean again = nowMs - lastFallMs < FORGIVEN_AFTER_MS;
         waitMs = again ? Math.min(2 * waitMs, LONGEST_MS) : SHORTEST_MS;
