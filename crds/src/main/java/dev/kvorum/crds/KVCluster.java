@@ -18,10 +18,12 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.NullUnmarked;
 
 /**
- * One Kvorum cluster. People and tools write {@code spec}; only the operator writes {@code status}.
+ * The custom resource that describes one Kvorum cluster. People and tools write {@code spec}; only the operator writes
+ * {@code status}.
  *
- * <p>In message expressions of this package {@code digit(n)} and {@code digits(n)} write a number below 10 and below
- * 1,000; the generator spells them out, because the API server's cost estimate knows no bound for {@code string(n)}.
+ * <p>The CEL message expressions of this module use the macros {@code digit(n)}, {@code digits(n)} and {@code
+ * number(n)}, which print a number of up to one, three and five digits. The CRD generator expands them. CEL's own
+ * {@code string(n)} is not used, because the API server assumes an unbounded result and refuses the CRD as too costly.
  *
  * <p>Mutable because Fabric8 needs a bean here; everything below {@code spec} and {@code status} is a record.
  */

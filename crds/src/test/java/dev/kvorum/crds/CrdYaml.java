@@ -21,9 +21,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Makes the CustomResourceDefinition from the Java types; {@link #main} writes it where it is committed.
+ * Generates the CustomResourceDefinition from the Java types; {@link #main} writes it to the committed YAML file.
  *
- * <p>It adds what Fabric8's annotations cannot say: lists that are maps by a key, and limits as whole numbers.
+ * <p>It then adds what Fabric8's annotations cannot express, such as lists whose items are merged by a key, and limits
+ * as integers.
  */
 final class CrdYaml {
 
@@ -93,13 +94,17 @@ final class CrdYaml {
         node.forEach(CrdYaml::spellOutNumbers);
     }
 
-    /** Removes the schema of the affinity's values. With it, the API server would prune their nested fields. */
+    /**
+     * Removes the generated schema for the values in {@code spec.pod.affinity}. With that schema, the API server would
+     * prune their nested fields.
+     */
     private static void keepAffinityWhole(ObjectNode affinity) {
         affinity.remove("additionalProperties");
     }
 
     /**
-     * Lets the list hold any item. A schema cannot say "a string or an object", so the operator validates the items.
+     * Lets {@code imagePullSecrets} hold items of any type. A CRD schema cannot say "a string or an object", so the
+     * operator validates the items itself.
      */
     private static void takeNamesAndReferences(ObjectNode list) {
         list.putObject("items").put("x-kubernetes-preserve-unknown-fields", true);
@@ -141,7 +146,7 @@ final class CrdYaml {
 
         @Override
         public void close() {
-            // Nothing is open.
+            // The output is a buffer in memory, so there is nothing to close.
         }
     }
 }

@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * Spells {@code digit(n)}, {@code digits(n)} and {@code number(n)} out in plain CEL, for numbers of up to one, three
- * and five digits.
+ * Expands the macros {@code digit(n)}, {@code digits(n)} and {@code number(n)} in the CRD's error messages into plain
+ * CEL. They print numbers of up to one, three and five digits.
  *
  * <p>{@code string(n)} would be shorter, but the API server assumes an unbounded length and refuses the CRD as too
- * costly. It does know the length of a substring of a literal.
+ * costly. So each digit is printed as a substring of a literal, whose length the server knows.
  */
 final class Digits {
 

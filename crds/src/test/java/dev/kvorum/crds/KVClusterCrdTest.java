@@ -31,7 +31,8 @@ class KVClusterCrdTest {
     }
 
     /**
-     * With such defaults, the three-way merge of {@code kubectl apply} would find a difference in the list every time.
+     * If the API server filled defaults into list items, {@code kubectl apply} would find the stored list different
+     * from the manifest every time.
      */
     @Test
     void noDefaultIsWrittenIntoAnItemOfAList() {
@@ -50,7 +51,10 @@ class KVClusterCrdTest {
         assertThat(byTypes(spec)).isEqualTo(withZonesOf(spec, bySchema));
     }
 
-    /** Copies in the zones as the Java types default them, because the schema has no defaults for list items. */
+    /**
+     * A copy of {@code bySchema} whose zones have the defaults of the Java types. The CRD's schema has no defaults for
+     * list items, so the two could not be compared otherwise.
+     */
     private static JsonNode withZonesOf(JsonNode spec, JsonNode bySchema) {
         ObjectNode whole = bySchema.deepCopy();
         whole.set("zones", byTypes(spec).get("zones"));

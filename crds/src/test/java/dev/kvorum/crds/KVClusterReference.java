@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Makes the reference page of KVCluster from its definition; {@link #main} writes it where it is committed. */
+/**
+ * Generates the reference page of the KVCluster resource from its CRD; {@link #main} writes the page into {@code
+ * docs/reference}.
+ */
 final class KVClusterReference {
 
     static final Path COMMITTED = Path.of("../docs/reference/kvcluster.md");

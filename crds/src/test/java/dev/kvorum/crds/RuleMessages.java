@@ -29,7 +29,10 @@ final class RuleMessages {
 
     private RuleMessages() {}
 
-    /** An example message for each rule; empty if no recorded case breaks the rule. */
+    /**
+     * For each validation rule of the CRD, an error message that a real API server gave for it. The value is empty if
+     * no recorded example breaks the rule.
+     */
     static Map<String, Optional<String>> ofAllRules() {
         var messages = new RuleMessages();
         messages.collect(CrdYaml.committed().at("/spec/versions/0/schema/openAPIV3Schema"));
@@ -49,7 +52,10 @@ final class RuleMessages {
         schema.forEach(this::collect);
     }
 
-    /** The longest part of a message that is the same whatever the value is. */
+    /**
+     * The longest fixed text in the rule's error message. By this text the rule is recognised among the recorded errors
+     * of an API server.
+     */
     private static String words(JsonNode rule) {
         if (rule.has("message")) {
             return rule.path("message").asText();

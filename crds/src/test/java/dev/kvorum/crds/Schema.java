@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** The part of an API server that fills in the defaults of a structural schema. */
+/** Fills the defaults of a CRD's schema into an object, as a Kubernetes API server does. */
 final class Schema {
 
     private Schema() {}

@@ -9,8 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the operator's validation of specs. {@code CorpusTest} in module {@code local} checks that it agrees with the
- * CRD.
+ * Tests the operator's validation of specs. {@code CorpusTest} in module {@code local} checks that the operator and the
+ * CRD refuse the same specs.
  */
 class SpecRulesTest {
 

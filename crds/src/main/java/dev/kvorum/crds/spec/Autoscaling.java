@@ -11,10 +11,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether and how the number of nodes follows the load.
+ * Whether and how the number of nodes follows the load. If there are as many zones as copies of a shard, the autoscaler
+ * keeps the number of nodes a multiple of the number of zones.
  *
- * @param minReplicas never fewer nodes; rounded up to whole rounds of one node per zone
- * @param maxReplicas never more nodes; rounded down to such rounds
+ * @param minReplicas the fewest nodes, rounded up to such a multiple
+ * @param maxReplicas the most nodes, rounded down to such a multiple
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(

@@ -11,11 +11,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A named key space with its consistency settings.
+ * A bucket: a named key space with its own consistency settings.
  *
- * @param read how many replicas a read waits for; absent: the cluster's default
- * @param write how many replicas a write waits for; absent: the cluster's default
- * @param sloppy whether a copy that another node keeps for an absent replica counts towards {@code write}
+ * @param read how many replicas a read waits for; absent means the cluster's default
+ * @param write how many replicas a write waits for; absent means the cluster's default
+ * @param sloppy whether writes use a sloppy quorum: a copy that another node keeps for an unreachable replica counts
+ *     towards {@code write}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(

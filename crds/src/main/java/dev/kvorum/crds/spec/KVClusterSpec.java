@@ -16,13 +16,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a user asks of one cluster. The operator never writes it.
+ * The desired state of one cluster, as a user writes it. The operator never changes it.
  *
- * @param replicas nodes in all zones together; in mode Auto only the size at creation
- * @param shards a power of two; stays or doubles
- * @param replaceAfter how long a node may be gone before its place is given away; {@code 0} is never
- * @param config node settings by their name in {@code kv-node.yaml}
- * @param image the node image; absent means the operator's own default
+ * @param replicas the number of nodes in all zones together; with autoscaling mode Auto, only the size at creation
+ * @param shards the number of shards, a power of two; an update may only keep or double it
+ * @param replaceAfter how long a node may be gone before it is to be replaced; {@code 0} means never. The operator
+ *     validates this field, but does not act on it yet
+ * @param config node settings, by their names in {@code kv-node.yaml}
+ * @param image the container image of the nodes; absent means the operator's default image
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(

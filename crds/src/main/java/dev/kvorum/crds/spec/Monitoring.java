@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Who may read metrics.
+ * Who may read the nodes' metrics, which are served on the admin port.
  *
- * @param from who besides the operator's namespace may reach the admin port
- * @param serviceMonitor refused until the chart brings what it needs
+ * @param from who may reach the admin port, besides the pods in the operator's namespace
+ * @param serviceMonitor must be false, because this release cannot create a Prometheus ServiceMonitor
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Monitoring(

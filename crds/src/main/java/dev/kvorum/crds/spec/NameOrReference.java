@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 
-/** Reads the name of an object, written plainly or as the reference that a pod has: {@code {name: …}}. */
+/**
+ * Reads the name of a Kubernetes object from either a plain string or a reference {@code {name: …}}. So users can copy
+ * {@code imagePullSecrets} from a pod's spec.
+ */
 final class NameOrReference extends JsonDeserializer<String> {
 
     @Override

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Additional settings for the pods of the nodes.
  *
- * @param affinity as in a pod; added to the operator's own spreading
+ * @param affinity as in a pod's spec; it is added to the operator's own rule that spreads nodes over hosts
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PodSettings(

@@ -40,7 +40,7 @@ public record PolicyPeer(
         }
     }
 
-    /** Addresses in CIDR form, without some of them. */
+    /** A block of IP addresses in CIDR form, minus the smaller blocks listed in {@code except}. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record IpBlock(
             @JsonPropertyDescription("Addresses, such as 10.0.0.0/8.")

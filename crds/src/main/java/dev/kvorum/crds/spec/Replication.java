@@ -58,7 +58,7 @@ public record Replication(
         durability = Objects.requireNonNullElse(durability, Durability.FSYNC);
     }
 
-    /** What a replica has done before it acknowledges. */
+    /** Whether a replica syncs a write to disk before it acknowledges it, or only hands it to the operating system. */
     public enum Durability {
         @JsonProperty("fsync")
         FSYNC,

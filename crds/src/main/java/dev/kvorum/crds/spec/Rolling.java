@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import java.util.Objects;
 
-/** How nodes are restarted for a change; never nodes of two zones at a time. */
+/** Settings for rolling restarts after a change of the spec. Nodes of two zones never restart at the same time. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Rolling(
         @JsonPropertyDescription("Nodes of one zone that may be down for a change at the same time.")

@@ -22,7 +22,7 @@ final class SchemaLimits {
 
     private SchemaLimits() {}
 
-    /** Every value that is out of its bounds, as field, value and bound. */
+    /** One message for each value that is out of its bounds, naming the field, the value and the bound. */
     static List<String> broken(KVClusterSpec spec) {
         var limits = new SchemaLimits();
         limits.judge("spec", SPEC, JSON.convertValue(spec, JsonNode.class));

@@ -26,7 +26,7 @@ public record ServiceSettings(
         annotations = Objects.requireNonNullElse(annotations, Map.of());
     }
 
-    /** Service types that can carry clients. */
+    /** The types of Kubernetes Service through which clients can reach the cluster. */
     public enum Type {
         @JsonProperty("ClusterIP")
         CLUSTER_IP,

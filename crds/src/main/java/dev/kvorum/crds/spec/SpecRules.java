@@ -12,10 +12,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates a spec in the operator: the CRD's CEL rules for new objects, and rules that CEL cannot express.
+ * Validates a spec in the operator. It repeats the CEL rules that the CRD applies to new objects, and adds rules that
+ * CEL cannot express.
  *
- * <p>The installed CRD may be older than the operator, and accept specs on which the operator must not act. Tests check
- * that both refuse the same examples.
+ * <p>The rules are repeated because the installed CRD may be older than the operator, and accept specs on which the
+ * operator must not act. Tests check that this class and the CRD refuse the same examples.
  */
 public final class SpecRules {
 
@@ -33,7 +34,10 @@ public final class SpecRules {
         this.spec = spec;
     }
 
-    /** Every broken rule, as field, value and remedy; empty for a good spec. */
+    /**
+     * One message for each rule that the spec breaks, naming the field, its value and the remedy. Empty for a valid
+     * spec.
+     */
     public static List<String> broken(KVClusterSpec spec) {
         var rules = new SpecRules(spec);
         rules.judgeSize();

@@ -10,12 +10,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The volume of each node.
+ * The persistent volume of each node.
  *
- * @param size a whole number of Mi, Gi or Ti; volumes that are there stay as they are
- * @param storageClassName absent: the default class of the Kubernetes cluster
- * @param whenDeleted what becomes of the volumes when the KVCluster is deleted
- * @param whenScaled what becomes of the volume of a node that left for good
+ * @param size a whole number of Mi, Gi or Ti; a change does not resize existing volumes
+ * @param storageClassName absent means the default class of the Kubernetes cluster
+ * @param whenDeleted whether the volumes are kept or deleted when the KVCluster is deleted
+ * @param whenScaled whether a node's volume is kept or deleted when a scale-down removes the node
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
@@ -61,7 +61,7 @@ public record Storage(
         whenScaled = Objects.requireNonNullElse(whenScaled, Policy.RETAIN);
     }
 
-    /** What becomes of a volume. */
+    /** Whether a node's volume is kept or deleted when the node or the whole KVCluster is removed. */
     public enum Policy {
         @JsonProperty("Retain")
         RETAIN,

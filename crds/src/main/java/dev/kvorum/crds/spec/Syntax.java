@@ -3,8 +3,9 @@ package dev.kvorum.crds.spec;
 import java.util.Map;
 
 /**
- * The syntax of Kubernetes names, labels and CIDR blocks, as CEL for the CRD and as Java for the operator. So a bad
- * value is refused in the spec, and not later in an object made from it.
+ * The syntax of Kubernetes names, labels and CIDR blocks, as CEL for the CRD and as Java for the operator. With these
+ * checks the user's spec is refused at once. Otherwise a bad value would fail only later, in a Kubernetes object made
+ * from the spec.
  */
 final class Syntax {
 

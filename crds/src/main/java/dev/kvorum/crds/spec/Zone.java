@@ -12,12 +12,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One place that may fail as a whole.
+ * A zone: a failure domain, such as an availability zone or a rack, in which some of the cluster's nodes run.
  *
- * @param weight share of the nodes, relative to the other zones
- * @param nodeSelector absent: Kubernetes nodes labelled {@code topology.kubernetes.io/zone=<name>}; empty: a logical
- *     zone,
- *     any node
+ * @param weight the zone's share of the nodes, relative to the other zones
+ * @param nodeSelector the labels of the zone's hosts; absent means {@code topology.kubernetes.io/zone=<name>}, and
+ *     empty means any host
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Zone(

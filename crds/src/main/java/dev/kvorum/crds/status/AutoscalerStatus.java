@@ -6,9 +6,9 @@ import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the autoscaler last decided.
+ * The autoscaler's last decision: how many nodes it wants, and why.
  *
- * @param since when it decided so, RFC 3339
+ * @param since when it made this decision, in RFC 3339 format
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AutoscalerStatus(

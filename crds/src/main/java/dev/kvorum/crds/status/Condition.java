@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * One status condition of the cluster, in the usual form of Kubernetes.
  *
  * @param status {@code True}, {@code False} or {@code Unknown}
- * @param reason one of a closed list of CamelCase words, see the reference page
- * @param lastTransitionTime when {@code status} last changed, RFC 3339
+ * @param reason a CamelCase word from the fixed list in {@code docs/reference/conditions.md}
+ * @param lastTransitionTime when {@code status} last changed, in RFC 3339 format
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Condition(

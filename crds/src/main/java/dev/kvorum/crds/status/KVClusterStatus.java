@@ -10,14 +10,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the operator says about one cluster.
+ * The status that the operator reports for one cluster.
  *
- * @param observedGeneration the generation of the spec that this status answers
- * @param clusterId the first uid of the KVCluster, kept with the data for good
- * @param replicas nodes that the StatefulSets ask for
- * @param nodes ready nodes of all, such as {@code 2/3}
+ * @param observedGeneration the generation of the spec for which this status was computed
+ * @param clusterId the uid of the KVCluster that created the cluster; the data keeps it even if the KVCluster is
+ *     deleted and applied again
+ * @param replicas the number of pods that the StatefulSets ask for
+ * @param nodes the number of ready nodes and of all nodes, such as {@code 2/3}
  * @param selector labels of the pods, for the scale subresource
- * @param journal the last 20 decisions, oldest first, each {@code <time> <reason>: <text>}
+ * @param journal the last 20 actions of the operator and changes of conditions, oldest first, each as {@code <time>
+ *     <reason>: <text>}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record KVClusterStatus(

@@ -6,7 +6,10 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
-/** How far one node is with copying its shards from other replicas. The figures count from the start of its process. */
+/**
+ * The progress of one node that copies its shards from other replicas, for example after it lost its volume. The
+ * figures count from the start of the node's process.
+ */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RebuildStatus(
         @JsonPropertyDescription("The node that copies.") @Required @Size(max = 63)
@@ -29,6 +32,6 @@ public record RebuildStatus(
         @JsonPropertyDescription("Estimated time left; absent until the first shard is done.") @Nullable
         Long secondsLeft) {
 
-    /** How many nodes a status lists at most. */
+    /** The most nodes whose copy progress is listed in {@code status.rebuilds} of a KVCluster. */
     public static final int MOST_LISTED = 32;
 }

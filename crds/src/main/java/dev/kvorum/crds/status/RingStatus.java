@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ring, the table of shards and their replicas, as the nodes report it.
  *
- * @param hash of the table, equal on all nodes at one epoch
- * @param movesRemaining shards that still change nodes
- * @param voters names of the nodes that decide the ring, sorted
- * @param leader name of the one among them that leads, or was the last known to; null before the first
+ * @param hash hash of the table; equal on all nodes that hold the same version of it
+ * @param movesRemaining how many shard replicas still have to move to another node
+ * @param voters sorted names of the voters of the Raft group that decides the ring
+ * @param leader name of that group's present or last known leader; null before the first election
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RingStatus(
@@ -50,7 +50,7 @@ public record RingStatus(
         zones = List.copyOf(Objects.requireNonNullElse(zones, List.of()));
     }
 
-    /** Nodes of the ring in one zone. */
+    /** How many of the cluster's member nodes are in one zone. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ZoneNodes(
             @JsonPropertyDescription("The zone.") @Required @Size(max = 40)
