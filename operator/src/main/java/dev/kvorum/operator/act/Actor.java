@@ -37,8 +37,9 @@ import java.util.Set;
 import org.jboss.logging.Logger;
 
 /**
- * Carries out the actions of a plan, in order, while this operator is the leader. It stops at the first action that
- * fails; the next pass (reconciliation) plans again. A refused setting, bucket or step of scaling stops nothing else.
+ * Carries out the planned actions of one reconciliation, in order, while this operator is the leader. It stops at the
+ * first action that fails, and the next reconciliation plans again. As an exception, it goes on with the later actions
+ * if a node refuses a setting, a bucket or a scaling request.
  */
 @Singleton
 public class Actor {
@@ -51,8 +52,8 @@ public class Actor {
     private static final int TOO_MANY = 429;
 
     /**
-     * HTTP codes of a refused eviction that do not make the pass fail: the pod is gone, was replaced, or is protected
-     * by the disruption budget until another pod is back. A later pass tries again.
+     * HTTP codes of a refused eviction that do not fail the reconciliation. The pod is gone, was replaced, or is
+     * protected by the disruption budget until another pod is back. A later reconciliation tries again.
      */
     private static final Set<Integer> IN_ITS_TIME = Set.of(NOT_FOUND, CONFLICT, TOO_MANY);
 
@@ -99,8 +100,8 @@ public class Actor {
     }
 
     /**
-     * Nodes of an older version refuse a bucket with {@code sloppy: true}. That must not hold up the restarts that
-     * update them.
+     * Whether the later actions still run although a node has failed this one. For example, old nodes refuse a bucket
+     * setting that they do not know. That must not hold up the restarts that update these nodes.
      */
     private static boolean stopsNothingElse(Action action, NodeAdminException e) {
         return action instanceof Action.ChangeSettings
@@ -191,8 +192,8 @@ public class Actor {
     }
 
     /**
-     * The number of this operator's session with the cluster. It is looked up only now, because an earlier action of
-     * the same plan may have opened the session.
+     * The number of this operator's session with the cluster, a fencing token that is sent with each change. The plan
+     * cannot carry the number, because an earlier action of the same plan may have opened the session.
      */
     private long number(String clusterId) {
         return switch (sessions.of(clusterId)) {
@@ -278,8 +279,9 @@ public class Actor {
     }
 
     /**
-     * Whether the operator itself wants the object to look different now, and nobody edited the live object. In this
-     * case the first difference found is an annotation of the operator, such as the hash of the desired object.
+     * Whether the object is rewritten because its desired state has changed, and not because somebody edited the live
+     * object. The sign is that the first differing field is an annotation of the operator, such as the hash of the
+     * desired object.
      */
     private static boolean isOurChange(Action.Repair repair) {
         return repair.because().startsWith("metadata.annotations.kvorum.dev/");

@@ -51,8 +51,8 @@ public class Announcer {
     }
 
     /**
-     * Logs the news and sends it as a Kubernetes Event. If the API server refuses the event, it is not sent again,
-     * because the journal in the status has the same line.
+     * Logs a message about the KVCluster and sends it as a Kubernetes Event. A refused Event is not sent again, because
+     * {@code status.journal} of the KVCluster has the same message.
      */
     public void event(KVCluster resource, News news) {
         LOG.infof(

@@ -78,8 +78,8 @@ public class KubernetesApi implements Api {
     }
 
     /**
-     * The object as JSON for a merge patch. The API server allows only one of {@code minAvailable} and {@code
-     * maxUnavailable} in a disruption budget. If somebody added the field that we do not use, the patch must remove it.
+     * The object as JSON for a merge patch. For a disruption budget the patch also removes {@code maxUnavailable}, in
+     * case somebody has set it. The operator sets {@code minAvailable}, and the API server allows only one of the two.
      */
     private static String whole(HasMetadata object) {
         ObjectNode json = (ObjectNode) Serialization.unmarshal(Serialization.asJson(object), JsonNode.class);

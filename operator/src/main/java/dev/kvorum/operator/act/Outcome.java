@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What came of the actions of one pass (reconciliation).
+ * The result of the actions of one reconciliation.
  *
- * @param deeds the actions that succeeded, for the journal and the events
- * @param failure the action that failed, if any; the actions after it were not tried
+ * @param deeds the actions that succeeded, to be reported in {@code status.journal} and as Kubernetes Events
+ * @param failure why an action failed, if one did; most failures also keep the later actions from being tried
  */
 public record Outcome(List<Deed> deeds, Optional<Finding> failure) {
 
@@ -17,6 +17,8 @@ public record Outcome(List<Deed> deeds, Optional<Finding> failure) {
         deeds = List.copyOf(deeds);
     }
 
-    /** One action that succeeded, described for the journal and the events. */
+    /**
+     * Something that the operator has done successfully, described for {@code status.journal} and a Kubernetes Event.
+     */
     public record Deed(Reason reason, String text) {}
 }

@@ -1,11 +1,17 @@
 package dev.kvorum.operator.autoscale;
 
-/** The work that a cluster does besides serving clients. */
+/**
+ * Background work that a cluster does besides serving clients. It distorts the load figures, so the autoscaler must
+ * know of it.
+ */
 public enum Activity {
-    /** None. */
+    /** The cluster only serves clients: it is neither being resized nor repaired. */
     STEADY,
-    /** Another size was ordered: pods start, shards move, or nodes retire. */
+    /** The number of nodes is changing: new pods start, shards move, or emptied nodes are removed. */
     RESIZING,
-    /** A node rebuilds its data, or nodes restart in turn. Takes precedence over {@link #RESIZING}. */
+    /**
+     * A node copies lost data from other replicas, or a rolling restart runs. Reported instead of {@link #RESIZING} if
+     * both apply.
+     */
     REPAIRING
 }

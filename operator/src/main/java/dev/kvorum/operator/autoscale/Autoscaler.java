@@ -5,20 +5,28 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Decides the size of one cluster from its samples. The same samples and times always give the same decisions.
+ * Decides the number of nodes of one cluster from samples of its load. The same samples and times always give the same
+ * decisions.
  *
- * <p>It learns from later samples whether a decision was followed, so it works alike in the modes Recommend and Auto.
- * A new instance removes no node until it has seen a whole look-back. Not safe for use by several threads.
+ * <p>It does not assume that a decision is carried out, but reads the cluster's size from later samples. So it works
+ * alike whether it sets the size or only recommends one. A new instance removes no node until it has watched the load
+ * for {@code scaleDown.stabilizationSeconds}. Not safe for use by several threads.
  */
 public final class Autoscaler {
 
-    /** Nodes are added when the forecast exceeds this part of a target. */
+    /** Nodes are added when the forecast load per node exceeds this fraction of a target in the spec. */
     private static final double GROW_AT = 0.95;
 
-    /** A new size is filled to this part of the targets at most. The gap to GROW_AT keeps noise from undoing it. */
+    /**
+     * A new cluster size is chosen so that the load per node is at most this fraction of its target. This is below the
+     * threshold for growing, so noise does not cause another resize at once.
+     */
     private static final double FILL_TO = 0.9;
 
-    /** Below this part of the targets, slow answers are not attributed to load. */
+    /**
+     * High latency adds nodes only if the load per node exceeds this fraction of its target. Below that, load is
+     * unlikely to be the cause.
+     */
     private static final double BUSY = 0.5;
 
     private record Choice(int replicas, Cause cause) {}
@@ -33,10 +41,10 @@ public final class Autoscaler {
     private long slowAtMs = Long.MIN_VALUE;
 
     /**
-     * Adds a sample to the window and decides. Call it every {@link Policy#sampleEveryMs}, also if no node answered.
-     * A sample that is not newer than the one before adds no load figures.
+     * Records a sample of the load and decides the cluster's size. Call it every {@link Policy#sampleEveryMs}, even if
+     * no node answered. The load figures of a sample are ignored unless it is newer than the previous one.
      *
-     * @param nowMs on the clock of the samples
+     * @param nowMs the present time, on the same clock as the times of the samples
      */
     public Decision decide(long nowMs, Sample sample, Policy policy) {
         follow(sample);
@@ -99,7 +107,8 @@ public final class Autoscaler {
     }
 
     private Optional<Choice> forDemand(Policy policy) {
-        // A wish that was not followed ends at a lower load than it began, or noise would keep changing the status.
+        // If the last decision wanted more nodes than the cluster has, use the lower threshold (hysteresis). Otherwise
+        // noise around a single threshold would keep changing the decision and the status.
         boolean wanting = last.replicas() > replicas || last.cause() == Cause.AT_MAXIMUM;
         double limit = (wanting ? FILL_TO : GROW_AT) * replicas;
         return Stream.of(Signal.values())
@@ -113,7 +122,8 @@ public final class Autoscaler {
             return hold(Cause.NO_RELIEF);
         }
         double nodes = policy.nodesFor(signal, window.demand(signal).forecast());
-        // A recommendation stands while noise moves the forecast around the border between two sizes.
+        // Keep the size that was last recommended while the forecast is still close to it. Otherwise noise would flip
+        // the recommendation between two neighbouring sizes.
         boolean stands = last.replicas() > replicas
                 && nodes <= GROW_AT * last.replicas()
                 && nodes / FILL_TO > GROW_AT * (last.replicas() - policy.round());

@@ -1,6 +1,6 @@
 package dev.kvorum.operator.autoscale;
 
-/** Why the autoscaler wants a size. */
+/** The reason for a decision of the autoscaler: why it wants more nodes, fewer nodes, or no change. */
 public enum Cause {
     OPS_HIGH("OpsHigh", "requests reach opsPerNode"),
     CPU_HIGH("CpuHigh", "client work reaches cpuUtilization"),
@@ -25,17 +25,17 @@ public enum Cause {
         this.explanation = explanation;
     }
 
-    /** The name in the status, in events and in metrics. */
+    /** The name of this reason in the KVCluster's status, in events and in metrics, such as {@code CpuHigh}. */
     public String word() {
         return word;
     }
 
-    /** What it means, without figures. */
+    /** A short explanation of this reason for users. It contains no load figures. */
     public String explanation() {
         return explanation;
     }
 
-    /** Whether a person must act, because the autoscaler cannot. */
+    /** Whether this reason is a problem that the autoscaler cannot solve itself, so that a person must act. */
     public boolean needsAttention() {
         return this == HOT_SHARD || this == AT_MAXIMUM || this == NO_RELIEF || this == NO_TARGET;
     }

@@ -6,12 +6,15 @@ package dev.kvorum.operator.autoscale;
  */
 public record Decision(int replicas, Cause reason, Inputs inputs) {
 
-    /** The reason with its figures, short enough for the status. */
+    /** The reason for the decision and the load figures behind it, as a short text for the KVCluster's status. */
     public String message() {
         return reason.word() + ": " + reason.explanation() + " (" + inputs.inWords() + ")";
     }
 
-    /** Whether size and reason are the same. The figures differ with every sample, and are not worth a write. */
+    /**
+     * Whether both decisions have the same size and reason. Their load figures are ignored: these differ with every
+     * sample, and would cause a status write each time.
+     */
     public boolean agreesWith(Decision other) {
         return replicas == other.replicas && reason == other.reason;
     }

@@ -1,9 +1,16 @@
 package dev.kvorum.operator.autoscale;
 
-/** The history of one {@link Signal}: its present level, its trend and its peak. */
+/**
+ * The history of one kind of load on the cluster, such as requests per second: its present level, its trend and its
+ * peak.
+ */
 final class Demand {
 
-    /** A median up to this multiple of the lowest value is noise around one level, and not a passing spike. */
+    /**
+     * If the median of the recent load is at most this multiple of its minimum, the difference counts as noise, and the
+     * forecast starts from the median. A higher median may be a passing spike, so the forecast then starts from the
+     * minimum.
+     */
     private static final double NOISE = 1.2;
 
     private final Series recent = new Series();
@@ -13,7 +20,10 @@ final class Demand {
     private double level;
     private double rise;
 
-    /** Adds an amount, of which more nodes could divide the part {@code divisible} (0 to 1) among them. */
+    /**
+     * Records the load at one time. {@code divisible} is the fraction of it (0 to 1) that more nodes could share, which
+     * excludes the requests to a hot shard.
+     */
     void add(long atMs, double amount, double divisible, Policy policy, long leadMs) {
         long periodMs = Math.max(policy.upMs(), leadMs / 2);
         recent.add(atMs, amount * divisible, policy.upMs());
@@ -21,7 +31,8 @@ final class Demand {
         addToPeak(atMs, amount, policy);
         latest = amount;
         level = recent.quantile(0.5);
-        // Short periods notice a steep ramp early; long ones find a slow ramp under noise.
+        // Measure the trend over a short and a long period, and take the steeper one. The short period notices a steep
+        // rise early, and the long one finds a slow rise under noise.
         double risePerMs = Math.max(trend.risePerMs(periodMs), trend.risePerMs(4 * periodMs));
         rise = Math.min(recent.min(), risePerMs * (leadMs + policy.upMs() / 2.0));
     }
@@ -30,7 +41,10 @@ final class Demand {
         lookBack.add(atMs, amount, policy.lookBackMs());
     }
 
-    /** Forgets the spans about which too little is known after a time without complete samples. */
+    /**
+     * Called after a gap in which not all nodes reported their load. Drops each history for which the gap is too long,
+     * because the load in the gap is unknown.
+     */
     void skip(long gapMs, Policy policy) {
         if (gapMs > Math.max(policy.freshMs(), policy.upMs() / 20)) {
             recent.clear();
@@ -48,12 +62,15 @@ final class Demand {
         return level;
     }
 
-    /** The amount expected when nodes that are ordered now carry their share. */
+    /** The load expected at the time when nodes that are added now will have taken over their shards. */
     double forecast() {
         return level + rise;
     }
 
-    /** Like {@link #forecast}, but from the level that has held for the whole stabilization time. */
+    /**
+     * The load forecast, but starting from the level that the load has kept for all of {@code
+     * scaleUp.stabilizationSeconds}. So a short spike does not count. Returns 0 while the history is shorter than that.
+     */
     double lastingForecast(Policy policy) {
         if (!recent.covers(policy.upMs())) {
             return 0;

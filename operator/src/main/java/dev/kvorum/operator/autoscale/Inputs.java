@@ -3,15 +3,15 @@ package dev.kvorum.operator.autoscale;
 import java.util.Locale;
 
 /**
- * The figures behind a decision, as of the last sample to which all nodes answered.
+ * The load figures behind a decision of the autoscaler, as of the last sample to which all nodes answered.
  *
  * @param ops requests per second to the whole cluster
- * @param cpuPercent client work of the average node, of {@code requests.cpu}
- * @param storagePercent live data of the average node, of its volume
- * @param hotShard the busiest shard if it is hot, else -1
- * @param neededNodes how many nodes would be exactly at their target in {@code leadSeconds}
- * @param peakNodes the same for the peak of the look-back
- * @param leadSeconds how long it takes until new nodes carry their share
+ * @param cpuPercent CPU that the average node spends on clients, as a percentage of {@code requests.cpu}
+ * @param storagePercent live data of the average node, as a percentage of its volume
+ * @param hotShard the shard that gets far more requests than the others; -1 if there is none
+ * @param neededNodes how many nodes would carry the load expected in {@code leadSeconds} exactly at their target
+ * @param peakNodes the same for the peak load of the last {@code scaleDown.stabilizationSeconds}
+ * @param leadSeconds how long it takes until added nodes have taken over their shards
  */
 public record Inputs(
         double ops,

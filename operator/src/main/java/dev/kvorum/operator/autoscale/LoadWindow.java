@@ -4,12 +4,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/** Sums up the samples of one cluster. Its memory depends on the number of nodes, and not on the look-back. */
+/**
+ * Condenses the load samples of one cluster into histories of requests, CPU, storage and latency. Its memory grows with
+ * the number of nodes, but not with the length of time that the histories cover.
+ */
 final class LoadWindow {
 
     private static final int FRESH_SAMPLES = 3;
 
-    /** Nodes report the p99 of the last minute, so it shows copying for that long afterwards. */
+    /**
+     * Nodes report the p99 latency of the last minute. After a resize or a repair it is ignored for this long, because
+     * it still includes the slowdown from copying data.
+     */
     private static final long P99_LAG_MS = 60_000;
 
     private final Demand ops = new Demand();
@@ -59,7 +65,8 @@ final class LoadWindow {
         skew = Skew.of(sample, policy.shards());
         ops.add(sample.atMs(), sample.sum(NodeLoad::ops), skew.divisible(), policy, leadMs);
         cpu.add(sample.atMs(), clientCpu.estimate(sample), skew.divisible(), policy, leadMs);
-        // A moving shard is on one volume more than usual, and a shard under repair on one fewer.
+        // Keep the last storage figure during a resize or repair, which would distort it. A moving shard is stored on
+        // one volume more than usual, and a shard under repair on one fewer.
         double volumes = sample.activity() == Activity.STEADY ? sample.sum(NodeLoad::volumeShare) : storage.latest();
         storage.add(sample.atMs(), volumes, 1, policy, leadMs);
     }
@@ -80,7 +87,10 @@ final class LoadWindow {
         return skew;
     }
 
-    /** How many nodes keep all targets at this figure of each demand. */
+    /**
+     * How many nodes are needed to meet the targets for requests, CPU and storage. {@code figure} picks the value to
+     * use from the history of each, such as its peak or its forecast.
+     */
     double nodesFor(ToDoubleFunction<Demand> figure, Policy policy) {
         double nodes = 0;
         for (Signal signal : Signal.values()) {

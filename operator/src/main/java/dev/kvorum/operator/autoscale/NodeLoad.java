@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The load that one node reports. Requests count at the node that a client sent them to, not at the replicas.
+ * The load that one node reports. A request is counted by the node to which the client sent it, not by the replicas.
  *
- * @param cpuSeconds of the whole process since its start; NaN from a build that does not report it
+ * @param cpuSeconds CPU time of the whole process since its start; NaN if the node's version does not report it
  * @param ops requests per second in the last ten seconds
  * @param minuteOps requests per second in the last minute
- * @param p99Ms of the slowest kind of request in the last minute
- * @param volumeShare the part of the volume that live data takes, from 0 to 1
- * @param shardOps requests per second in the last minute for the busiest shards
+ * @param p99Ms p99 latency of the slowest kind of request in the last minute
+ * @param volumeShare the fraction of the volume that live data takes, from 0 to 1
+ * @param shardOps requests per second in the last minute for the busiest shards, by shard number
  */
 public record NodeLoad(
         long uptimeMs,
@@ -24,13 +24,16 @@ public record NodeLoad(
         double volumeShare,
         Map<Integer, Double> shardOps) {
 
-    /** Requests that are a smaller part of all than this cannot determine the 99th percentile. */
+    /**
+     * A kind of request, or a node, with less than this fraction of the traffic is ignored for the p99 latency. It has
+     * too few requests to determine the 99th percentile of all.
+     */
     static final double RARE = 0.01;
 
     /**
-     * Reads an answer to {@code GET /admin/v1/stats}.
+     * Reads a node's answer to {@code GET /admin/v1/stats}.
      *
-     * @throws IllegalArgumentException if it is another document, which must not pass for an idle node
+     * @throws IllegalArgumentException if required fields are missing; reading them as 0 would make the node look idle
      */
     public static NodeLoad of(JsonNode stats) {
         JsonNode operations = stats.path("operations");

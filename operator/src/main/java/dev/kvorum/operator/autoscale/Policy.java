@@ -6,11 +6,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a cluster that bear on its size. They may change from one sample to the next.
+ * The settings of a cluster that the autoscaler needs. They may change from one sample of the load to the next.
  *
- * @param round how many nodes come or go together: one for each zone, or else 1
- * @param fewest the smallest size that can hold all copies
- * @param cpuCores {@code requests.cpu} of a node; 0 if there is none, which counts as one core
+ * @param round the step in which nodes are added or removed: one node per zone if there are as many zones as copies of
+ *     a shard, else 1
+ * @param fewest the fewest nodes that can hold all copies of a shard and leave no zone empty
+ * @param cpuCores {@code requests.cpu} of a node; 0 if it is not set, which counts as one core
  */
 public record Policy(Autoscaling spec, int round, int fewest, int shards, double cpuCores) {
 
@@ -21,30 +22,33 @@ public record Policy(Autoscaling spec, int round, int fewest, int shards, double
             throw new IllegalArgumentException("round, fewest and shards must be at least 1");
         }
         cpuCores = cpuCores > 0 ? cpuCores : 1;
-        // The limits take precedence if no whole round lies between them.
+        // Scale in steps of one node if no multiple of the usual step lies between the lower and the upper limit.
         if (Math.ceilDiv(lowerLimit(spec, fewest), round) > upperLimit(spec) / round) {
             round = 1;
         }
     }
 
-    /** The smallest size, in whole rounds. */
+    /** The fewest nodes that the autoscaler may choose, rounded up to a multiple of the step in which it scales. */
     public int min() {
         return wholeRounds(lowerLimit(spec, fewest));
     }
 
-    /** The largest size, in whole rounds. */
+    /** The most nodes that the autoscaler may choose, rounded down to a multiple of the step in which it scales. */
     public int max() {
         return Math.max(min(), upperLimit(spec) / round * round);
     }
 
-    /** How often to take a sample. Nodes report rates of ten seconds, so a longer pause would miss peaks. */
+    /**
+     * How often to sample the load: every 1 to 10 s. Nodes report their request rate over the last ten seconds, so a
+     * longer pause would miss peaks.
+     */
     public long sampleEveryMs() {
         int seconds =
                 Math.min(spec.scaleUp().stabilizationSeconds(), spec.scaleDown().stabilizationSeconds());
         return Math.clamp(seconds * 200L, 1_000, 10_000);
     }
 
-    /** The age up to which a sample describes the present. */
+    /** The greatest age of a load sample on which the autoscaler still bases a decision. */
     long freshMs() {
         return 3 * sampleEveryMs() + 5_000;
     }
@@ -61,13 +65,19 @@ public record Policy(Autoscaling spec, int round, int fewest, int shards, double
         return (int) Math.ceil(Math.min(nodes, 1_000_000) / round) * round;
     }
 
-    /** The smallest size that one change may reach. */
+    /**
+     * The fewest nodes to which a single scale-down may take a cluster of this size, as limited by {@code
+     * scaleDown.maxPercent}.
+     */
     int smallestAfter(int replicas) {
         int leaving = Math.max(round, replicas * spec.scaleDown().maxPercent() / 100);
         return Math.max(min(), wholeRounds(replicas - leaving));
     }
 
-    /** How many nodes carry an amount exactly at their target; 0 if the signal has no target. */
+    /**
+     * How many nodes are needed to carry this cluster-wide load with each node exactly at its target. Returns 0 if the
+     * spec sets no target for this kind of load.
+     */
     double nodesFor(Signal signal, double amount) {
         Targets targets = spec.targets();
         return switch (signal) {
@@ -77,7 +87,10 @@ public record Policy(Autoscaling spec, int round, int fewest, int shards, double
         };
     }
 
-    /** How many nodes the requests keep busy. Without a target for them, a node may use all its requested CPU. */
+    /**
+     * How many nodes this request rate and CPU use would keep exactly at their targets. If the spec has a target for
+     * neither, a node counts as full when it uses all of its {@code requests.cpu}.
+     */
     double busyNodes(double ops, double cores) {
         if (spec.targets().opsPerNode() == null && spec.targets().cpuUtilization() == null) {
             return cores / cpuCores;

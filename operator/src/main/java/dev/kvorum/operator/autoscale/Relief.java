@@ -1,15 +1,18 @@
 package dev.kvorum.operator.autoscale;
 
 /**
- * Remembers for which traffic nodes were added because of latency or CPU. Both can be high for reasons that more nodes
- * do not cure, such as a slow disk. Without this memory the cluster would then grow to its maximum.
+ * Remembers at which request rate nodes were last added because of high latency or CPU use, to tell whether adding them
+ * helped. Both can be high for reasons that more nodes do not cure, such as a slow disk. Without this check the
+ * autoscaler would then keep adding nodes up to its maximum.
  */
 final class Relief {
 
     private static final double MORE_TRAFFIC = 1.1;
     private static final int CPU_ATTEMPTS = 2;
 
-    /** Requests per second and node at which nodes were too slow; 0 if no such rate is known. */
+    /**
+     * The requests per second and node at which high latency last made the cluster grow; 0 if no such rate is known.
+     */
     private double slowOpsPerNode;
 
     private double cpuGrowthOps;
@@ -45,7 +48,10 @@ final class Relief {
         return opsPerNode >= slowOpsPerNode;
     }
 
-    /** The size at which this traffic is known to be slow. Shrinking to it would only bring the nodes back. */
+    /**
+     * The number of nodes at which latency is known to be too high for this request rate; 0 if unknown. The autoscaler
+     * stays above it, because it would otherwise add the removed nodes again.
+     */
     double slowNodes(double ops) {
         return slowOpsPerNode > 0 ? ops / slowOpsPerNode : 0;
     }

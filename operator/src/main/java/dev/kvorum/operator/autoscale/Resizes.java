@@ -1,11 +1,17 @@
 package dev.kvorum.operator.autoscale;
 
-/** Follows the changes of size in the samples, no matter who ordered them, and measures how long growing takes. */
+/**
+ * Tracks changes of the cluster's size as the load samples show them, whether the autoscaler or a user asked for them.
+ * It also measures how long adding nodes takes.
+ */
 final class Resizes {
 
     private static final long ASSUMED_LEAD_MS = 300_000;
 
-    /** Pods may have waited for days to be scheduled, and a trend does not hold for so long. */
+    /**
+     * Cap on the measured time that adding nodes takes, over which the autoscaler extrapolates the load's trend. Pods
+     * may have waited for days to be scheduled, and no trend holds for so long.
+     */
     private static final long LONGEST_LEAD_MS = 7_200_000;
 
     private int replicas;
@@ -34,12 +40,15 @@ final class Resizes {
         }
     }
 
-    /** The time from the last order of more nodes until they held their shards. */
+    /**
+     * How long the last scale-up took, from the request for more nodes until they held their shards. Five minutes are
+     * assumed until one has been measured.
+     */
     long leadMs() {
         return leadMs;
     }
 
-    /** Whether the running change has already replaced another one. */
+    /** Whether the target size has already been changed once while the present resize was under way. */
     boolean isRedirected() {
         return orders > 1;
     }

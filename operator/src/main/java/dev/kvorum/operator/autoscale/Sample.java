@@ -8,9 +8,9 @@ import java.util.function.ToDoubleFunction;
 /**
  * The result of asking all nodes of a cluster for their load once.
  *
- * @param atMs on a clock that never goes back
- * @param replicas the size that the cluster has or, from the moment when another is ordered, that size
- * @param nodes the answers by the name of the node
+ * @param atMs the time of the sample, on a monotonic clock
+ * @param replicas the cluster's number of nodes; from the start of a resize, its target number
+ * @param nodes the answers, by the name of the node
  * @param missing how many nodes hold shards and did not answer
  */
 public record Sample(long atMs, int replicas, Activity activity, Map<String, NodeLoad> nodes, int missing) {
@@ -30,7 +30,7 @@ public record Sample(long atMs, int replicas, Activity activity, Map<String, Nod
         return sum;
     }
 
-    /** Of the slowest node that takes a notable part of the requests. */
+    /** The p99 latency of the slowest node. Nodes that get hardly any requests are left out. */
     double p99Ms() {
         double rareOps = NodeLoad.RARE * sum(NodeLoad::minuteOps) / replicas;
         return nodes.values().stream()

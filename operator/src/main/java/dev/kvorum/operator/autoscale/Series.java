@@ -5,8 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The values of one figure over a span of time, in bounded memory. Neighbouring values share a bucket, so a value may
- * be remembered a little longer than the span, but never shorter. Values are not negative; an empty series gives 0.
+ * A time series of one load figure over a sliding window, in bounded memory. Values that are close in time share a
+ * bucket, so a value may be kept a little longer than the window, but never shorter. Values are not negative, and the
+ * statistics of an empty series are 0.
  */
 final class Series {
 
@@ -69,8 +70,9 @@ final class Series {
     }
 
     /**
-     * The smallest rise per millisecond between the means of the last four periods, or 0. A step or a spike raises at
-     * most two of the three differences. A fitted line would take it for a trend, and order too many nodes.
+     * The upward trend per millisecond, or 0 if there is none. It is the smallest of the three rises between the means
+     * of the last four periods. A single step or spike raises at most two of them, and so gives no trend. A fitted line
+     * would take it for one, and the autoscaler would add too many nodes.
      */
     double risePerMs(long periodMs) {
         double[] sums = new double[4];

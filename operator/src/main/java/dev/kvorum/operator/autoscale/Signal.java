@@ -1,12 +1,14 @@
 package dev.kvorum.operator.autoscale;
 
-/** A kind of demand that is summed over the cluster, and that more nodes divide among them. */
+/** A kind of load that is summed over the whole cluster, and whose share per node falls when nodes are added. */
 enum Signal {
     /** Requests per second. */
     OPS(Cause.OPS_HIGH),
-    /** Cores that work for clients. */
+    /** The number of CPU cores that serve client requests, without background work. */
     CPU(Cause.CPU_HIGH),
-    /** Live data, in volumes. */
+    /**
+     * The amount of live data, measured in volumes: 1.5 means that it would fill one and a half of the nodes' volumes.
+     */
     STORAGE(Cause.STORAGE_HIGH);
 
     private final Cause cause;

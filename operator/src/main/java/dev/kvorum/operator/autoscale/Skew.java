@@ -4,11 +4,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How unevenly requests fall on shards. A shard is hot if it takes more than half of an average node's requests, and
- * more than twice those of an average shard. Differences between nodes only show where clients have connected.
+ * Detects a hot shard, whose load more nodes cannot spread. A shard is hot if it gets more than half of an average
+ * node's requests, and more than twice those of an average shard. Nodes are not compared with each other, because their
+ * request counts only show where clients have connected.
  *
  * @param hotShard the busiest shard if it is hot, else -1
- * @param divisible the part of the requests that goes to other shards, from 0 to 1
+ * @param divisible the fraction of the requests that goes to other shards, from 0 to 1
  */
 record Skew(int hotShard, double divisible) {
 
@@ -22,7 +23,8 @@ record Skew(int hotShard, double divisible) {
         double ops = sample.sum(NodeLoad::ops);
         double minuteOps = sample.sum(NodeLoad::minuteOps);
         double hotOps = minuteOps * Math.max(0.5 / sample.replicas(), 2.0 / shards);
-        // Rates of shards lag by a minute. Until they catch up, a rise in requests is attributed to the hot shard.
+        // The rates per shard are averages of a minute, but ops is that of ten seconds. Until the averages catch up, a
+        // rise in requests is attributed to the hot shard, so that it adds no nodes.
         return byShard.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
                 .filter(top -> ops > 0 && top.getValue() > hotOps)

@@ -11,17 +11,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything from which the Kubernetes objects of one KVCluster are made.
+ * All inputs from which the Kubernetes objects of one KVCluster are built.
  *
- * @param spec that the operator follows; once the nodes hold data, this is always a valid one
- * @param zoneSettings settings from which the pods are made, by zone
- * @param formerFiles settings files, by key in the ConfigMap, that pods of a former template still mount
- * @param topology the nodes that run, or are to run
- * @param factor copies of each shard in the ring
- * @param document the bootstrap document as JSON, once it is decided
- * @param live the settings that nodes have taken without a restart, for those that start later; null stands for the
- *     default
- * @param site where the operator itself runs
+ * @param spec the spec that the operator follows; once the nodes hold data, this is always a valid one
+ * @param zoneSettings the settings from which the pods are made, by zone
+ * @param formerFiles settings files that pods of an earlier pod template still mount, by their key in the ConfigMap
+ * @param topology how many nodes run, or are to run, in each zone
+ * @param factor the number of copies of each shard
+ * @param document the JSON document that tells the first nodes how to form the cluster; empty until it is made
+ * @param live settings that running nodes have accepted without a restart, and that nodes must also get when they
+ *     start; a null value means the default
+ * @param site the operator's own namespace and the nodes' admin port
  */
 public record Blueprint(
         ClusterRef cluster,

@@ -7,10 +7,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the operator writes on a volume claim that a StatefulSet created: whose data the volume holds and, if the spec
- * wants volumes deleted with the KVCluster, the KVCluster as owner.
+ * The annotations and the owner that the operator writes on a node's PersistentVolumeClaim. The annotations say whose
+ * data the volume holds. The KVCluster becomes the owner only if the spec wants volumes deleted with it.
  *
- * @param claimUid of the claim that was observed; a newer claim of the same name is left alone
+ * @param claimUid uid of the observed claim, so that a newer claim of the same name is left alone
  * @param clusterId null while the volume is empty
  * @param nodeId null while the node has not reported its id
  * @param ranAs hash of the pod settings with which a node last ran on the volume; null if unknown

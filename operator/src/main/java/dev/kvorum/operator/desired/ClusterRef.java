@@ -38,10 +38,16 @@ public record ClusterRef(String namespace, String name, String uid) {
      */
     public static final String RAN_AS = "kvorum.dev/ran-as";
 
-    /** Annotation of a volume claim: its node has left the cluster, so no pod is to be started for its sake. */
+    /**
+     * Annotation of a volume claim whose node has left the cluster. The operator otherwise keeps a pod running for each
+     * claim with data while it cannot ask the cluster for its members.
+     */
     public static final String RETIRED = "kvorum.dev/retired";
 
-    /** Annotation of a KVCluster, written by a person: the name of the plan that may be carried out. */
+    /**
+     * Annotation with which a person approves a planned move of shards, if {@code rebalance.approval} is Manual. Its
+     * value is the name of the plan, which the KVCluster's status shows.
+     */
     public static final String APPROVED_PLAN = "kvorum.dev/approved-plan";
 
     public static ClusterRef of(KVCluster cluster) {
@@ -128,8 +134,9 @@ public record ClusterRef(String namespace, String name, String uid) {
     }
 
     /**
-     * Whether an object belongs to this KVCluster: it names the KVCluster as owner, or it has no owner but the right
-     * labels. The latter was left behind by a KVCluster of the same name that was deleted without its objects.
+     * Whether an object belongs to this KVCluster: it names the KVCluster as owner, or it has no owner but has this
+     * KVCluster's labels. An object without an owner was left behind when an earlier KVCluster of the same name was
+     * deleted without its objects.
      */
     public boolean owns(HasMetadata object) {
         List<OwnerReference> owners = object.getMetadata().getOwnerReferences();

@@ -20,9 +20,10 @@ public enum Doors {
     private final String protocol;
 
     /**
-     * Tells a service mesh which protocol the port speaks. Without this, the mesh would wait for the first bytes of the
-     * client to guess the protocol. Null for HTTP, which a mesh knows by the name of the port. With {@code http} here,
-     * load balancers of Azure would check the path {@code /}. They would get a 404 and send no client to the node.
+     * The {@code appProtocol} of the port in a Service. Without it, a service mesh would wait for the client's first
+     * bytes to guess the protocol. It is null for the HTTP client port, which a mesh recognises by its name. With
+     * {@code http} there, Azure's load balancers would probe the path {@code /}, get a 404, and send no client to the
+     * node.
      */
     private final @Nullable String appProtocol;
 

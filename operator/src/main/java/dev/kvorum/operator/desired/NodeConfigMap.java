@@ -8,29 +8,34 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * The ConfigMap of a KVCluster. It holds the nodes' settings files, which pods mount. The operator itself stores there
- * the settings from which the pods of each zone were made, the last valid spec, and the bootstrap document.
+ * The ConfigMap of a KVCluster. It holds the nodes' settings files, which the pods mount. The operator also keeps its
+ * own records there: the settings from which each zone's pods were made, the last valid spec, and the document that
+ * bootstraps the cluster.
  */
 public final class NodeConfigMap {
 
     /**
-     * Name of the settings file in a pod. It is also the file's key in the ConfigMap for pods made by the rules of the
-     * first release.
+     * Name of the node's settings file inside a pod. Pods that were made by the first release of the operator also find
+     * the file under this key in the ConfigMap.
      */
     public static final String SETTINGS = "kv-node.yaml";
     /**
-     * Key of the bootstrap document. The document is stored here before the first node gets it, so that a restarted
-     * operator sends the same one.
+     * ConfigMap key of the bootstrap document, which tells the first nodes how to form the cluster. It is stored before
+     * any node gets it, so that a restarted operator sends the same one.
      */
     public static final String DOCUMENT = "bootstrap.json";
-    /** Key of the {@link ZoneSettings} that is valid for all zones without a key of their own. */
+    /**
+     * ConfigMap key of the settings from which pods were made ({@link ZoneSettings}). They apply to every zone that has
+     * no key of its own.
+     */
     public static final String ZONE_SETTINGS = "settled.json";
     /** Key of the last valid spec. The operator follows it while the present spec breaks a rule. */
     public static final String ACCEPTED = "accepted.json";
 
     /**
-     * Key of the settings that the nodes took without a restart. The settings files have them, too, and the {@link
-     * ZoneSettings} does not, because no pod was made from them.
+     * ConfigMap key of the settings that running nodes have accepted without a restart. They are stored apart from the
+     * settings from which pods are made, because a change of those restarts the pods. The nodes' settings files contain
+     * both.
      */
     public static final String LIVE = "live.json";
 
@@ -39,7 +44,10 @@ public final class NodeConfigMap {
 
     private NodeConfigMap() {}
 
-    /** Key of the {@link ZoneSettings} of this zone, used only if it differs from that of the first zone. */
+    /**
+     * ConfigMap key of the settings from which this zone's pods were made. The key exists only while these settings
+     * differ from those of the first zone, as during a rolling update.
+     */
     public static String zoneSettingsKey(String zone) {
         return "settled." + zone + ".json";
     }
@@ -67,7 +75,10 @@ public final class NodeConfigMap {
                 .build());
     }
 
-    /** Whether nodes took a setting without a restart that has another value in the settings of their pods. */
+    /**
+     * Whether running nodes have accepted a value for some setting that differs from the value with which the zone's
+     * pods were made.
+     */
     private static boolean isChangedLive(Blueprint blueprint, ZoneSettings zoneSettings) {
         return blueprint.live().entrySet().stream().anyMatch(each -> {
             IntOrString made = zoneSettings.config().get(each.getKey());
@@ -81,8 +92,8 @@ public final class NodeConfigMap {
     }
 
     /**
-     * Key of the settings file for pods made from these settings. Each content has a key of its own, so a pod that
-     * restarts finds the file with which it ran before, even if another zone already tries new settings.
+     * ConfigMap key of the settings file for pods made from these settings. The key contains a hash of the settings. So
+     * a pod that restarts finds the file with which it ran before, even while another zone already tries new settings.
      */
     static String settingsOf(ZoneSettings zoneSettings) {
         return zoneSettings.isFirstRendering()

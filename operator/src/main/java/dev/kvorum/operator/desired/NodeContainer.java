@@ -55,7 +55,7 @@ final class NodeContainer {
                         mount(DATA, DATA_PATH),
                         mount(SCRATCH, "/tmp"))
                 .withResources(resources(zoneSettings.resources()))
-                // The admin API answers before the store is open, so a process that is silent for 600 s hangs.
+                // The admin API answers even before the store is open, so 600 s of silence mean a hung process.
                 .withStartupProbe(probe("/health/started", 1, 600))
                 .withLivenessProbe(probe("/health/live", 10, 6))
                 .withReadinessProbe(probe("/health/ready", 1, 3))

@@ -20,8 +20,8 @@ import java.util.Map;
 final class NodePod {
 
     /**
-     * Annotation that tells Cluster Autoscaler that {@code /tmp} of the pod holds no data. Otherwise it would never
-     * remove a host on which a node runs.
+     * Annotation that tells the Kubernetes Cluster Autoscaler that the pod's {@code /tmp} volume may be lost. Without
+     * it, the Cluster Autoscaler would never remove a host on which one of our pods runs.
      */
     private static final String SCRATCH_IS_NO_DATA = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
 

@@ -21,8 +21,8 @@ public final class Placement {
     private Placement() {}
 
     /**
-     * Labels that a host must have to run nodes of this zone. Empty for a logical zone, whose nodes may run on any
-     * host.
+     * Labels that a host must have to run nodes of this zone. Empty if the spec gives the zone an empty selector, so
+     * that its nodes may run on any host.
      */
     public static Map<String, String> nodeSelector(Zone zone) {
         return Objects.requireNonNullElse(zone.nodeSelector(), Map.of("topology.kubernetes.io/zone", zone.name()));

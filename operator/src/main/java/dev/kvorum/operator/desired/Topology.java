@@ -39,8 +39,8 @@ public record Topology(List<ZoneSize> zones) {
     }
 
     /**
-     * A topology in which all these places exist. Ordinals of a StatefulSet have no gaps, so a zone with ordinals 0 and
-     * 2 has three nodes.
+     * The smallest number of nodes per zone that includes all these pairs of zone and pod ordinal. Ordinals of a
+     * StatefulSet have no gaps, so a zone with the ordinals 0 and 2 has three nodes.
      */
     public static Topology ofPlaces(Stream<Place> places) {
         return new Topology(places
@@ -58,7 +58,7 @@ public record Topology(List<ZoneSize> zones) {
                 .toList());
     }
 
-    /** The smallest topology that has the places of both. */
+    /** Combines two topologies: each zone gets the larger of its two numbers of nodes. */
     public Topology and(Topology other) {
         return ofPlaces(Stream.concat(places().stream(), other.places().stream()));
     }
@@ -72,7 +72,7 @@ public record Topology(List<ZoneSize> zones) {
         return zones.stream().map(size -> size.zone() + " " + size.nodes()).collect(Collectors.joining(", "));
     }
 
-    /** The nodes of one zone. */
+    /** The number of nodes in one zone. */
     public record ZoneSize(String zone, int nodes) {}
 
     /** Where a node runs: its zone, and its ordinal in the StatefulSet of the zone. */

@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
  * The settings from which the pods of a zone are made: the part of the spec that takes effect only when nodes restart.
  *
  * <p>They are stored in the ConfigMap and on the StatefulSets. When somebody edits or deletes a StatefulSet, the
- * operator restores it with the settings of the running nodes. It does not use a changed spec that this zone is not to
- * take yet.
+ * operator restores it from the stored settings. The present spec may hold a change that a rolling update has not
+ * brought to this zone yet.
  *
- * @param rendering version of the rules by which this package makes pods; if a newer operator makes them differently,
- *     the old rules stay until the next change that restarts nodes
+ * @param rendering version of the operator's rules for building pods; after an update of the operator the old version
+ *     stays in use until some change restarts the nodes anyway
  * @param users who decides under which user id pods run; null means the operator
- * @param claims version of the rules by which volume claims are made, which no StatefulSet can change; null means the
- *     first
+ * @param claims version of the rules for building volume claims, fixed once the StatefulSet exists; null means version
+ *     1
  * @param imageNamed true if the spec names the image; null if the operator chose it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -100,10 +100,11 @@ public record ZoneSettings(
     }
 
     /**
-     * These settings, but with what stays as it is for nodes that were made from {@code other}. That is their volumes,
-     * their zones that the spec no longer names, and the settings that they take without a restart.
+     * These wanted settings, but with some values taken from the settings {@code other} of the running pods. These are
+     * the volume settings, which cannot change, and zones that the spec no longer names. Settings that nodes accept
+     * while running are also taken from {@code other}, so that changing them restarts no pod.
      *
-     * @param live names of the settings that nodes take without a restart
+     * @param live names of the settings that nodes accept without a restart
      */
     public ZoneSettings keeping(ZoneSettings other, Set<String> live) {
         var settings = new TreeMap<>(config);
@@ -130,8 +131,8 @@ public record ZoneSettings(
     }
 
     /**
-     * These settings, but with the values that the operator itself chose for {@code other}, such as its default image.
-     * So a new default does not restart nodes.
+     * These wanted settings, but with the values that the operator itself chose for the running pods ({@code other}),
+     * such as its default image. So an update of the operator that changes a default does not restart nodes.
      */
     public ZoneSettings decidedAs(ZoneSettings other) {
         boolean isChosen = imageNamed == null && other.imageNamed == null;
@@ -150,7 +151,8 @@ public record ZoneSettings(
     }
 
     /**
-     * The zone with this name. If these settings do not have it, its hosts are found by the zone label of Kubernetes.
+     * The zone with this name. If these settings lack it, returns a zone that selects its hosts by the label {@code
+     * topology.kubernetes.io/zone}.
      */
     public Zone zone(String name) {
         return zones.stream()
@@ -160,8 +162,8 @@ public record ZoneSettings(
     }
 
     /**
-     * A hash of everything that goes into the pods of this zone. It does not change with volume settings or other
-     * zones. The operator notes it on volume claims, to know later with which settings a node ran.
+     * A hash of all settings that go into the pods of this zone, without volume settings and other zones. The operator
+     * writes it on a node's volume claim once the node runs, to know later that these settings have worked.
      */
     public String mark(String zone) {
         var pods = new ZoneSettings(
@@ -180,16 +182,16 @@ public record ZoneSettings(
     }
 
     /**
-     * Whether volume claims carry the label {@code app.kubernetes.io/instance}, as in the first release. For the reason
-     * why newer ones do not, see {@link ClusterRef#labelsOfClaims}.
+     * Whether volume claims carry the label {@code app.kubernetes.io/instance}, as in clusters that the first release
+     * created. Newer clusters omit it, because some deployment tools would delete a leftover claim with this label.
      */
     boolean claimsNameTheirInstance() {
         return claims == null;
     }
 
     /**
-     * Whether pods are made by the rules of the first release, so that they do not restart only because the operator is
-     * newer.
+     * Whether pods are still built the way the operator's first release built them. That way is kept so that an update
+     * of the operator alone restarts no node.
      */
     boolean isFirstRendering() {
         return rendering < 2;

@@ -7,8 +7,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether this operator takes, renews or leaves the Lease that was just read. Times are milliseconds of a
- * monotonic clock of this process.
+ * Decides, after each read of the Kubernetes Lease, whether this operator takes it, renews it or waits. Times are
+ * milliseconds of a monotonic clock of this process.
  *
  * <p>Another operator's Lease counts as expired when this operator has seen no change in it for the whole duration of
  * the Lease. The times written in the Lease are not used, because the clocks of hosts differ. An operator that has lost
@@ -36,6 +36,8 @@ final class Election {
     private boolean isOver;
 
     /**
+     * Creates the leader election state of one operator.
+     *
      * @param renewDeadline how long this operator may lead after a successful renewal, counted from the moment at which
      *     it read the Lease
      */
@@ -44,7 +46,11 @@ final class Election {
         this.renewDeadline = renewDeadline;
     }
 
-    /** @param lease as just read; null if the Lease does not exist */
+    /**
+     * Decides whether this operator now takes the Lease, renews it, or waits.
+     *
+     * @param lease the Lease as just read; null if it does not exist
+     */
     synchronized Move onRead(long nowMs, @Nullable Lease lease) {
         String holder = holder(lease);
         if (isLost(nowMs)) {

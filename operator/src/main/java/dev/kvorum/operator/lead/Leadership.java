@@ -102,8 +102,8 @@ public final class Leadership implements Fence {
     }
 
     /**
-     * Runs after the Java Operator SDK has filled its caches, so that the operator can act as soon as it holds the
-     * Lease.
+     * Starts competing for the Lease. This runs after the Java Operator SDK has filled its caches, so that the operator
+     * can act as soon as it holds the Lease.
      */
     public void onStart(@Observes @Priority(Interceptor.Priority.LIBRARY_AFTER + 200) StartupEvent event) {
         if (settings.leaderElection()) {
@@ -112,12 +112,15 @@ public final class Leadership implements Fence {
         }
     }
 
-    /** Runs before the Java Operator SDK ends its passes. The Lease is still renewed until the passes have ended. */
+    /**
+     * Records that the operator is shutting down, before the Java Operator SDK stops its reconciliations. The Lease is
+     * still renewed until they have ended.
+     */
     public void onStop(@Observes @Priority(1) ShutdownEvent event) {
         isStopping = true;
     }
 
-    /** Runs after the Java Operator SDK has ended its passes, and releases the Lease. */
+    /** Releases the Lease at shutdown, after the Java Operator SDK has stopped its reconciliations. */
     public void onStopped(@Observes @Priority(Interceptor.Priority.LIBRARY_AFTER + 200) ShutdownEvent event) {
         if (!settings.leaderElection()) {
             return;

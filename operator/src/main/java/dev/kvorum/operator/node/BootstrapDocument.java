@@ -6,15 +6,16 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 
 /**
- * The document from which a cluster is founded: its id, its first nodes, the number of shards and copies, and the
- * buckets. All nodes get the same document. A node stores the first one that it accepts and refuses any other.
+ * The document with which the operator tells empty nodes to form a new cluster. It names the cluster's id, its first
+ * nodes, the numbers of shards and copies, and the buckets. All nodes get the same document. A node stores the first
+ * one that it accepts and refuses any other.
  *
- * @param clusterId uid of the KVCluster that founded the cluster; it stays when the KVCluster is deleted and applied
+ * @param clusterId uid of the KVCluster that created the cluster; it stays when the KVCluster is deleted and applied
  *     again
  * @param read number of replicas that a read waits for: {@code one}, {@code quorum}, {@code all} or a number
  * @param write number of replicas that a write waits for, spelled as for {@code read}
- * @param nodes sorted by zone, then ordinal
- * @param voters ids of the nodes that vote in the authority, the Raft group that decides the ring
+ * @param nodes the first nodes, sorted by zone, then pod ordinal
+ * @param voters ids of the first voters of the cluster's Raft group, which assigns shards to nodes
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -54,8 +55,8 @@ public record BootstrapDocument(
     }
 
     /**
-     * Whether the document names this pod. This stays true when the pod's node has a new id because its volume was
-     * lost.
+     * Whether one of the cluster's first nodes has this pod's name. Unlike a comparison of ids, this still matches
+     * after the node has lost its volume and got a new id.
      */
     public boolean hasPlaceFor(String pod) {
         return nodes.stream().anyMatch(node -> node.name().equals(pod));
@@ -74,7 +75,10 @@ public record BootstrapDocument(
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Ports(int http, int resp, int peer, int membership, int admin) {}
 
-    /** A bucket: a named key space with its settings. {@code read} and {@code write} are spelled as in the document. */
+    /**
+     * A bucket: a named key space with its settings. {@code read} and {@code write} say how many replicas a request
+     * waits for: {@code one}, {@code quorum}, {@code all} or a number.
+     */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Bucket(String name, String mode, String conflict, Object read, Object write, boolean sloppy) {}
 }

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
  * left out, so two reports differ only if the member's state changed.
  *
  * @param state {@code alive}, {@code suspect}, {@code dead} or {@code left}
- * @param votes whether the member is a voter of the authority (the cluster's Raft group)
- * @param leads whether the member leads the authority, as far as the node that was asked knows
+ * @param votes whether the member is a voter of the cluster's Raft group
+ * @param leads whether the member leads that group, as far as the node that was asked knows
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MemberReport(String id, String name, String state, boolean votes, boolean leads) {

@@ -19,35 +19,44 @@ public interface NodeAdmin {
 
     CopyReport copying(Door door);
 
-    /** Empty from a node of a version that cannot change its ring. */
+    /**
+     * Which nodes are to hold the shards, and how far the running moves of shards have come. Empty if the node's
+     * version is too old to move shards.
+     */
     Optional<TransitionReport> transitions(Door door);
 
     RingAdmin resizing();
 
     /**
-     * Opens a session with the authority, the Raft group of the node's cluster. From then on the authority refuses
-     * changes that are sent under an earlier session, even if another operator opened it.
+     * Opens a session with the cluster's Raft group, to fence off earlier operator processes. From then on the group
+     * refuses changes that are sent under an earlier session, whichever operator opened it.
      *
      * @param operator name of this operator
      * @return the number of the session, to be sent with each change
      */
     long openSession(Door door, String operator);
 
-    /** Declares a bucket. Does nothing if a bucket with the same name and settings is declared already. */
+    /**
+     * Creates a bucket (a named key space) in the cluster. Does nothing if a bucket with the same name and settings
+     * exists already.
+     */
     void declareBucket(Door door, long session, BootstrapDocument.Bucket bucket);
 
-    /** Changes how many replicas reads and writes of a declared bucket wait for, and whether hints count. */
+    /**
+     * Changes how many replicas the reads and writes of an existing bucket wait for, and whether its writes use a
+     * sloppy quorum.
+     */
     void alterBucket(Door door, long session, BootstrapDocument.Bucket bucket);
 
     /**
-     * Gives these settings of a node new values without a restart, until its process ends. A setting without a value
-     * gets its default.
+     * Changes settings of a running node without a restart. The new values last until its process ends. A null value
+     * restores the setting's default.
      */
     void changeSettings(Door door, Map<String, @Nullable String> settings);
 
     /**
-     * Sends the bootstrap document to a node. When this returns, the node has the document on disk. The same document
-     * may be sent again.
+     * Sends an empty node the document that makes it a member of a new cluster. When this returns, the node has the
+     * document on disk. The same document may be sent again.
      */
     void found(Door door, BootstrapDocument document);
 

@@ -26,24 +26,24 @@ public final class NodeAdminException extends RuntimeException {
     }
 
     /**
-     * Whether the authority (the cluster's Raft group) refused the request because another operator has opened a later
-     * session.
+     * Whether the cluster refused the request because another operator has opened a later session, and with it taken
+     * over the right to change the cluster.
      */
     public boolean isSuperseded() {
         return code.equals(SUPERSEDED);
     }
 
     /**
-     * Whether the authority refused the request because it does not know the session. This happens after the authority
-     * was recovered without its latest decisions.
+     * Whether the cluster's Raft group refused the request because it does not know the operator's session. This
+     * happens after a forced recovery of the group has lost its latest log entries.
      */
     public boolean isSessionUnknown() {
         return code.equals(UNKNOWN);
     }
 
     /**
-     * Whether the node refused the request itself, for example because of a malformed document or the document of
-     * another cluster. Sending the same request again would not help.
+     * Whether the node answered with a 4xx status, for example because the request was malformed or meant for another
+     * cluster. Sending the same request again would not help.
      */
     public boolean isRefusal() {
         return status >= 400 && status < 500;
@@ -53,7 +53,10 @@ public final class NodeAdminException extends RuntimeException {
         return status == 404;
     }
 
-    /** Whether the request came too early, or was based on an answer that is out of date. A later pass asks again. */
+    /**
+     * Whether the node refused only because the request came too early or was based on outdated state, such as removing
+     * a node that still holds shards. This is not reported as a failure, and a later reconciliation tries again.
+     */
     public boolean isUntimely() {
         return List.of("node_votes", "node_owns_shards", "change_running", "stale")
                 .contains(code);

@@ -15,12 +15,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id 40 hex digits, generated when the node first starts on an empty volume
  * @param reason why the node does not serve, as text for the status of the KVCluster
- * @param clusterId from the bootstrap document that the node accepted; null if it has accepted none
- * @param epoch version of the ring that the node holds; 0 if it holds none
- * @param ringHash hash of the ring that the node holds; null if it holds none
- * @param buckets as the bootstrap document spells them, so that the operator can send them to other nodes unchanged
- * @param nodes ids of the nodes in the accepted bootstrap document
- * @param steady false for some seconds after the node started or paused; null from an old node that does not report it
+ * @param clusterId id of the node's cluster; null if it belongs to none yet
+ * @param epoch version of the node's ring, the table of shards and their replicas; 0 if it has none
+ * @param ringHash hash of that ring; null if the node has none
+ * @param buckets the cluster's key spaces, in the format in which the operator sends them to nodes
+ * @param nodes ids of the nodes in the document from which the cluster was created
+ * @param steady false for some seconds after the node's process started or stalled; null from an old node that does not
+ *     report it
  * @param settings the settings that the node can change while it runs, each with its value as text, or null for its
  *     default; empty from an old node, which can change none
  */
@@ -49,19 +50,22 @@ public record NodeReport(
     }
 
     /**
-     * Whether the node has run without long pauses for a while, so that it may coordinate the writes of its shards
-     * again. The operator restarts no other node before that.
+     * Whether the node's process has run for a while since its start or its last long stall, so that it may coordinate
+     * writes again. In a rolling restart, the operator waits for this before it restarts the next node.
      */
     public boolean isSteady() {
         return !Boolean.FALSE.equals(steady);
     }
 
-    /** Whether the node belongs to no cluster yet and waits for a bootstrap document. */
+    /** Whether the node belongs to no cluster yet, and waits for the operator to make it a member of one. */
     public boolean isEmpty() {
         return state == State.EMPTY;
     }
 
-    /** Whether the node is in the same state as in the other report, whichever ring it holds. */
+    /**
+     * Whether both reports show the same state, version, buckets and settings. The ring's epoch and hash are ignored,
+     * because they keep changing while shards move.
+     */
     public boolean isLike(NodeReport other) {
         return state == other.state
                 && isSteady() == other.isSteady()
@@ -82,7 +86,10 @@ public record NodeReport(
         READY,
         @JsonProperty("fenced")
         FENCED,
-        /** Also a retired node: neither serves again before a restart. */
+        /**
+         * The node reports itself unready because it is about to leave. A node that the cluster has already removed
+         * ({@code retired}) maps to this state too, because neither becomes ready again without a restart.
+         */
         @JsonProperty("draining")
         @JsonAlias("retired")
         DRAINING

@@ -3,7 +3,10 @@ package dev.kvorum.operator.node;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
 
-/** What a ring change would cost ({@code POST /admin/v1/ring/plans}). Bytes and seconds are estimates. */
+/**
+ * The cost of a proposed redistribution of shards over nodes, as the cluster computes it ({@code POST
+ * /admin/v1/ring/plans}). Bytes and seconds are estimates.
+ */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record PlanReport(
         int moves,
@@ -13,7 +16,7 @@ public record PlanReport(
         int shardsAtRisk,
         List<String> warnings,
         List<Intake> nodes) {
-    /** How much one node would receive. */
+    /** How many bytes one node would receive if the planned moves of shards were carried out. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Intake(String name, long bytesIn) {}
 }

@@ -3,18 +3,29 @@ package dev.kvorum.operator.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.operator.node.NodeAdmin.Door;
 
-/** The calls of the nodes' admin API that resize a cluster. They block and throw like those of {@link NodeAdmin}. */
+/**
+ * The calls of the nodes' admin API that resize a cluster. A call may block for some seconds, and throws {@link
+ * NodeAdminException} if the node cannot be reached or refuses.
+ */
 public interface RingAdmin {
     /** The load of a node and the space on its volume ({@code GET /admin/v1/stats}). */
     JsonNode stats(Door door);
 
-    /** Asks what a change would cost, and changes nothing. */
+    /**
+     * Asks how many moves and bytes this redistribution of shards would take. This is a dry run that changes nothing.
+     */
     PlanReport plan(Door door, RingOrder.Change change);
 
-    /** Fetches an invitation from a member and hands it to an empty node. */
+    /**
+     * Makes an empty node join the cluster: fetches an invitation document from a node that is a member, and posts it
+     * to the empty node.
+     */
     void join(Door member, Door empty);
 
-    /** Makes a node unready until it restarts. It still serves the clients that are connected. */
+    /**
+     * Makes a node fail its readiness probe until it restarts, so that it gets no new clients. It still serves the
+     * clients that are connected.
+     */
     void drain(Door door);
 
     void order(Door door, long session, RingOrder order);

@@ -5,20 +5,26 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A request about the ring that the authority (the cluster's Raft group) decides. Each is safe to repeat. */
+/**
+ * A request to the cluster's Raft group about shards or members, such as to move shards or to remove a node. Each is
+ * safe to repeat.
+ */
 public sealed interface RingOrder {
     /**
-     * Divides the shards among these nodes.
+     * Redistributes all shards over these nodes.
      *
-     * @param supersedes id of the running change, if there is one
+     * @param supersedes id of the running redistribution that this one replaces; null if none runs
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Change(List<Share> nodes, @Nullable String supersedes) implements RingOrder {}
 
-    /** Takes a node out of the cluster for good. The authority refuses while the node holds shards or votes. */
+    /**
+     * Removes a node from the cluster for good. The cluster refuses while the node holds shards or is a voter of its
+     * Raft group.
+     */
     record Retire(String id) implements RingOrder {}
 
-    /** Doubles the number of shards to this one. */
+    /** Splits every shard in two. {@code shards} is the number of shards after the split. */
     record Split(int shards) implements RingOrder {}
 
     /** Limits how fast shards move. */

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
 
 /**
- * The ring as one node holds it ({@code GET /admin/v1/ring}).
+ * The ring, the table of shards and their replicas, as one node holds it ({@code GET /admin/v1/ring}).
  *
- * @param hash equal on all nodes that hold this epoch
- * @param nodes sorted by zone, then ordinal
- * @param table one row per shard, sorted by shard number
+ * @param hash hash of the table; equal on all nodes that hold the same version ({@code epoch}) of it
+ * @param nodes sorted by zone, then pod ordinal
+ * @param table the replicas of each shard, sorted by shard number
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RingReport(

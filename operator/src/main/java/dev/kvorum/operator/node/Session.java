@@ -1,9 +1,9 @@
 package dev.kvorum.operator.node;
 
 /**
- * This operator's session with the authority, the Raft group of one cluster. The authority accepts changes only from
- * the operator that opened the latest session. So two installations of the operator cannot keep undoing each other's
- * changes.
+ * This operator's session with the Raft group of one cluster, which works as a fencing token. The group accepts changes
+ * only from the operator that opened the latest session. So two installations of the operator cannot keep undoing each
+ * other's changes.
  */
 public sealed interface Session {
 
@@ -14,8 +14,8 @@ public sealed interface Session {
     record Open(long number) implements Session {}
 
     /**
-     * Another operator has opened a later session. {@code why} is the text with which the authority refused this
-     * operator.
+     * Another operator has opened a later session, so the cluster refuses changes from this one. {@code why} is the
+     * text of that refusal.
      */
     record Superseded(String why) implements Session {}
 }

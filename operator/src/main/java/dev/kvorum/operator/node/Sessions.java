@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The sessions that this process has opened, by cluster id. When a KVCluster is deleted and applied again over its old
- * volumes, its cluster id stays, and the session remains valid.
+ * The sessions that this operator process has opened, by cluster id. A cluster accepts changes only under its latest
+ * session. When a KVCluster is deleted and applied again over its old volumes, its cluster id stays, and the session
+ * remains valid.
  *
  * <p>If another operator has opened a later session, this process opens no new one for the cluster. Otherwise the two
  * operators would end each other's sessions for ever. Safe for use by many threads.
@@ -27,8 +28,7 @@ public class Sessions {
     }
 
     /**
-     * Forgets a session that the authority (the cluster's Raft group) no longer knows, so that the next pass
-     * (reconciliation) opens a new one.
+     * Forgets a session that the cluster's Raft group no longer knows, so that the next reconciliation opens a new one.
      */
     public void forgotten(String clusterId) {
         byCluster.remove(clusterId);

@@ -7,10 +7,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which nodes are to hold the shards, and how far the moves have come ({@code GET /admin/v1/transitions}).
+ * A node's report on which nodes are to hold the shards, and on the progress of moving shards there ({@code GET
+ * /admin/v1/transitions}).
  *
- * @param owners the nodes among which the shards are divided, or are being divided by the running change
- * @param change null while no ring change runs
+ * @param owners the nodes that hold the shards; during a redistribution, those that will hold them at its end
+ * @param change the running redistribution; null if none runs
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record TransitionReport(
@@ -30,18 +31,21 @@ public record TransitionReport(
         return change == null ? null : change.id();
     }
 
-    /** Whether the two reports differ at most in the progress of the same change. */
+    /**
+     * Whether the two reports are equal, apart from their epoch and the progress of a redistribution of shards that
+     * runs in both.
+     */
     public boolean isLike(TransitionReport other) {
         return owners.equals(other.owners)
                 && settings.equals(other.settings)
                 && Objects.equals(changeId(), other.changeId());
     }
 
-    /** A node that holds its share of the shards, or is to. */
+    /** A node that holds a share of the shards, or will hold one when the running moves have ended. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Owner(String id, String name, String zone, int weight) {}
 
-    /** The running ring change. Bytes and seconds are estimates. */
+    /** A running redistribution of shards over nodes, with its progress. Bytes and seconds are estimates. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Change(
             String id,

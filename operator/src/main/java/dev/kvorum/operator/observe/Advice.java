@@ -6,21 +6,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What bears on the size of a cluster beside its spec.
+ * The inputs, other than the spec, from which the operator decides whether to resize a cluster.
  *
- * @param approved the plan that a person has approved with an annotation; empty if there is none
- * @param estimate of the ring change that is due; empty if none is due
- * @param autoscaler its present decision; empty in mode Off, and until this process has made one
+ * @param approved name of the plan for moving shards that a person has approved by an annotation; empty if there is
+ *     none
+ * @param estimate the cost of the redistribution of shards that could start now; empty if none could
+ * @param autoscaler the autoscaler's present decision; empty if autoscaling is off, or this process has not decided yet
  */
 public record Advice(String approved, Optional<Estimate> estimate, Optional<Decision> autoscaler) {
     public static final Advice NONE = new Advice("", Optional.empty(), Optional.empty());
 
-    /** The nodes' answer to the question what a ring change would cost. */
+    /** The result of asking the cluster what a proposed redistribution of shards would cost. */
     public sealed interface Estimate {
-        /** The plan, and the free bytes on the volume of each node that would receive data. */
+        /**
+         * The cluster's plan for moving shards, and the free bytes on the volume of each node that would receive data.
+         */
         record Made(PlanReport plan, Map<String, Long> freeBytes) implements Estimate {}
 
-        /** The nodes gave no plan. {@code why} is text for the status. */
+        /**
+         * The cluster gave no plan for moving shards, for example because a node did not answer. {@code why} is text
+         * for the KVCluster's status.
+         */
         record Missing(String why) implements Estimate {}
     }
 }

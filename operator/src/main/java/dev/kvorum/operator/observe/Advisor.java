@@ -17,7 +17,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Adds {@link Advice} to an observation. */
+/**
+ * Adds the inputs for resizing to the observed state of a KVCluster: the autoscaler's decision, a person's approval,
+ * and the cost of moving shards.
+ */
 @Singleton
 public class Advisor {
     private final NodeAdmin admin;
@@ -52,7 +55,10 @@ public class Advisor {
                 () -> load.forget(seen.cluster()));
     }
 
-    /** Asks the nodes now, and waits for them: a ring change must not begin on old figures. */
+    /**
+     * Adds the cost of this redistribution of shards to the observed state. It asks the nodes now and waits for them,
+     * because shards must not start moving on the basis of outdated figures.
+     */
     Observed estimate(Observed seen, RingOrder.Change change) {
         return seen.advised(new Advice(
                 seen.advice().approved(),

@@ -23,14 +23,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Samples the load of clusters and feeds their autoscalers. Load differs with every sample, so only a decision for
- * another size, or for another reason, starts a pass (reconciliation).
+ * Samples the load of each cluster in the background and passes it to the cluster's autoscaler. The load differs with
+ * every sample, so a reconciliation is triggered only when the decided size or its reason changes.
  */
 @Singleton
 public class LoadPoller {
     private static final long TICK_MS = 250;
 
-    /** A deleted KVCluster has no more passes. Others have one every two minutes. */
+    /**
+     * Sampling of a cluster ends when it has not been reconciled for this long. Its KVCluster must have been deleted
+     * then, because existing ones are reconciled at least every two minutes.
+     */
     private static final long FORGOTTEN_AFTER_MS = 600_000;
 
     private final NodeAdmin admin;
@@ -39,7 +42,12 @@ public class LoadPoller {
             Thread.ofVirtual().name("ask-load-", 0).factory());
     private volatile long tickedAtMs;
 
-    /** @param told the decision that the last pass has followed and written to the status */
+    /**
+     * What the last reconciliation of a cluster has handed over for sampling its load.
+     *
+     * @param doors the admin API address of each node, by pod
+     * @param told the autoscaler's decision that this reconciliation has followed and written to the status
+     */
     record Task(Situation situation, Map<String, Door> doors, Optional<Decision> told) {}
 
     @Inject
@@ -47,7 +55,10 @@ public class LoadPoller {
         this.admin = admin;
     }
 
-    /** Samples in the background from now on. {@code wake} starts a pass. */
+    /**
+     * Starts sampling the load in the background. {@code wake} is called to trigger a reconciliation of a cluster whose
+     * autoscaler has made a new decision.
+     */
     public void start(Consumer<ClusterRef> wake) {
         long begunNs = System.nanoTime();
         threads.execute(() -> {
@@ -135,7 +146,10 @@ public class LoadPoller {
             this.watchedAtMs = nowMs;
         }
 
-        /** Until a pass has followed the last decision, a sample would name the former size and undo it. */
+        /**
+         * Whether to take the next sample now. Sampling pauses until a reconciliation has acted on the autoscaler's
+         * last decision. Before that, a sample would still show the former cluster size, and could undo the decision.
+         */
         boolean isDue(long nowMs) {
             return nowMs >= dueAtMs && task.told().equals(decision);
         }

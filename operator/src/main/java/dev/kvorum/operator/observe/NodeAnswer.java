@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last answer of the node in a pod. Only the progress of copies holds counters. Otherwise two answers differ only
- * if the node's state changed.
+ * The last answer of the node in a pod to the operator's polling. It holds no counters except the progress of copying
+ * or moving shards. So the answers of a healthy node stay equal, and trigger no reconciliation.
  */
 public sealed interface NodeAnswer {
 
@@ -26,8 +26,12 @@ public sealed interface NodeAnswer {
     record Silent(String why) implements NodeAnswer {}
 
     /**
-     * The node answered. {@code members} is empty while the node belongs to no cluster, and {@code copying} null unless
-     * it copies shards. {@code transitions} is null from a node that is fenced, or too old to change its ring.
+     * The node answered the operator's poll.
+     *
+     * @param members the cluster's members as the node sees them; empty while the node belongs to no cluster
+     * @param copying the progress of copying its shards from other replicas; null unless it does so
+     * @param transitions which nodes are to hold the shards; null if the node is in no cluster, is too old to move
+     *     shards, or has stopped serving because its data is in doubt
      */
     record Answered(
             NodeReport report,
@@ -41,7 +45,7 @@ public sealed interface NodeAnswer {
             members = List.copyOf(members);
         }
 
-        /** Whether the node says that it leads the authority (the cluster's Raft group). */
+        /** Whether the node says that it is the leader of the cluster's Raft group. */
         public boolean leads() {
             return members.stream()
                     .anyMatch(member -> member.leads() && member.id().equals(report.id()));
@@ -51,7 +55,10 @@ public sealed interface NodeAnswer {
             return transitions != null && transitions.change() != null;
         }
 
-        /** Whether nothing has happened since the former answer, except that the same ring change went on. */
+        /**
+         * Whether shards are moving, and nothing but the progress of these moves has changed since the node's former
+         * answer.
+         */
         boolean continues(Answered former) {
             return isMoving()
                     && transitions != null

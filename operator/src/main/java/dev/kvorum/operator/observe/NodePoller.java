@@ -32,20 +32,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Polls the admin API of each node on a virtual thread of its own and keeps the last answer. When an answer differs
- * from the previous one, a pass (reconciliation) over the KVCluster is started.
+ * from the previous one, a reconciliation of the node's KVCluster is triggered.
  *
- * <p>Each pass over a KVCluster names the pods to poll ({@link #watch}). Polling of a pod ends when a pass no longer
- * names it. If the KVCluster was deleted, there are no more passes, and polling ends ten minutes after the last one.
+ * <p>Each reconciliation names the pods to poll ({@link #watch}), and polling of the KVCluster's other pods ends. A
+ * deleted KVCluster is not reconciled any more, so polling of its pods ends ten minutes after the last call.
  */
 @Singleton
 public class NodePoller implements NodeWatch {
 
     private static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(10);
 
-    /** Progress differs at each poll, and each difference costs a pass and a write of the status. */
+    /**
+     * The progress of copying or moving shards is refreshed only this often. It differs at each poll, and each
+     * difference costs a reconciliation and a write of the KVCluster's status.
+     */
     private static final Duration PROGRESS_PAUSE = Duration.ofSeconds(5);
 
-    /** The shortest pause between two polls while shards move, which may take hours. */
+    /**
+     * The shortest pause between two polls of a node while shards move. The moves may take hours, so polling is slower
+     * than during other changes.
+     */
     private static final Duration MOVING_PAUSE = Duration.ofSeconds(1);
 
     private final NodeAdmin admin;
@@ -69,8 +75,8 @@ public class NodePoller implements NodeWatch {
     }
 
     /**
-     * Sets the listener that is called when a node's answer differs from its previous one. The listener starts a pass
-     * over the KVCluster.
+     * Sets the listener that is called when a node's answer differs from its previous one. The listener triggers a
+     * reconciliation of the node's KVCluster.
      */
     public void onNews(Consumer<ClusterRef> listener) {
         this.wake = listener;
@@ -151,12 +157,16 @@ public class NodePoller implements NodeWatch {
         try {
             return admin.copying(door);
         } catch (NodeAdminException e) {
-            // Nodes of older versions lack this route, and must not count as silent for that.
+            // Older nodes lack this endpoint. That must not make them look unreachable.
             return null;
         }
     }
 
-    /** During a ring change, each poll finds a new epoch. Only the leader's progress is news then, and only seldom. */
+    /**
+     * Asks a node that belongs to a cluster for the rest of its state. While shards move, every poll finds a newer
+     * ring, which would trigger a reconciliation each time. So if only the moves have progressed, the former answer is
+     * returned. Only the Raft leader's answer is then refreshed, every five seconds.
+     */
     private Answered askMember(Door door, Asked node, NodeReport report) {
         var answer = new Answered(
                 report,
@@ -178,7 +188,10 @@ public class NodePoller implements NodeWatch {
                 : answer.with(knownRing(report).orElseGet(() -> admin.ring(door)));
     }
 
-    /** Rings are large, so nodes that hold the same one share a copy. */
+    /**
+     * The ring that this node reports by its hash, if it was already fetched from some node. A ring lists the replicas
+     * of every shard and is large, so the operator keeps only one copy.
+     */
     private Optional<RingReport> knownRing(NodeReport report) {
         return asked.values().stream()
                 .flatMap(node ->

@@ -31,17 +31,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One KVCluster, its objects and its nodes, as observed at one moment. Immutable; callers must not modify the Fabric8
- * objects inside.
+ * One KVCluster, its Kubernetes objects and its nodes, as observed at one moment. Immutable; callers must not modify
+ * the Fabric8 objects inside.
  *
- * @param generation of the spec
- * @param status as last written; null if there is none yet, or it was lost
+ * @param generation the generation of the spec
+ * @param status the status as last written; null if there is none yet, or it was lost
  * @param objects the objects that belong to the KVCluster, and objects of others that have a name that the KVCluster
  *     needs
  * @param pods sorted by name
- * @param claims sorted by name
- * @param ring as some node of the cluster holds it
- * @param session of this operator with the cluster's Raft group
+ * @param claims the volume claims, sorted by name
+ * @param ring the newest table of shards and their replicas that a node has reported
+ * @param session this operator's session with the cluster's Raft group
  * @param refusals why a StatefulSet cannot create its missing pods, by the name of the StatefulSet
  */
 public record Observed(
@@ -91,7 +91,10 @@ public record Observed(
                 .flatMap(pod -> pod.answer() instanceof Answered answered ? Stream.of(answered) : Stream.empty());
     }
 
-    /** The pod whose node says that it leads the authority. Without its answer, the ring may be out of date. */
+    /**
+     * The pod whose node says that it leads the cluster's Raft group. If there is none, the observed members and shard
+     * assignments may be out of date.
+     */
     public Optional<PodSeen> leader() {
         return pods.stream()
                 .filter(pod -> pod.answer() instanceof Answered answered && answered.leads() && answered.ring() != null)
@@ -99,7 +102,10 @@ public record Observed(
                         pod -> pod.answer().heard().orElseThrow().epoch()));
     }
 
-    /** The newest report on ring changes; empty if no node answers that can change its ring. */
+    /**
+     * The newest report of any node on which nodes are to hold the shards, and on running moves. Empty if no node
+     * answers, or all are too old to move shards.
+     */
     public Optional<TransitionReport> transitions() {
         return answers()
                 .sorted(Comparator.comparing(answer -> !answer.leads()))
@@ -246,12 +252,18 @@ public record Observed(
         return contents(NodeConfigMap.ACCEPTED);
     }
 
-    /** The same observation, but with another spec for the operator to follow. */
+    /**
+     * The same observed state, but with another spec. Used to follow the last valid spec while the present one is
+     * invalid.
+     */
     public Observed goingBy(KVClusterSpec other) {
         return new Observed(cluster, generation, other, status, objects, pods, claims, ring, session, refusals, advice);
     }
 
-    /** The settings that nodes took without a restart, as stored in the ConfigMap; null stands for the default. */
+    /**
+     * The settings that running nodes have accepted without a restart, as stored in the ConfigMap. A null value means
+     * the setting's default.
+     */
     public Map<String, @Nullable String> liveSettings() {
         return contents(NodeConfigMap.LIVE).map(Observed::readSettings).orElseGet(Map::of);
     }
@@ -263,12 +275,14 @@ public record Observed(
             read.forEach((name, value) -> settings.put(String.valueOf(name), value == null ? null : value.toString()));
             return settings;
         } catch (RuntimeException e) {
-            // An edit by hand broke the text. The nodes report their settings again.
+            // Somebody broke the stored JSON by hand. It is rebuilt from the settings that the nodes report.
             return Map.of();
         }
     }
 
-    /** The bootstrap document, exactly as stored in the ConfigMap. */
+    /**
+     * The JSON document with which the first nodes were told to form the cluster, exactly as stored in the ConfigMap.
+     */
     public Optional<String> documentText() {
         return contents(NodeConfigMap.DOCUMENT);
     }
@@ -281,8 +295,8 @@ public record Observed(
         try {
             return Optional.of(Serialization.unmarshal(json, BootstrapDocument.class));
         } catch (RuntimeException e) {
-            // The stored document can be unreadable only after an edit by hand. The operator then rebuilds it from the
-            // ring that the nodes hold.
+            // Somebody broke the stored JSON by hand. The operator then reconstructs the document from the reports of
+            // the running nodes.
             return Optional.empty();
         }
     }

@@ -33,7 +33,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the observation of one KVCluster from the caches and the nodes' last answers. */
+/**
+ * Collects the present state of one KVCluster from the caches of Kubernetes objects and from the nodes' last answers to
+ * polling.
+ */
 @Singleton
 public class Observer {
 
@@ -81,12 +84,17 @@ public class Observer {
         return advisor.advise(resource, seen);
     }
 
-    /** Tells the autoscaler the situation after a pass. Without one, the load of the cluster is not sampled. */
+    /**
+     * Gives the autoscaler the cluster's size and settings at the end of a reconciliation. If {@code situation} is
+     * empty, sampling of the cluster's load stops.
+     */
     public void sample(Observed seen, Optional<Situation> situation) {
         advisor.sample(seen, situation);
     }
 
-    /** Adds what this ring change would cost. Blocks until the nodes have answered. */
+    /**
+     * Adds to the observed state what this redistribution of shards would cost. Blocks until the nodes have answered.
+     */
     public Observed estimate(Observed seen, RingOrder.Change change) {
         return advisor.estimate(seen, change);
     }
@@ -156,7 +164,8 @@ public class Observer {
 
     private static Pace pace(@Nullable KVClusterStatus status) {
         if (status != null && !status.rebuilds().isEmpty()) {
-            // Each rebuilt shard raises the ring's epoch, so every quick poll would cause a write of the status.
+            // A node is copying its shards, and each finished shard raises the ring's version. The status shows that
+            // version, so frequent polls would cause as many status writes.
             return Pace.AT_REST;
         }
         return Stream.ofNullable(status)
@@ -168,8 +177,8 @@ public class Observer {
     }
 
     /**
-     * This operator's session with the cluster whose id the nodes, volume claims or the status name. If they name
-     * several ids, any of the sessions will do, because the planner then changes nothing.
+     * This operator's session with the cluster, found by the cluster id that the nodes, the volume claims or the status
+     * name. If they name different ids, the first is used; the operator then changes nothing anyway.
      */
     private Session session(@Nullable KVClusterStatus status, List<PodSeen> pods, List<ClaimSeen> claims) {
         Stream<@Nullable String> named = Stream.of(

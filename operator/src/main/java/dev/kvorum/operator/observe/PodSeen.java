@@ -85,8 +85,8 @@ public record PodSeen(
     }
 
     /**
-     * Whether it does not help to wait for this pod, because its node cannot start, or ends after each start. Such a
-     * pod may be deleted to apply a new template.
+     * Whether waiting for this pod is useless, because its node's container cannot start or exits after each start. The
+     * operator may delete such a pod to apply a new pod template.
      */
     public boolean isBroken() {
         return unscheduled == null
@@ -226,8 +226,9 @@ public record PodSeen(
     }
 
     /**
-     * The last line that a failed container wrote, in which a node says why it ended. Kubernetes hands over up to 80
-     * lines. Log lines are skipped: they begin with the time, so each restart would change the status.
+     * The last line that a failed container wrote, in which a node says why it exited. Kubernetes keeps up to 80 lines
+     * of output. Lines that begin with a timestamp are skipped, because they would change the KVCluster's status at
+     * each restart.
      */
     private static String lastLine(@Nullable String message) {
         return message == null

@@ -5,9 +5,9 @@ import dev.kvorum.operator.autoscale.Policy;
 import java.util.List;
 
 /**
- * What the autoscaler must know of a cluster beside its load.
+ * What the autoscaler must know about a cluster besides its load.
  *
- * @param replicas the size that the cluster has, or is on its way to
- * @param needed the pods without whose answer a sample is incomplete
+ * @param replicas the cluster's number of nodes; during a resize, its target number
+ * @param needed the pods that must all report their load before the autoscaler trusts a sample
  */
 public record Situation(Policy policy, int replicas, Activity activity, List<String> needed) {}

@@ -42,11 +42,12 @@ public sealed interface Action {
     record Evict(Pod pod) implements Action {}
 
     /**
-     * Writes on a volume claim whose data the volume holds, and adds or removes the KVCluster as owner of the claim.
+     * Annotates a volume claim with the ids of the cluster and the node whose data it holds. Also adds or removes the
+     * KVCluster as the claim's owner.
      */
     record MarkClaim(PersistentVolumeClaim mark) implements Action {}
 
-    /** Sends a node the bootstrap document. */
+    /** Sends an empty node the bootstrap document, which makes it one of the first members of the cluster. */
     record Found(String pod, String address, BootstrapDocument document) implements Action {}
 
     /**
@@ -56,24 +57,33 @@ public sealed interface Action {
      */
     record ChangeSettings(String pod, String address, Map<String, @Nullable String> settings) implements Action {}
 
-    /** Opens a session with the Raft group of this cluster, through one of its nodes. */
+    /**
+     * Opens a session with the cluster's Raft group through one of its nodes. From then on the group refuses changes
+     * from earlier operator processes.
+     */
     record OpenSession(String pod, String address, String clusterId) implements Action {}
 
     /**
-     * Declares a bucket, or changes how many replicas its reads and writes wait for. The request carries the number of
-     * the session that is open when the action runs.
+     * Creates a bucket (a named key space), or changes the quorum settings of an existing one. The request carries the
+     * number of the operator's session, which is looked up when the action runs.
      *
-     * @param isKnown whether nodes already hold a bucket of this name, so that only its levels change
+     * @param isKnown whether the cluster already has a bucket of this name
      */
     record DeclareBucket(String address, String clusterId, BootstrapDocument.Bucket bucket, boolean isKnown)
             implements Action {}
 
-    /** Lets an empty node join the cluster, with an invitation from the member at {@code memberAddress}. */
+    /**
+     * Makes the empty node at {@code address} join the cluster. It is sent an invitation document, fetched from the
+     * member at {@code memberAddress}.
+     */
     record Join(String pod, String address, String memberAddress) implements Action {}
 
-    /** Makes a node that is to leave unready, so that Services send it no new clients. */
+    /** Makes a node fail its readiness probe before it leaves the cluster, so that Services send it no new clients. */
     record Drain(String pod, String address) implements Action {}
 
-    /** Sends an order to the observed leader of the authority, under this operator's session. */
+    /**
+     * Sends a request about shards or members, such as to move shards, to the leader of the cluster's Raft group. The
+     * request carries the number of this operator's session.
+     */
     record Order(RingOrder order, String description) implements Action {}
 }

@@ -11,17 +11,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Continues with data that is older than this KVCluster, for example after the KVCluster was deleted and applied again.
- * Finds out which ring the nodes hold, and whether enough voters of the authority (the cluster's Raft group) run for a
- * quorum.
+ * Takes over volumes whose data is older than this KVCluster, for example after the KVCluster was deleted and applied
+ * again. It learns the cluster's layout from the running nodes, and checks that a quorum of the cluster's Raft voters
+ * runs.
  */
 final class Adoption {
 
     private Adoption() {}
 
     /**
-     * The bootstrap document that the running nodes accepted, rebuilt from their reports; empty while none reports a
-     * ring.
+     * Reconstructs the document from which the cluster was created, from the reports of its running nodes. Empty until
+     * a node has reported the cluster's members and shards.
      */
     static Optional<BootstrapDocument> document(Observed seen) {
         Optional<NodeReport> accepted =
@@ -29,7 +29,9 @@ final class Adoption {
         return seen.ring().flatMap(ring -> accepted.map(report -> Founding.rebuilt(seen.spec(), ring, report)));
     }
 
-    /** Which voters of the authority are missing for a quorum, as text for the status; empty if there is a quorum. */
+    /**
+     * If the cluster's Raft group lacks a quorum, a text for the status that names the missing voters; otherwise empty.
+     */
     static Optional<String> missingVoters(Observed seen) {
         return seen.ring().flatMap(ring -> missingVoters(seen, ring));
     }

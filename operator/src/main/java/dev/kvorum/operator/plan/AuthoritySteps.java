@@ -16,16 +16,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Steps of a plan that concern the authority, the Raft group of the nodes that decides the ring and the buckets: open a
- * session with it, declare buckets, and stop when another operator has opened a later session.
+ * The steps of a reconciliation that involve the cluster's Raft group, called the authority. The operator opens a
+ * session with the group, and creates or changes buckets under that session. It stops when another operator has opened
+ * a later session.
  */
 final class AuthoritySteps {
 
     private AuthoritySteps() {}
 
     /**
-     * Blocks the whole plan when another operator has opened a later session with the authority, so that two operators
-     * do not work against each other.
+     * Blocks all steps of the reconciliation if another operator has opened a later session with the cluster. Otherwise
+     * the two operators would work against each other.
      */
     static Step check(Observed seen, Design design) {
         return switch (seen.session()) {
@@ -40,8 +41,8 @@ final class AuthoritySteps {
     }
 
     /**
-     * Opens a session with the authority. From then on the authority refuses requests that an earlier operator process
-     * still has under way.
+     * Opens a session with the cluster's Raft group, unless this process has done so before. From then on the group
+     * refuses requests that an earlier operator process still has under way.
      */
     static Step open(Observed seen, Design design) {
         return switch (seen.session()) {
@@ -55,7 +56,7 @@ final class AuthoritySteps {
         return door(seen).map(node -> new Action.OpenSession(node.name(), address(node), clusterId(node)));
     }
 
-    /** Declares the buckets that are new in the spec, and changes the settings of existing ones. */
+    /** Creates the buckets (named key spaces) that are new in the spec, and changes the settings of existing ones. */
     static Step declareBuckets(Observed seen, Design design) {
         List<Bucket> fresh = Buckets.fresh(seen);
         List<Bucket> altered = Buckets.altered(seen);
@@ -83,8 +84,8 @@ final class AuthoritySteps {
     }
 
     /**
-     * Whether nodes serve, but none of them knows a leader of the authority any more. False before a leader was elected
-     * for the first time, because then it is normal that there is none.
+     * Whether the cluster's Raft group has lost its leader: some nodes serve, but none of them knows a leader. False
+     * before the first election, when it is normal that there is none.
      */
     static boolean lostLeader(Observed seen) {
         KVClusterStatus status = seen.status();
@@ -96,8 +97,8 @@ final class AuthoritySteps {
     }
 
     /**
-     * A node that serves and knows the leader of the authority. The operator sends its requests there, and the node
-     * forwards them to the leader.
+     * A node that serves and knows the leader of the cluster's Raft group. The operator sends its requests there, and
+     * the node forwards them to the leader.
      */
     static Optional<PodSeen> door(Observed seen) {
         return serving(seen)

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares the buckets of the spec with those that the nodes hold: which are new, which get other settings,
- * and which differences cannot be resolved.
+ * Compares the buckets (named key spaces) of the spec with those of the running cluster. It finds the new buckets,
+ * those whose settings can be changed, and differences that the operator cannot resolve.
  */
 final class Buckets {
 
@@ -32,8 +32,8 @@ final class Buckets {
     private Buckets() {}
 
     /**
-     * Buckets of the spec that no node holds yet. Empty before the cluster is founded, because the bootstrap document
-     * brings the first buckets.
+     * Buckets of the spec that the running cluster does not have yet. Empty before the nodes have formed a cluster,
+     * because the first buckets are created together with it.
      */
     static List<Bucket> fresh(Observed seen) {
         Map<String, Bucket> held = held(seen);
@@ -45,8 +45,9 @@ final class Buckets {
     }
 
     /**
-     * Buckets whose read level, write level or {@code sloppy} changes. A write level can only be lowered: values that
-     * were written before are on too few replicas for a higher one.
+     * Existing buckets for which the spec changes the read quorum, the write quorum or the flag {@code sloppy}, if the
+     * change is allowed. A write quorum can only be lowered, because values that were written before are on too few
+     * replicas for a higher one.
      */
     static List<Bucket> altered(Observed seen) {
         Map<String, Bucket> held = held(seen);
@@ -69,8 +70,8 @@ final class Buckets {
     }
 
     /**
-     * Whether the level in the spec waits for at most as many replicas as the level that the nodes hold. False if one
-     * of them is a word that only newer nodes know.
+     * Whether the write quorum {@code asked} in the spec is at most the bucket's present one, {@code held}. False if
+     * either is a word that this version of the operator does not know.
      */
     private static boolean isAtMost(Object asked, Object held, int factor) {
         OptionalInt most = Level.replicas(held, factor);
@@ -104,8 +105,8 @@ final class Buckets {
     }
 
     /**
-     * A setting of a bucket as text, for comparisons. The same level can be a number in the spec and a string of digits
-     * in a node's report.
+     * A setting of a bucket as text, so that values can be compared. The same quorum can be a number in the spec and a
+     * string of digits in a node's report.
      */
     private static String word(Function<Bucket, Object> setting, Bucket bucket) {
         return String.valueOf(setting.apply(bucket));

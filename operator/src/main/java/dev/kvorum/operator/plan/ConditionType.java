@@ -10,11 +10,17 @@ public enum ConditionType {
     PROGRESSING("Progressing"),
     /** Something is wrong that does not get better by waiting. */
     DEGRADED("Degraded"),
-    /** All nodes hold the same ring, it has the wanted nodes and shards, and no shard is moving. */
+    /**
+     * All nodes agree on the ring, the table of shards and their replicas. It has the wanted nodes and number of
+     * shards, and no shard is moving.
+     */
     RING_STABLE("RingStable"),
     /** The number or the placement of nodes is not as in the spec. */
     SCALING_LIMITED("ScalingLimited"),
-    /** A change of the spec or of the operator has not reached the nodes, and will not without a further change. */
+    /**
+     * The nodes differ from what the spec or a newer operator would make, and will stay so until the spec is changed
+     * again.
+     */
     UPDATE_AVAILABLE("UpdateAvailable"),
     /** The user has paused the KVCluster: the operator changes nothing. */
     PAUSED("Paused");

@@ -21,14 +21,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides from what the Kubernetes objects of a KVCluster are made. Once the nodes hold data, their number follows from
- * the ring ({@link Roster}), and a changed pod template reaches one zone after the other.
+ * The desired state of a KVCluster for one reconciliation: its Kubernetes objects, and the decisions from which they
+ * are built. Once the nodes hold data, the spec is not applied directly. Every member of the cluster keeps its pod
+ * until it has left, and a changed pod template reaches one zone after the other.
  *
  * @param wantedSettings the pod settings that the spec asks for
- * @param objects the desired objects, in the order in which they are needed
- * @param document the bootstrap document, decided now or earlier; empty until all nodes have answered, and for data
- *     that is older than the KVCluster
- * @param live the settings that nodes take without a restart
+ * @param objects the desired objects, in the order in which they must be created
+ * @param document the document that tells the first nodes to form the cluster; empty until all of them have answered,
+ *     and if the data is older than the KVCluster
+ * @param live the settings that nodes accept without a restart
  */
 record Design(
         Identity identity,
@@ -67,8 +68,8 @@ record Design(
     }
 
     /**
-     * Changes of the spec that some zone is still to take, described for the status. Zones take a changed template one
-     * after the other.
+     * Changes of the spec that the rolling update has not brought to every zone yet, described for the KVCluster's
+     * status.
      */
     List<String> rolling() {
         return differences(zoneSettings -> kept(zoneSettings).decidedAs(zoneSettings));
@@ -86,8 +87,8 @@ record Design(
     }
 
     /**
-     * Differences between the running nodes and what this version of the operator would make, if the spec did not cause
-     * them, described for the status. They wait for a change of the spec that restarts the nodes.
+     * Differences that come only from an update of the operator, such as a new default image, described for the
+     * KVCluster's status. They restart no node, and take effect with the next change of the spec that does.
      */
     List<String> later() {
         List<String> rolling = rolling();
@@ -100,7 +101,10 @@ record Design(
         return wantedSettings.keeping(zoneSettings, live.names());
     }
 
-    /** Changes of the spec that this release cannot carry out, described for the status. */
+    /**
+     * Changes of the spec that the operator cannot apply to a running cluster, such as another volume size, described
+     * for the KVCluster's status.
+     */
     List<String> fixed() {
         return Stream.concat(
                         blueprint.zoneSettings().values().stream()
@@ -118,8 +122,8 @@ record Design(
     }
 
     /**
-     * Settings files from which pods of a former template were made. They stay in the ConfigMap while such a pod
-     * exists, because Kubernetes could not start the pod again without its file.
+     * The nodes' settings files that must stay in the ConfigMap during a rolling update; empty once it is over. A pod
+     * of the former template still mounts its old file, and Kubernetes could not restart it without that file.
      */
     private static SortedMap<String, String> formerFiles(Observed seen, SortedMap<String, ZoneSettings> zoneSettings) {
         boolean isOver = Restarts.obsolete(seen).findAny().isEmpty()
@@ -130,8 +134,8 @@ record Design(
     }
 
     /**
-     * Describes a change of {@code replication.durability} for the status; empty if there is none. Nodes of older
-     * versions keep the value of the bootstrap document.
+     * Describes a change of {@code replication.durability} that cannot be applied, for the KVCluster's status; empty if
+     * there is none. Nodes of older versions keep the value with which the cluster was created.
      */
     private Optional<String> durability() {
         String asked = Founding.word(blueprint.spec().replication().durability());
@@ -140,10 +144,10 @@ record Design(
                 .map(held -> "replication.durability " + held + " → " + asked);
     }
 
-    /** The nodes that run or are to run. */
+    /** How many nodes are to run in each zone now. */
     private static Topology running(Observed seen, Identity identity, Roster roster) {
         return switch (identity) {
-            // Keep the document's nodes until all report that they are empty: a silent node may have accepted it.
+            // Keep the nodes of a stored bootstrap document until all say they are empty: one may have accepted it.
             case Identity.Fresh _ ->
                 seen.document()
                         .map(document -> Roster.topology(document.nodes()))
@@ -155,9 +159,9 @@ record Design(
     }
 
     /**
-     * The bootstrap document. It is decided once, when every node of a new cluster has answered that it is empty, and
-     * then kept as stored in the ConfigMap. If a volume is lost before any node accepted the document, the document
-     * names a node that no longer exists. Then it is decided again.
+     * The bootstrap document, which tells the first nodes to form the cluster. It is made once, when every node of a
+     * new cluster has answered that it is empty, and then read from the ConfigMap. It is made again only if it names
+     * the wrong nodes and none has accepted it. That happens when a node loses its volume, and with it its id.
      */
     private static Optional<BootstrapDocument> document(Observed seen, Identity identity, Topology running, Site site) {
         return switch (identity) {
@@ -201,8 +205,8 @@ record Design(
     }
 
     /**
-     * The number of copies of each shard. A founded cluster keeps the number with which its ring was made, whatever the
-     * spec says.
+     * The number of copies of each shard. An existing cluster keeps the number with which it was created, whatever the
+     * spec says now.
      */
     private static int factor(Observed seen, Optional<BootstrapDocument> document) {
         return document.map(BootstrapDocument::factor)

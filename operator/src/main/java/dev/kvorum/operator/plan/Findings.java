@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Findings that come from no step of the plan: what is wrong with the nodes, and which changes of the spec have not
- * taken effect.
+ * Collects what the conditions of a KVCluster must report besides the steps that wait or are blocked. That is what is
+ * wrong with the nodes, and which changes of the spec have not taken effect.
  */
 final class Findings {
 
@@ -146,7 +146,7 @@ final class Findings {
         });
     }
 
-    /** Reports nodes that have not taken the changed settings yet. */
+    /** Reports nodes that have not yet accepted a changed setting that needs no restart, such as a timeout. */
     private void saySettings() {
         String missing = design.live().missing(seen);
         if (!missing.isEmpty()) {
@@ -158,7 +158,8 @@ final class Findings {
     }
 
     /**
-     * Reports nodes that cannot start and have never served. {@link #sayNodesDown} reports the others.
+     * Reports nodes that cannot start, if the cluster has never served or the node holds no shards. {@link
+     * #sayNodesDown} reports the other nodes that do not serve.
      */
     private void sayFailing() {
         String failing = seen.pods().stream()

@@ -44,8 +44,8 @@ record FollowedSpec(Observed seen, List<String> broken, boolean isHopeless) {
     }
 
     /**
-     * Replaces the last valid spec if none was stored. It is the present spec, but its fields about pods and volumes
-     * are set to the values from which the running nodes were made.
+     * A substitute for the last valid spec, used if the present spec is invalid and no valid one was stored. It is the
+     * present spec with the pod and volume settings from which the running nodes were made.
      */
     private static Optional<ObjectNode> asItRuns(Observed seen, ObjectNode present) {
         return seen.claims().stream()
@@ -58,8 +58,7 @@ record FollowedSpec(Observed seen, List<String> broken, boolean isHopeless) {
         ObjectNode runs = json(zoneSettings);
         ZONE_SETTINGS.forEach(field -> spec.set(field, runs.path(field)));
         spec.withObject("/storage").put("size", zoneSettings.volumeSize());
-        // A valid spec has at least one node in each zone. This number only has to be valid, because the real number of
-        // nodes comes from the ring.
+        // A valid spec has at least one node in each zone, so raise a number that is too small.
         int nodes = Math.max(spec.path("replicas").asInt(), zoneSettings.zones().size());
         return spec.put("replicas", nodes);
     }

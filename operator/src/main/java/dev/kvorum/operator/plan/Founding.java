@@ -19,7 +19,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the bootstrap document from the spec and the nodes' answers. */
+/**
+ * Makes the bootstrap document, which tells empty nodes to form a new cluster, from the spec and the ids that the nodes
+ * report.
+ */
 final class Founding {
 
     private static final int GENERATION = 1;
@@ -29,8 +32,8 @@ final class Founding {
     private Founding() {}
 
     /**
-     * The bootstrap document of a new cluster. {@code reports} holds the report of every first node, by the name of its
-     * pod.
+     * The document that tells the first nodes how to form a new cluster. {@code reports} holds the report of each of
+     * these nodes, by the name of its pod.
      */
     static BootstrapDocument document(
             ClusterRef cluster, KVClusterSpec spec, Topology topology, Map<String, NodeReport> reports, int adminPort) {
@@ -50,15 +53,15 @@ final class Founding {
     }
 
     /**
-     * The bootstrap document that the nodes of a running cluster accepted, rebuilt from the ring and the buckets that
-     * they hold.
+     * Reconstructs the bootstrap document of a running cluster if the stored one is lost. Members, shards and buckets
+     * come from the nodes' reports, the rest from the spec.
      */
     static BootstrapDocument rebuilt(KVClusterSpec spec, RingReport ring, NodeReport accepted) {
         return document(ring.clusterId(), spec, ring.shards(), ring.factor(), ring.nodes(), accepted.buckets());
     }
 
     /**
-     * The spec's buckets as the bootstrap document spells them. A bucket without a read or write level of its own gets
+     * The spec's buckets in the format of the nodes' admin API. A bucket without a read or write quorum of its own gets
      * that of the whole cluster.
      */
     static List<BootstrapDocument.Bucket> buckets(KVClusterSpec spec) {
@@ -66,8 +69,8 @@ final class Founding {
     }
 
     /**
-     * Ids of the nodes that vote in the authority (the cluster's Raft group): the largest odd number of nodes up to
-     * five, taken in turn from each zone.
+     * Chooses the first voters of the cluster's Raft group, and returns their ids. It takes the largest odd number of
+     * nodes up to five, from each zone in turn.
      */
     static List<String> voters(List<Node> nodes) {
         int count = Math.min(MAX_VOTERS, nodes.size() - (nodes.size() + 1) % 2);
@@ -123,7 +126,7 @@ final class Founding {
         return new Ports(Doors.HTTP.port(), Doors.RESP.port(), Doors.PEER.port(), Doors.MEMBERSHIP.port(), adminPort);
     }
 
-    /** An enum constant as the bootstrap document spells it: its name in lower case. */
+    /** An enum constant as the nodes' admin API spells it: its name in lower case. */
     static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
     }

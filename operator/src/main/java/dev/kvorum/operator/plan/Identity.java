@@ -14,10 +14,16 @@ public sealed interface Identity {
     /** Neither a node nor a volume claim nor the status names a cluster id, so this is a new cluster. */
     record Fresh() implements Identity {}
 
-    /** All sources that name a cluster id name this one. */
+    /**
+     * The volumes hold the data of one cluster: all nodes, volume claims and the status that name a cluster id name
+     * this one.
+     */
     record Known(String clusterId) implements Identity {}
 
-    /** Different cluster ids are named. {@code witnesses} says where each was found. */
+    /**
+     * The volumes hold data of different clusters. {@code witnesses} maps each pod, volume claim or status to the
+     * cluster id that it names.
+     */
     record Mixture(Map<String, String> witnesses) implements Identity {
 
         @Override

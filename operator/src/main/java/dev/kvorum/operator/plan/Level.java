@@ -3,7 +3,7 @@ package dev.kvorum.operator.plan;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import java.util.OptionalInt;
 
-/** Translates the read and write levels of buckets, such as {@code quorum}, into numbers of replicas. */
+/** Translates a read or write consistency level, such as {@code quorum} or {@code all}, into a number of replicas. */
 final class Level {
 
     private Level() {}
@@ -24,7 +24,7 @@ final class Level {
         };
     }
 
-    /** The level as the bootstrap document spells it: a word, or a number. */
+    /** A read or write quorum of the spec as the JSON value for the nodes: a word such as {@code all}, or a number. */
     static Object inDocument(IntOrString level) {
         return level.getValue();
     }

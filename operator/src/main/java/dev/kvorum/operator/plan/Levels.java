@@ -8,8 +8,8 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 
 /**
- * The highest read level and the highest write level of all buckets, as numbers of replicas. Levels that only newer
- * nodes know are left out.
+ * The largest number of replicas that a read waits for in any bucket, and the same for a write. Consistency levels that
+ * this version of the operator does not know are left out.
  */
 record Levels(int read, int write) {
 

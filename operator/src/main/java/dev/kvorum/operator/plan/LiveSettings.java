@@ -17,12 +17,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings that nodes take without a restart, such as timeouts and {@code replication.durability}. Nodes of older
- * versions take none; then a change restarts them like any other.
+ * The settings that running nodes accept without a restart, such as timeouts and {@code replication.durability}. Nodes
+ * of older versions accept none, so a changed timeout restarts them like any other change.
  *
- * @param wanted the values that the spec asks for; null stands for the default
- * @param accepted the values for nodes that start later: those of the spec once a node has taken them, until then the
- *     former ones. So a value that nodes refuse keeps no node from starting
+ * @param wanted the values that the spec asks for; null means the default
+ * @param accepted the values for the settings files, which nodes read at their start. They change to the wanted values
+ *     only when a running node has accepted these, so a bad value keeps no node from starting
  */
 record LiveSettings(Map<String, @Nullable String> wanted, Map<String, @Nullable String> accepted) {
 
@@ -36,7 +36,10 @@ record LiveSettings(Map<String, @Nullable String> wanted, Map<String, @Nullable 
         return new LiveSettings(wanted, isTaken ? wanted : former);
     }
 
-    /** The settings that every node takes without a restart. While no node answers, they are those of before. */
+    /**
+     * The names of the settings that all answering nodes can change without a restart. While no node answers, the names
+     * that were stored in the ConfigMap ({@code former}) are used.
+     */
     private static Set<String> names(Observed seen, Map<String, @Nullable String> former) {
         List<Set<String>> known =
                 founded(seen).map(pod -> settings(pod).keySet()).toList();
@@ -69,7 +72,7 @@ record LiveSettings(Map<String, @Nullable String> wanted, Map<String, @Nullable 
         return wanted.containsKey(DURABILITY);
     }
 
-    /** Gives nodes the settings that they do not have yet. */
+    /** Sends the spec's values of the settings that need no restart to each node that has other values. */
     static Step change(Observed seen, Design design) {
         Map<String, @Nullable String> wanted = design.live().wanted();
         return Step.proceed(
@@ -81,7 +84,10 @@ record LiveSettings(Map<String, @Nullable String> wanted, Map<String, @Nullable 
                         .toList());
     }
 
-    /** Which nodes do not have the settings yet, and which settings these are, for the status; empty if all do. */
+    /**
+     * Text for the KVCluster's status that names each node whose running settings differ from the spec, and the
+     * settings that differ. Empty if there is no such node.
+     */
     String missing(Observed seen) {
         return founded(seen)
                 .filter(pod -> differs(pod, wanted))

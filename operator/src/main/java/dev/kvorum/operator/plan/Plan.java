@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The decisions of one pass (reconciliation).
+ * The decisions of one reconciliation of a KVCluster.
  *
  * @param steps in order, up to and including the first that waits or is blocked
- * @param remarks findings beside those of the steps
- * @param running the nodes that run, or are to run
+ * @param remarks problems and ongoing changes to report in the status, besides those of the steps
+ * @param running how many nodes run, or are to run, in each zone
  * @param clusterId id of the cluster, once some node holds its data
- * @param lookAgain time to the next pass, if no event starts one earlier
+ * @param lookAgain time until the next reconciliation, unless an event triggers one earlier
  */
 public record Plan(
         List<Step> steps,
@@ -37,8 +37,8 @@ public record Plan(
     }
 
     /**
-     * All findings for the status. Those of a step that waits or is blocked come first, because the first finding gives
-     * a condition its reason.
+     * All problems and ongoing changes to report in the KVCluster's conditions. That of a step that waits or is blocked
+     * comes first, because a condition takes its reason from the first one of its type.
      */
     public List<Finding> findings() {
         Stream<Finding> stops = steps.stream().flatMap(step -> switch (step.verdict()) {

@@ -48,10 +48,13 @@ public final class Planner {
      */
     private static final List<BiFunction<Observed, Design, Step>> WHILE_PAUSED = List.of(Planner::freeHosts);
 
-    /** Time to the next pass while pods are missing or nodes are being restarted. */
+    /** Time until the next reconciliation while pods are missing or nodes are being restarted. */
     private static final Duration PODS_PATIENCE = Duration.ofSeconds(5);
 
-    /** Time to the next pass while the ring is not as wanted. An approval or freed disk space causes no event. */
+    /**
+     * Time until the next reconciliation while a resize or a split of shards is under way or held up. It may be waiting
+     * for an approval or for free disk space, and neither triggers a reconciliation by itself.
+     */
     private static final Duration RING_PATIENCE = Duration.ofSeconds(5);
 
     private final Site site;
@@ -61,7 +64,8 @@ public final class Planner {
     }
 
     /**
-     * The desired objects. Before the pass is planned, the observer asks the API server for those that the cache lacks.
+     * The Kubernetes objects that the KVCluster should have. They are needed before planning, so that those missing
+     * from the cache can be looked up at the API server.
      */
     public List<HasMetadata> objects(Observed seen) {
         FollowedSpec followed = FollowedSpec.of(seen);
@@ -70,7 +74,10 @@ public final class Planner {
                 : Design.of(followed.seen(), site).objects();
     }
 
-    /** The ring change that is due. Before the pass is planned, the observer asks the nodes what it would cost. */
+    /**
+     * The redistribution of shards that could start now, if any. It is needed before planning, so that the nodes can be
+     * asked what it would cost.
+     */
     public Optional<RingOrder.Change> dueChange(Observed seen) {
         FollowedSpec followed = FollowedSpec.of(seen);
         return followed.isHopeless()
@@ -78,7 +85,10 @@ public final class Planner {
                 : new Scaling(followed.seen(), new Roster(followed.seen())).dueChange();
     }
 
-    /** What the autoscaler is told after this plan; empty if it is not to run. */
+    /**
+     * The cluster's size, settings and background work, for the autoscaler to use until the next reconciliation. Empty
+     * if the autoscaler is not to run.
+     */
     public Optional<Situation> situation(Observed seen, Plan plan) {
         FollowedSpec followed = FollowedSpec.of(seen);
         return followed.isHopeless() ? Optional.empty() : Sizing.situation(followed.seen(), plan.findings());
@@ -104,8 +114,9 @@ public final class Planner {
     }
 
     /**
-     * Time to the next pass if no event starts one earlier. Two changes cause no event: the scheduler has looked for a
-     * host for too long, or a StatefulSet still cannot create its pods.
+     * Time until the next reconciliation, unless an event triggers one earlier; empty if the periodic one is enough.
+     * Some states must be checked on a timer, such as a pod that stays unscheduled or a StatefulSet that cannot create
+     * its pods.
      */
     private static Optional<Duration> lookAgain(Observed seen, Design design) {
         boolean lacksPods = design.running().pods(seen.cluster()).stream()
@@ -119,8 +130,7 @@ public final class Planner {
         if (!Findings.unscheduled(seen).isEmpty()) {
             return Optional.of(Findings.SCHEDULING_PATIENCE);
         }
-        // Nodes are being restarted. The disruption budget may have refused an eviction, so the next pass tries again
-        // soon.
+        // In a rolling restart, try again soon: the disruption budget may have refused an eviction.
         return Restarts.progress(seen, design).map(rolling -> PODS_PATIENCE);
     }
 
@@ -195,8 +205,8 @@ public final class Planner {
     }
 
     /**
-     * Deletes objects that the spec no longer wants. There are only two kinds: the disruption budget of a single node,
-     * and the StatefulSet of a zone that has left the spec and has no member of the ring any more.
+     * Deletes objects that are no longer wanted. This happens to the disruption budget when only one node is left. It
+     * also happens to the StatefulSet of a zone that was removed from the spec, once its nodes have left the cluster.
      */
     private static Step removeObjects(Observed seen, Design design) {
         List<HasMetadata> wanted = design.objects();
@@ -248,8 +258,8 @@ public final class Planner {
     }
 
     /**
-     * Sends the bootstrap document to the nodes that do not have it. Some may have it already, if the operator ended
-     * while it was sending.
+     * Finishes creating a cluster whose id some node, volume claim or the status already names. The operator may have
+     * crashed while it sent the bootstrap document to the first nodes, so those that are still empty get it now.
      */
     private static Step completeFounding(Observed seen, Design design) {
         Optional<BootstrapDocument> document = design.document().or(() -> Adoption.document(seen));
@@ -267,10 +277,12 @@ public final class Planner {
     }
 
     /**
-     * Sends the bootstrap document to empty nodes. In a running cluster, an empty node has lost its volume and has a
-     * new id. Old nodes cannot invite it, so it gets the document if that names its pod.
-     * The authority (the cluster's Raft group) then decides
-     * whether the node may take its former place.
+     * Actions that send the bootstrap document to the empty nodes whose ids it names, which makes them members of the
+     * cluster.
+     *
+     * <p>A node that has lost its volume has a new id, and normally rejoins with an invitation from a member. If the
+     * members are too old to issue one, the node gets the document instead, provided that this names its pod. The
+     * cluster's Raft group then decides whether the node may take its former place.
      */
     private static List<Action> sendTo(Observed seen, Design design, BootstrapDocument document) {
         boolean isOld = design.roster().hasOldNodes();
@@ -285,7 +297,10 @@ public final class Planner {
                 .toList();
     }
 
-    /** Invites empty nodes that are wanted, and members that have lost their volume. */
+    /**
+     * Makes empty nodes join the running cluster. These are new nodes of a scale-up, and former members that have lost
+     * their volume.
+     */
     private static Step invite(Observed seen, Design design) {
         Roster roster = design.roster();
         Optional<String> member = roster.inviter().map(PodSeen::address);
@@ -321,7 +336,10 @@ public final class Planner {
         return troubles.isEmpty() ? "" : ". Now: " + troubles;
     }
 
-    /** Like {@link #troubles(Observed, List)}, for the nodes that hold shards or are to get some. */
+    /**
+     * Text for the KVCluster's status on which nodes do not serve, and why. Only nodes that hold shards or are about to
+     * get some are considered.
+     */
     static String troubles(Observed seen, Design design) {
         return troubles(
                 seen,

@@ -12,11 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A ring change with its cost. It may begin if the data fit on the volumes and, where asked for, a person agrees. */
+/**
+ * A proposed redistribution of shards, with its estimated cost. It may start if the data fits on the receiving nodes'
+ * volumes and, if the spec requires that, a person has approved it.
+ */
 record Proposal(Observed seen, Roster roster, RingOrder.Change change, Advice.Estimate.Made estimate) {
     private static final long MIB = 1 << 20;
 
-    /** A node refuses writes when less than this is free. */
+    /** A node refuses client writes when its volume has less free space than this. */
     private static final long RESERVE_BYTES = 256 * MIB;
 
     Optional<Finding> objection() {
@@ -47,12 +50,19 @@ record Proposal(Observed seen, Roster roster, RingOrder.Change change, Advice.Es
         return estimate.freeBytes().getOrDefault(node.name(), Long.MAX_VALUE);
     }
 
-    /** Half as much again, because compaction keeps old and new files side by side. */
+    /**
+     * The free space that a node needs to receive its shards. It is 1.5 times their size, because compaction keeps old
+     * and new files side by side, plus the space that a node always keeps free.
+     */
     private static long neededBytes(PlanReport.Intake node) {
         return node.bytesIn() * 3 / 2 + RESERVE_BYTES;
     }
 
-    /** A plan is named after the ids of the nodes before and after, so an old approval fits no other change. */
+    /**
+     * Objects to the move of shards if the spec requires manual approval and nobody has approved this plan. An approval
+     * names the plan by a hash of the node ids before and after it. So an old approval does not apply to a different
+     * change.
+     */
     private Optional<Finding> lackOfApproval() {
         String name = Stamp.hash(
                 List.of(roster.owners().stream().map(Node::id).sorted().toList(), change.nodes()));

@@ -97,7 +97,10 @@ public enum Reason {
         };
     }
 
-    /** Whether this reason means that the ring is changing, or that a wanted change of it is held up. */
+    /**
+     * Whether this reason means that a change of the cluster's members or shards is under way, or is wanted but held
+     * up.
+     */
     public boolean isOfTheRing() {
         return switch (this) {
             case NODES_JOINING, SHARDS_MOVING, NODES_LEAVING, SHARDS_SPLITTING -> true;

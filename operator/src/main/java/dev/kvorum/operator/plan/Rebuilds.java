@@ -7,10 +7,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Finds the nodes that have to copy their data from other replicas, after a lost volume or a restart of the kernel. */
+/**
+ * Finds the nodes that must copy their data from other replicas before they serve. Such a node has lost its volume, or
+ * may have lost unsynced writes when its host rebooted.
+ */
 record Rebuilds(Observed seen, Design design) {
 
-    /** Empty if there is no such node. The message has no figures, so it stays the same during a copy. */
+    /**
+     * The report for the condition Degraded on nodes that must copy their data from other replicas; empty if there are
+     * none. The message has no progress figures, so the condition does not change during the copy.
+     */
     Optional<Finding> finding() {
         List<PodSeen> pods = seen.pods().stream().filter(this::includes).toList();
         if (pods.isEmpty()) {
@@ -27,7 +33,10 @@ record Rebuilds(Observed seen, Design design) {
                                 who + "; no node that answers has data; bring the others back with their volumes"));
     }
 
-    /** Whether every node that does not serve is copying its data. */
+    /**
+     * Whether every node that should serve but does not is copying its data from other replicas. If so, no node is
+     * reported as down.
+     */
     boolean explainAllMissing() {
         return design.running().pods(seen.cluster()).stream()
                 .filter(design.roster()::isNeeded)
@@ -43,14 +52,17 @@ record Rebuilds(Observed seen, Design design) {
                         .filter(report -> switch (report.state()) {
                             case EMPTY -> hasLostItsVolume(report);
                             case RECOVERING -> true;
-                            // The pod turns ready only with the kubelet's next probe.
+                            // The copy has just ended, but the pod turns ready only with the kubelet's next probe.
                             case READY -> !pod.ready() && Served.saidRebuilding(seen.status());
                             case STARTING, FENCED, DRAINING -> false;
                         })
                         .isPresent();
     }
 
-    /** An empty node whose id the cluster knows may just be waiting for the end of the founding. */
+    /**
+     * Whether this empty node has lost its data: the cluster exists, and the node's id is unknown to it. An empty node
+     * with a known id may be one of the first nodes, which has not got the bootstrap document yet.
+     */
     private boolean hasLostItsVolume(NodeReport empty) {
         return design.identity() instanceof Identity.Known
                 && seen.reports().noneMatch(report -> report.nodes().contains(empty.id()))

@@ -18,8 +18,8 @@ final class Restarts {
     private Restarts() {}
 
     /**
-     * Deletes pods of a former template whose node does not run and would not start by waiting. No eviction is needed,
-     * because these nodes serve nobody.
+     * Deletes pods of an outdated pod template whose node does not run and is not going to start. They are deleted and
+     * not evicted, because they serve nobody.
      */
     static Step replaceStuckPods(Observed seen, Design design) {
         return Step.proceed(
@@ -114,8 +114,8 @@ final class Restarts {
     }
 
     /**
-     * Whether this pass (reconciliation) changes the template of a zone. Until the StatefulSet controller has seen the
-     * change, no pod counts as outdated, although there is work to do.
+     * Whether this reconciliation changes the pod template of a zone. The rolling update is under way from then on,
+     * although no pod counts as outdated until the StatefulSet controller has seen the change.
      */
     private static boolean isBeingChanged(Observed seen, Design design) {
         return design.blueprint().zoneSettings().entrySet().stream()

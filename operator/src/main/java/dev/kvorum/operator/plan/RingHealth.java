@@ -26,7 +26,7 @@ public final class RingHealth {
         return new RingHealth(seen, running);
     }
 
-    /** Whether the cluster was founded: a node, a volume claim or the status names a cluster id. */
+    /** Whether the nodes have ever formed a cluster: a node, a volume claim or the status names a cluster id. */
     public boolean isFounded() {
         return switch (Identity.of(seen)) {
             case Identity.Fresh _ -> false;
@@ -48,8 +48,8 @@ public final class RingHealth {
     }
 
     /**
-     * Why the nodes do not all confirm each other: one does not answer, sees another node not alive, or holds another
-     * ring. Text for the status; empty if all is well.
+     * Text for the KVCluster's status if some node does not answer, is not ready, does not see a peer alive, or
+     * disagrees about which nodes hold the shards. Empty if none of this is the case.
      */
     public Optional<String> notConfirmed() {
         String doubts = seen.pods().stream()
@@ -84,7 +84,10 @@ public final class RingHealth {
                         running.pods(seen.cluster()).contains(pod.name()) && pod.answer() instanceof NodeAnswer.Silent);
     }
 
-    /** Whether all nodes that hold a ring hold the same one. */
+    /**
+     * Whether all answering nodes have the same version of the ring, the table of shards and their replicas. Nodes
+     * without a ring are ignored.
+     */
     public boolean agrees() {
         return reports()
                         .filter(report -> report.ringHash() != null)
@@ -94,7 +97,10 @@ public final class RingHealth {
                 <= 1;
     }
 
-    /** Which node holds which ring, as text for the status. */
+    /**
+     * Text for the KVCluster's status that lists each node with the version and hash of its ring, the table of shards
+     * and their replicas.
+     */
     public String differences() {
         return reports()
                 .filter(report -> report.ringHash() != null)
@@ -121,7 +127,10 @@ public final class RingHealth {
                 : Optional.of("does not see " + missing.size() + " of its peers alive");
     }
 
-    /** Leaves out retired nodes, which keep their last ring until their pods are gone. */
+    /**
+     * The reports of the nodes that are meant to run. Nodes that were removed from the cluster are left out, because
+     * they report outdated shard assignments until their pods are gone.
+     */
     private Stream<NodeReport> reports() {
         return seen.pods().stream()
                 .filter(pod -> running.has(pod.place()))

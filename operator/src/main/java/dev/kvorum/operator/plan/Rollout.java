@@ -40,7 +40,12 @@ final class Rollout {
         this.live = live;
     }
 
-    /** @param live names of the settings that nodes take without a restart */
+    /**
+     * The settings from which the pods of each zone are to be made now, by zone. In a cluster with data, at most one
+     * more zone gets a changed pod template per call.
+     *
+     * @param live names of the settings that nodes accept without a restart
+     */
     static SortedMap<String, ZoneSettings> zoneSettings(
             Observed seen, Identity identity, Topology running, ZoneSettings wanted, Set<String> live) {
         var rollout = new Rollout(seen, running, wanted, live);
@@ -59,16 +64,17 @@ final class Rollout {
     /** Whether no node of the zone ever ran from the template that the zone has now. */
     static boolean neverRan(Observed seen, String zone) {
         List<PodSeen> pods = pods(seen, zone).toList();
-        // A volume claim without a mark does not tell from which settings a node last ran on it. Then we are sure only
-        // if no pod could even start.
+        // The operator writes on each volume claim with which settings a node last ran on it. If a claim lacks that
+        // record, the template is known never to have run only if no pod could even start.
         return hasNotRun(seen, zone)
                 && (hasMarks(seen, zone)
                         || (!pods.isEmpty() && pods.stream().allMatch(pod -> pod.life() == Life.STUCK)));
     }
 
     /**
-     * Whether no node is known to have run from the present template of its zone. This is also true if the volume
-     * claims carry no marks, as those of the first release.
+     * Whether no node of the zone is known to have run from its present pod template. The evidence is a running pod, or
+     * the hash of the pod settings that the operator writes on volume claims. Claims from the first release have no
+     * such hash.
      */
     private static boolean hasNotRun(Observed seen, String zone) {
         return pods(seen, zone).noneMatch(PodSeen::running)
@@ -162,8 +168,9 @@ final class Rollout {
     }
 
     /**
-     * The settings of a zone that is not to take the changed template yet: the new settings if they restart no node,
-     * else its present ones. A new zone has no nodes to restart.
+     * The pod settings of a zone whose turn in the rolling update has not come. It keeps its present settings, unless
+     * the new ones would restart none of its nodes. A newly added zone has no nodes to restart, so it gets the new
+     * settings at once.
      */
     private ZoneSettings lasting(String zone) {
         return isWaiting(zone) && present(zone).names(zone) ? present(zone) : news(zone);

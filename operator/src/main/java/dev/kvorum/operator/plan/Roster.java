@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Decides which pods run. Once there are data, the live ring is the truth: every member keeps its pod until the
- * authority (the cluster's Raft group) has retired it. The wanted nodes are started beside the members.
+ * Decides which pods must run. Once the cluster holds data, every member keeps its pod until the cluster's Raft group
+ * has removed that member, whatever the spec says. The nodes that the spec or the autoscaler asks for run in addition.
  */
 final class Roster {
     private static final Topology NONE = new Topology(List.of());
@@ -57,7 +57,9 @@ final class Roster {
         return members().stream().filter(node -> node.name().equals(pod)).findFirst();
     }
 
-    /** The members among which the shards are divided, or are being divided. */
+    /**
+     * The members that hold the shards. During a redistribution of shards, the members that will hold them at its end.
+     */
     List<Node> owners() {
         return seen.transitions()
                 .map(report -> members().stream()
@@ -74,7 +76,10 @@ final class Roster {
         return seen.transitions().map(TransitionReport::change).isPresent();
     }
 
-    /** Whether the node holds shards or is to get some. Other nodes are joining or leaving, and nobody misses them. */
+    /**
+     * Whether the node in this pod holds shards or is about to get some. Any other node is only joining or leaving, so
+     * the cluster is not degraded if it is down.
+     */
     boolean isNeeded(String pod) {
         return seen.ring().isEmpty()
                 || member(pod)
@@ -82,17 +87,26 @@ final class Roster {
                         .isPresent();
     }
 
-    /** Whether the node was drained in order to leave, or has been retired. */
+    /**
+     * Whether the node holds no shards and is leaving: the operator has made it unready, or the cluster has already
+     * removed it.
+     */
     boolean isOnItsWayOut(PodSeen pod) {
         return !isNeeded(pod.name()) && is(pod, NodeReport.State.DRAINING);
     }
 
-    /** Whether an empty node in this pod may join. */
+    /**
+     * Whether an empty node in this pod may join the cluster. It may if it replaces a member that holds shards, or if
+     * it belongs to a resize that the operator does not refuse.
+     */
     boolean welcomes(PodSeen pod) {
         return isNeeded(pod.name()) || (wanted.has(pod.place()) && refusal().isEmpty());
     }
 
-    /** A member that can give out invitations. */
+    /**
+     * A member from which the operator can fetch the invitation document that an empty node needs to join. The Raft
+     * leader is preferred.
+     */
     Optional<PodSeen> inviter() {
         return seen.leader()
                 .or(() -> seen.pods().stream()
@@ -102,7 +116,10 @@ final class Roster {
                         .findFirst());
     }
 
-    /** Whether some node is of a version that cannot change its ring. */
+    /**
+     * Whether some node runs a version that is too old to move shards between nodes, so that the cluster cannot be
+     * resized.
+     */
     boolean hasOldNodes() {
         return seen.answers()
                 .anyMatch(answer -> answer.ring() != null
@@ -110,7 +127,10 @@ final class Roster {
                         && answer.report().state() != NodeReport.State.FENCED);
     }
 
-    /** Why the wanted nodes cannot hold the ring, with the remedy; empty if they can. */
+    /**
+     * Why the operator refuses to resize the cluster to the wanted nodes and zones, with the remedy; empty if it does
+     * not refuse.
+     */
     Optional<Finding> refusal() {
         if (seen.ring().isEmpty() || areOwnersAsWanted()) {
             return Optional.empty();
@@ -134,11 +154,15 @@ final class Roster {
                 ConditionType.SCALING_LIMITED, reason, "the nodes do not change to " + wanted + ": " + why));
     }
 
-    /** The pods that run or are to run in a cluster with data. None comes or goes while no leader confirms the ring. */
+    /**
+     * How many pods are to run in each zone of a cluster that holds data. Normally these are the cluster's members plus
+     * the wanted nodes. While no Raft leader answers, the list of members may be outdated, so no StatefulSet shrinks
+     * and no scale-up begins.
+     */
     Topology running() {
         Topology members = topology(members());
         if (seen.leader().isPresent()) {
-            // A node that has only just joined serves before the ring that was observed names it.
+            // Also keep every node that serves: one that has just joined may be missing from the observed members.
             Topology serving = Topology.ofPlaces(
                     seen.pods().stream().filter(Roster::serves).map(PodSeen::place));
             return members.and(serving).and(refusal().isEmpty() ? wanted : NONE);
@@ -148,7 +172,10 @@ final class Roster {
         return either(either(members.and(claimed()), founders).and(live()), wanted);
     }
 
-    /** The pods that exist, judged without the nodes. */
+    /**
+     * The number of pods in each zone, derived without asking the nodes: from the volume claims with data, else from
+     * the StatefulSets, else from the wanted size.
+     */
     Topology found() {
         return either(claimed(), either(live(), wanted));
     }
@@ -161,7 +188,10 @@ final class Roster {
         return pod.answer().heard().filter(report -> report.state() == state).isPresent();
     }
 
-    /** Leaves out nodes that are not named like pods, which a person must have added. */
+    /**
+     * The number of pods that each zone needs for these members, read from the ordinals in their names. Members that
+     * are not named like pods are left out, because a person must have added them outside Kubernetes.
+     */
     static Topology topology(List<Node> nodes) {
         return Topology.ofPlaces(nodes.stream()
                 .filter(node -> node.name().matches(".*-" + Pattern.quote(node.zone()) + "-[0-9]{1,4}"))

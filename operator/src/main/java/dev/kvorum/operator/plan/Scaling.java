@@ -18,17 +18,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the next step towards the wanted nodes and shards. New nodes join, shards move, emptied nodes leave, shards
- * split. The step follows from the observation alone, so a restarted operator or a changed spec goes on from there.
+ * Finds the next step that takes a cluster towards the wanted nodes and number of shards. The order is: new nodes join,
+ * shards move, emptied nodes leave, and shards are split. The step is derived from the observed state alone, so a
+ * restart of the operator or a changed spec needs no special case.
  */
 record Scaling(Observed seen, Roster roster) {
     private static final int LEAST_TO_SPLIT = 8;
 
-    // The authority accepts fewer rates than the schema of the spec does.
+    // The lowest rate for moving shards that the cluster accepts, in bytes per second. The CRD allows a wider range, so
+    // the spec's rate is clamped.
     private static final BigDecimal SLOWEST = BigDecimal.valueOf(64L << 10);
     private static final BigDecimal FASTEST = BigDecimal.valueOf(100L << 30);
 
-    /** What to do now, and what the status says meanwhile. */
+    /** One step of resizing a cluster: the actions to take now, and what the KVCluster's status says meanwhile. */
     private record Turn(List<Action> actions, Finding finding) {
         static Turn of(Reason reason, String message, List<Action> actions) {
             return new Turn(actions, new Finding(ConditionType.PROGRESSING, reason, message));
@@ -39,7 +41,10 @@ record Scaling(Observed seen, Roster roster) {
         }
     }
 
-    /** Never holds up later steps: the remedy for a change that is stuck may be a restart. */
+    /**
+     * Plans the next actions of a resize, and updates the rate limit for moving shards. This step never blocks the
+     * later steps of the reconciliation, because a stuck resize may need one of them, such as a restart of nodes.
+     */
     static Step step(Observed seen, Design design) {
         var scaling = new Scaling(seen, design.roster());
         var actions = new ArrayList<Action>();
@@ -50,7 +55,10 @@ record Scaling(Observed seen, Roster roster) {
         return Step.proceed("change the ring", actions);
     }
 
-    /** Empty if the ring is as wanted, and at rest. */
+    /**
+     * What the KVCluster's status says about a resize or a split of shards that is under way or held up. Empty if the
+     * cluster has the wanted nodes and shards, and no shard moves.
+     */
     List<Finding> findings() {
         return Stream.concat(turn().stream(), moving().stream())
                 .map(Turn::finding)
@@ -58,7 +66,10 @@ record Scaling(Observed seen, Roster roster) {
                 .toList();
     }
 
-    /** The ring change that can be asked for now. */
+    /**
+     * The request that redistributes the shards over the wanted nodes. Empty if none is needed, or if it cannot be sent
+     * yet, for example because a new node does not serve.
+     */
     Optional<RingOrder.Change> dueChange() {
         if (!mayOrder()
                 || roster.areOwnersAsWanted()
@@ -92,7 +103,11 @@ record Scaling(Observed seen, Roster roster) {
                 .or(this::splitting);
     }
 
-    /** A running change is redirected even while a member is down, which may be the reason for it. */
+    /**
+     * The wanted pods that must join and serve before shards are redistributed. While shards are already moving, nodes
+     * that hold or receive shards are not waited for. One of them may be down, and that may be the very reason to
+     * change the target.
+     */
     private List<String> awaited() {
         return roster.wantedPods().stream()
                 .filter(pod -> !(roster.isMoving() && roster.isNeeded(pod)))
@@ -106,7 +121,7 @@ record Scaling(Observed seen, Roster roster) {
         if (roster.areOwnersAsWanted() || awaited.isEmpty()) {
             return Optional.empty();
         }
-        // Only a restart undoes a drain or a retirement.
+        // A node that was leaving and is wanted again stays unready until it restarts, so delete its pod.
         List<Action> restarts = seen.pods().stream()
                 .filter(pod -> awaited.contains(pod.name()) && roster.isOnItsWayOut(pod))
                 .<Action>map(pod -> new Action.Remove(
@@ -155,7 +170,10 @@ record Scaling(Observed seen, Roster roster) {
                         List.of()));
     }
 
-    /** A retired node refuses clients. So it is drained first, and retired only when Services no longer route to it. */
+    /**
+     * Removes the members that are no longer wanted, after their shards have moved away. A removed node refuses
+     * clients. So each is first made unready, and removed from the cluster only when Services no longer route to it.
+     */
     private Optional<Turn> leaving() {
         List<String> wanted = roster.wantedPods();
         List<Node> leavers = roster.members().stream()

@@ -5,7 +5,7 @@ import dev.kvorum.crds.status.KVClusterStatus;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the last written status tells about the past of the KVCluster. */
+/** Reads from the KVCluster's last written status what happened earlier, such as whether all nodes have ever served. */
 final class Served {
 
     private Served() {}

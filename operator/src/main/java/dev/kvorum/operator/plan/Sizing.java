@@ -19,13 +19,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decides how many nodes are wanted, by the spec or by the autoscaler, and what the autoscaler is told. */
+/**
+ * Decides how many nodes a cluster should have, from the spec or from the autoscaler's decision. It also describes the
+ * cluster's present size and activity to the autoscaler.
+ */
 final class Sizing {
     private static final Set<Reason> REPAIRS = EnumSet.of(Reason.REBUILDING, Reason.ROLLING);
 
     private Sizing() {}
 
-    /** In mode Auto the status remembers the size over a restart of the operator. If it is lost, the ring does. */
+    /**
+     * The number of nodes that the cluster should have: {@code spec.replicas}, or in autoscaling mode Auto the
+     * autoscaler's decision. Until a restarted operator has made a decision, the one in the status counts. If the
+     * status is lost too, the cluster keeps its present size.
+     */
     static int wanted(Observed seen) {
         if (seen.spec().autoscaling().mode() != Autoscaling.Mode.AUTO) {
             return seen.spec().replicas();
@@ -42,7 +49,11 @@ final class Sizing {
                 .orElseGet(() -> Math.clamp(seen.spec().replicas(), policy.min(), policy.max()));
     }
 
-    /** A size that is held up counts as not ordered, so that the autoscaler can take it back when the load changes. */
+    /**
+     * The cluster's size and activity for the autoscaler; empty if autoscaling is off or the size is unknown. If a
+     * resize is held up, for example by a quota, the autoscaler is given the present size and not the target. It then
+     * keeps deciding, and can withdraw the resize when the load changes.
+     */
     static Optional<Situation> situation(Observed seen, List<Finding> findings) {
         boolean knowsSize =
                 seen.leader().isPresent() || seen.advice().autoscaler().isPresent();

@@ -11,7 +11,10 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Notes on volume claims whose data they hold, and applies {@code whenScaled} to those of nodes that have left. */
+/**
+ * Annotates each PersistentVolumeClaim with the cluster and the node whose data it holds. Also deletes the claims of
+ * nodes that have left the cluster, if {@code storage.whenScaled} says so.
+ */
 final class VolumeClaims {
     private VolumeClaims() {}
 
@@ -53,7 +56,10 @@ final class VolumeClaims {
                 .map(zoneSettings -> zoneSettings.mark(zone));
     }
 
-    /** Deletes the claims of nodes that have left, once their pods are gone. */
+    /**
+     * Deletes the volume claims of nodes that have left the cluster, once their pods are gone. Does nothing unless
+     * {@code storage.whenScaled} is Delete.
+     */
     static Step release(Observed seen, Design design) {
         boolean deletes = seen.spec().storage().whenScaled() == Storage.Policy.DELETE
                 && seen.leader().isPresent();

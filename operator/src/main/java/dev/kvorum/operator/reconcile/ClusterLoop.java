@@ -45,10 +45,10 @@ public final class ClusterLoop {
     }
 
     /**
-     * Observes the KVCluster, plans, carries out the plan, and writes status and events.
+     * Reconciles the KVCluster once: observes it, plans, carries out the plan, and writes status and events.
      *
-     * @return time to the next pass, if no event starts one earlier
-     * @throws PassFailedException if an action failed; the status says so, and the pass has to be repeated
+     * @return time until the next reconciliation, unless an event triggers one earlier
+     * @throws PassFailedException if an action failed; the status says so, and the reconciliation must be repeated
      */
     public Optional<Duration> pass(KVCluster resource, ClusterView view) {
         if (resource.getMetadata().getDeletionTimestamp() != null) {
@@ -56,8 +56,8 @@ public final class ClusterLoop {
         }
         Observed seen = observer.observe(resource, view);
         if (seen.pods().stream().anyMatch(pod -> pod.answer() instanceof NodeAnswer.NotAsked)) {
-            // Some node was not asked yet, so nothing can be decided. Its first answer usually starts a pass sooner
-            // than this.
+            // Some node has not been polled yet, so nothing can be decided. Its first answer usually triggers the next
+            // reconciliation before this delay is over.
             return Optional.of(Duration.ofSeconds(1));
         }
         try {
@@ -76,8 +76,8 @@ public final class ClusterLoop {
     }
 
     /**
-     * Reports in the status that the API server could not be asked for desired objects that the cache lacks. They may
-     * exist, so the pass creates nothing.
+     * Reports in the status that the API server could not be asked for the desired objects that the cache lacks. These
+     * objects may exist, so this reconciliation fails without creating anything.
      */
     private PassFailedException unread(KVCluster resource, Observed seen, KubernetesClientException e) {
         String why = "looking for what the caches lack: " + ServerWords.of(e);

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * Connects {@link ClusterLoop} to the Java Operator SDK. Says which events start a pass (reconciliation), when a failed
- * pass is repeated, and from which caches a pass reads.
+ * Connects {@link ClusterLoop} to the Java Operator SDK. It defines which events trigger a reconciliation of a
+ * KVCluster, and from which caches a reconciliation reads.
  */
 @ControllerConfiguration(
         name = KVClusterReconciler.NAME,

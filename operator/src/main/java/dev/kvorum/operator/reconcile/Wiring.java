@@ -40,9 +40,9 @@ public class Wiring {
     }
 
     /**
-     * Replaces the operator that the Quarkus extension would make. That one is stopped twice at the same time, by
-     * Quarkus and by a shutdown hook of its own. If the hook is faster, the other stop throws, Quarkus skips the rest
-     * of the shutdown, and the Lease is not released.
+     * Replaces the SDK's {@code Operator} bean that the Quarkus extension would make. At shutdown that bean is stopped
+     * twice at the same time, by Quarkus and by a shutdown hook of its own. If the hook is faster, the stop by Quarkus
+     * throws, the rest of the shutdown is skipped, and the Lease is not released.
      */
     @Produces
     @Singleton

@@ -15,11 +15,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the autoscaler's decision in the status. The figures are those of the moment when it was first made. */
+/**
+ * Shows the autoscaler's decision in the KVCluster's status. The load figures in it are not refreshed while size and
+ * reason stay the same, so that the status is not rewritten for each sample.
+ */
 public final class AutoscalerReport {
     private AutoscalerReport() {}
 
-    /** Adds a new decision to the deeds of a pass, so that it gets an Event and a line in the journal. */
+    /**
+     * If the autoscaler's decision differs from the one in the status, adds it to the list of what this reconciliation
+     * did. It then gets a Kubernetes Event and a line in {@code status.journal}.
+     */
     public static Outcome addTo(Outcome outcome, Observed seen) {
         String verb = seen.spec().autoscaling().mode() == Autoscaling.Mode.AUTO ? "wants " : "recommends ";
         Stream<Deed> decided = news(seen).stream()

@@ -184,8 +184,8 @@ public final class StatusReport {
     }
 
     /**
-     * The finding for the condition Degraded, if anything is wrong. The reason is that of the first finding. The
-     * message lists all of them, because one of the others may be the cause of the first.
+     * The reason and message for the condition Degraded; empty if nothing is wrong. The reason is that of the first
+     * problem found. The message lists all problems, because one of the others may be the cause of the first.
      */
     private Optional<Finding> allWrong() {
         String messages = findings.stream()
@@ -244,8 +244,8 @@ public final class StatusReport {
     }
 
     /**
-     * The part of the status about the ring, as the nodes hold it. What no node reports now, such as the leader of the
-     * authority (the cluster's Raft group), stays as in the last status.
+     * Builds {@code status.ring} from the nodes' reports on shards, members and moves. A value that no node reports at
+     * the moment, such as the Raft leader, is kept from the last status.
      */
     private @Nullable RingStatus ringStatus() {
         Optional<TransitionReport.Change> change = seen.transitions().map(TransitionReport::change);
@@ -263,7 +263,10 @@ public final class StatusReport {
                 .orElseGet(this::formerRing);
     }
 
-    /** While zones are exchanged, the ring can have more of them than the status may list. */
+    /**
+     * The number of member nodes in each zone, cut to the nine zones that the CRD allows in the status. While old zones
+     * are replaced by new ones, the cluster can have more.
+     */
     private static List<ZoneNodes> zones(RingReport held) {
         Map<String, Long> zones = held.nodes().stream()
                 .collect(Collectors.groupingBy(node -> node.zone(), TreeMap::new, Collectors.counting()));
@@ -287,7 +290,10 @@ public final class StatusReport {
         return former == null ? null : former.leader();
     }
 
-    /** Names of the members that match. They come from the first node that knows any members. */
+    /**
+     * The sorted names of the cluster members that match, as seen by the first node that reports any such member. Empty
+     * if no node does.
+     */
     private Optional<List<String>> names(Predicate<MemberReport> which) {
         return seen.answers()
                 .map(answered -> answered.members().stream()

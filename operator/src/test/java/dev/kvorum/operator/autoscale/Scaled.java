@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A cluster of three zones that follows its autoscaler. All clients are connected to its first node. */
+/**
+ * A simulated cluster of three zones that takes the size that its autoscaler decides. All clients are connected to its
+ * first node.
+ */
 final class Scaled {
 
     static final Targets OPS = new Targets(1000, null, null, null);

@@ -53,7 +53,10 @@ class ClusterObjectsTest {
                 .isNotEqualTo(stamp(objects(THREE + "service: {type: NodePort}"), "demo-kv"));
     }
 
-    /** Otherwise a service mesh guesses the protocol, and delays a connection until the client has sent something. */
+    /**
+     * Without {@code appProtocol} on a port, a service mesh guesses the protocol, and delays a connection until the
+     * client has sent something.
+     */
     @Test
     void meshIsToldWhatEachPortSpeaks() {
         Service doors = (Service) find(objects(THREE), "Service", "demo-kv");
@@ -101,7 +104,10 @@ class ClusterObjectsTest {
                 .containsEntry("cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes", "tmp");
     }
 
-    /** A tool that takes objects with this label for its own would delete a volume that outlives its StatefulSet. */
+    /**
+     * Some deployment tools take objects with the label {@code app.kubernetes.io/instance} for their own. Such a tool
+     * would delete a volume claim that outlives its StatefulSet, and the data with it.
+     */
     @Test
     void claimsDoNotCarryTheLabelOfAnInstance() {
         var claim = ((StatefulSet) find(objects(THREE), "StatefulSet", "demo-zone-a"))

@@ -28,7 +28,10 @@ class SpreadTest {
         assertThat(Spread.of(nodes, zones)).hasToString(expected);
     }
 
-    /** For any weights: all nodes are placed, no zone is empty, and nobody is further from its share than need be. */
+    /**
+     * For any zone weights, all nodes are placed and no zone is empty. No zone gets more than its share of the nodes,
+     * rounded up.
+     */
     @Test
     void everySpreadIsWholeAndFair() {
         long seed = System.nanoTime();

@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simplified server-side apply: maps merge, lists merge by the keys of their items, selectors are replaced, and what
- * is no longer applied goes.
+ * A simplified server-side apply for the fake API server. Maps are merged, lists are merged by the keys of their items,
+ * and selectors are replaced. Fields that the previous apply set and this one omits are removed.
  */
 final class ApplyMerge {
 
@@ -38,7 +38,9 @@ final class ApplyMerge {
         });
     }
 
-    /** A merge patch: lists are replaced. */
+    /**
+     * Applies a JSON merge patch to a copy of the live object: objects are merged, and lists are replaced as a whole.
+     */
     static ObjectNode overwritten(ObjectNode live, JsonNode patch) {
         ObjectNode result = live.deepCopy();
         patch.properties().forEach(field -> {

@@ -46,7 +46,10 @@ public final class Calls implements Api, NodeAdmin, RingAdmin {
         this.trouble = Optional.of(planned);
     }
 
-    /** The indexes of the calls of this kind, in order. */
+    /**
+     * The positions, among all of the operator's writes so far, of those that went to the Kubernetes API or to nodes,
+     * as {@code kind} says.
+     */
     public List<Integer> of(Kind kind) {
         return IntStream.range(0, kinds.size())
                 .filter(call -> kinds.get(call) == kind)
@@ -194,7 +197,10 @@ public final class Calls implements Api, NodeAdmin, RingAdmin {
         NODE
     }
 
-    /** Whether an injected failure hits a call to the fake API server before or after the call takes effect. */
+    /**
+     * Whether an injected failure hits a call to the fake API server or to a fake node before or after the call takes
+     * effect.
+     */
     public enum Moment {
         /** The call fails before the server has seen it. */
         BEFORE,
@@ -202,7 +208,10 @@ public final class Calls implements Api, NodeAdmin, RingAdmin {
         AFTER
     }
 
-    /** What goes wrong, at which call, counted from 0. */
+    /**
+     * A failure to inject: the operator's write number {@code call}, counted from 0, throws the exception from {@code
+     * what}.
+     */
     public record Trouble(int call, Moment moment, Supplier<? extends RuntimeException> what) {}
 
     /** Simulates a crash of the operator. */

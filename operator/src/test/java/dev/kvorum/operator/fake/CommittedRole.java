@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What the operator may do where it is installed as documented: the ClusterRole of the kustomize base. */
+/**
+ * The permissions that the operator has in a default installation, read from the ClusterRole in the kustomize base. The
+ * fake API server enforces them.
+ */
 final class CommittedRole {
 
     private static final Path MANIFESTS = Path.of("../charts/kustomize/operator.yaml");

@@ -61,7 +61,7 @@ final class Controllers {
         broken.add(image);
     }
 
-    /** No pod can be made from now on, as where a quota forbids it. */
+    /** Makes the creation of every pod fail from now on with this message, as an exhausted quota would. */
     void refusePods(String why) {
         refusal = Optional.of(why);
     }
@@ -80,7 +80,7 @@ final class Controllers {
                 });
     }
 
-    /** The node of a pod ends and does not come back before {@link #start}. */
+    /** Makes the node in this pod exit, and keeps its container in a crash loop until {@link #start} is called. */
     void end(String pod) {
         ended.add(pod);
         nodes.stop(address(pod));

@@ -7,7 +7,7 @@ import dev.kvorum.operator.node.RingOrder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Fakes the authority, the nodes' Raft group, with its rules for operator sessions and buckets. */
+/** Fakes the cluster's Raft group, which holds the metadata, with its rules for operator sessions and buckets. */
 public final class FakeAuthority {
 
     private final List<Bucket> buckets;
@@ -84,12 +84,15 @@ public final class FakeAuthority {
         }
     }
 
-    /** Forgets all sessions, as after a recovery from an older state. */
+    /** Forgets all operator sessions, as the Raft group would after a forced recovery from an older state. */
     public void forgetSessions() {
         operators.clear();
     }
 
-    /** Refuses buckets with {@code sloppy} from now on, like a cluster that an older version founded. */
+    /**
+     * From now on refuses to switch a bucket to sloppy quorums, as a cluster does whose nodes are too old for that
+     * feature.
+     */
     public void lowerFeatureLevel() {
         knowsSloppy = false;
     }
@@ -104,7 +107,7 @@ public final class FakeAuthority {
         buckets.add(bucket);
     }
 
-    /** Stops answering, as if most voters were down. */
+    /** Makes all requests to the fake Raft group time out, as if most of its voters were down. */
     public void fallSilent() {
         isSilent = true;
     }
@@ -126,7 +129,7 @@ public final class FakeAuthority {
         return isLed;
     }
 
-    /** Who opened sessions, in order. */
+    /** The names of the operators that have opened a session, one per session, oldest first. */
     public List<String> operators() {
         return List.copyOf(operators);
     }

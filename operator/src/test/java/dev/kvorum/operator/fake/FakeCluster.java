@@ -25,8 +25,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fakes an API server with one namespace, including uids, generations and server-side apply. The operator may do what
- * its committed role grants, so no test passes with an operator that needs more.
+ * Fakes a Kubernetes API server with one namespace, including uids, generations and server-side apply. It refuses
+ * requests that the ClusterRole in the operator's install manifests does not grant, so tests fail if the operator needs
+ * more permissions.
  */
 public final class FakeCluster implements Api, ClusterView {
 
@@ -39,7 +40,7 @@ public final class FakeCluster implements Api, ClusterView {
     private final Map<String, Integer> lives = new TreeMap<>();
     private Optional<Map<String, ObjectNode>> cached = Optional.empty();
 
-    // --- what the operator does
+    // --- the API server's side of the operator's requests
 
     @Override
     public void create(HasMetadata object) {
@@ -181,7 +182,7 @@ public final class FakeCluster implements Api, ClusterView {
         return Optional.ofNullable(objects.get(key(like))).map(json -> JSON.convertValue(json, like.getClass()));
     }
 
-    // --- what tests and controllers do
+    // --- direct access to the objects, for tests and the fake controllers
 
     public <T extends HasMetadata> Stream<T> all(Class<T> type) {
         return all(type, objects);
@@ -228,7 +229,7 @@ public final class FakeCluster implements Api, ClusterView {
         applied.put(key(object), json);
     }
 
-    /** Changes an object by hand. */
+    /** Changes a stored object as a person or a controller would. This does not count as a write of the operator. */
     public <T extends HasMetadata> void edit(Class<T> type, String name, Consumer<T> change) {
         T object = get(type, name);
         change.accept(object);
@@ -239,7 +240,7 @@ public final class FakeCluster implements Api, ClusterView {
         drop(HasMetadata.getKind(type) + "/" + name);
     }
 
-    /** Everything the operator wrote since the last call. */
+    /** Returns the operator's writes since the last call of this method, and clears the list. */
     public List<String> takeWrites() {
         List<String> taken = List.copyOf(writes);
         writes.clear();

@@ -30,7 +30,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Fakes the nodes, found by address. Each keeps its state on a volume, which outlives its pod. */
+/**
+ * Fakes the admin API of the store's nodes, which are looked up by pod address. Each node keeps its state on a fake
+ * volume that outlives its pod.
+ */
 public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
 
     private final Map<String, Volume> volumes = new TreeMap<>();
@@ -43,13 +46,16 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     private Supplier<JsonNode> stats = () -> FakeStats.withFreeBytes(9L << 30);
     private Pace pace = Pace.SETTLING;
 
-    /** A pod starts on the volume of its claim; a claim never seen before has an empty volume with a new id. */
+    /**
+     * Starts a node at this address on the volume of this PersistentVolumeClaim. A claim that is new gets an empty
+     * volume with a new node id.
+     */
     void start(String claimUid, String pod, String address) {
         volumes.computeIfAbsent(claimUid, uid -> new Volume(id(claimUid), pod));
         claimByAddress.put(address, claimUid);
     }
 
-    /** Makes the volume as if it came from another cluster. */
+    /** Fills the volume of this claim as if its node already belonged to the cluster that the document describes. */
     public void foreign(String claimUid, String pod, BootstrapDocument document) {
         var volume = new Volume(id(claimUid), pod);
         volume.document = document;
@@ -89,7 +95,10 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
                 && volume(address).state() == State.READY;
     }
 
-    /** The bootstrap documents that nodes accepted, by volume claim. */
+    /**
+     * The bootstrap document with which each node became a member of its cluster, by the uid of the node's volume
+     * claim.
+     */
     public Map<String, BootstrapDocument> accepted() {
         var documents = new TreeMap<String, BootstrapDocument>();
         volumes.forEach((claim, volume) -> {
@@ -110,7 +119,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     }
 
     @Override
-    @SuppressWarnings("NullAway") // In class files, the constructor of a record does not say that values may be null.
+    @SuppressWarnings("NullAway") // NullAway cannot see in the compiled record that its map may hold null values.
     public NodeReport node(Door door) {
         reach(door);
         Volume volume = volume(door.host());
@@ -260,7 +269,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
         }
     }
 
-    /** Makes all nodes answer like a version that cannot change its ring. */
+    /** Makes all nodes answer like an old version that cannot move shards between nodes. */
     public void beOld() {
         areOld = true;
     }
@@ -269,7 +278,10 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
         stats = load;
     }
 
-    /** A new process is not drained, and a retired volume starts empty under a new id. */
+    /**
+     * Simulates a restart of the node on this volume. A node that the operator had made unready becomes ready again. A
+     * node that was removed from the cluster starts empty, under a new id.
+     */
     void restart(String claimUid) {
         Volume volume = volumes.get(claimUid);
         if (volume != null && volume.isRetired) {

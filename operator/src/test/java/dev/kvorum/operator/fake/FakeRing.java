@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Fakes the authority's rules for members and ring changes. A change ends at once, unless a test holds it. */
+/**
+ * Fakes how the cluster's Raft group adds and removes members and redistributes shards. A redistribution ends at once,
+ * unless the test has called {@link #hold}.
+ */
 public final class FakeRing {
     private final BootstrapDocument founding;
     private final List<Node> members;
@@ -46,7 +49,7 @@ public final class FakeRing {
         epoch++;
     }
 
-    /** The accepted orders, oldest first. */
+    /** The operator's requests about shards and members that this fake has accepted, oldest first. */
     public List<RingOrder> orders() {
         return List.copyOf(orders);
     }
@@ -63,7 +66,10 @@ public final class FakeRing {
         return holders.containsAll(founding.voters()) ? founding.voters() : holders.subList(0, 3);
     }
 
-    /** Returns the id under which the node is a member: its former one if it has lost its volume. */
+    /**
+     * Adds the node in this pod as a member, and returns its id. If the pod is a member already, its node has lost its
+     * volume, and gets its former id back.
+     */
     String join(String id, String pod) {
         Optional<Node> known =
                 members.stream().filter(node -> node.name().equals(pod)).findFirst();
@@ -104,7 +110,7 @@ public final class FakeRing {
         }
     }
 
-    /** Every node of the target receives 1 GiB. */
+    /** A fixed cost estimate for a redistribution of shards, in which each of the requested nodes receives 1 GiB. */
     PlanReport plan(RingOrder.Change change) {
         return new PlanReport(
                 24,

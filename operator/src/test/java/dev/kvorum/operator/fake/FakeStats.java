@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** Load figures of a node with a volume of 10 GiB. */
+/** Builds fake answers to {@code GET /admin/v1/stats} for a node with a volume of 10 GiB. */
 public final class FakeStats {
     private FakeStats() {}
 

@@ -121,7 +121,7 @@ public final class Ground {
         api.put(cluster);
     }
 
-    /** Changes the spec by a fragment of YAML laid over it. */
+    /** Changes the KVCluster's spec: each top-level field in this YAML fragment replaces the field of the same name. */
     public void change(String fragment) {
         api.edit(KVCluster.class, "demo", cluster -> {
             ObjectNode spec =
@@ -162,7 +162,7 @@ public final class Ground {
         controllers.allowPods();
     }
 
-    /** Puts another container into each pod. */
+    /** Adds a sidecar container to each pod from now on, as a service mesh would. */
     public void putBeside(String container, Beside state) {
         controllers.putBeside(container, state);
     }
@@ -173,7 +173,7 @@ public final class Ground {
         FAILS
     }
 
-    /** The nodes of these pods end, and do not come back yet. */
+    /** Makes the nodes in these pods exit, and keeps them down until {@link #start} is called. */
     public void end(String... pods) {
         Stream.of(pods).forEach(controllers::end);
     }
@@ -195,7 +195,10 @@ public final class Ground {
         calls.plan(trouble);
     }
 
-    /** Runs controllers and passes in turn until a pass changes nothing any more; restarts an operator that crashes. */
+    /**
+     * Runs the fake Kubernetes controllers and the operator's reconciliation in turn, until neither changes anything.
+     * An operator that crashes is restarted.
+     */
     public Ground runUntilIdle() {
         for (int pass = 0; pass < MANY_PASSES; pass++) {
             controllers.step();
@@ -208,20 +211,23 @@ public final class Ground {
                 "no rest after " + MANY_PASSES + " passes: " + cluster().getStatus());
     }
 
-    /** Whether the controllers have nothing to do either. */
+    /** Runs the fake Kubernetes controllers once, and returns whether they changed nothing. */
     private boolean isCalm() {
         String before = api.toString();
         controllers.step();
         return before.equals(api.toString());
     }
 
-    /** One turn of the controllers and one pass; false if that failed or crashed. */
+    /**
+     * Runs the fake Kubernetes controllers once, and then one reconciliation. Returns false if the reconciliation
+     * failed or the operator crashed.
+     */
     public boolean runOnce() {
         controllers.step();
         return passOnce();
     }
 
-    /** One pass over each cluster; false if one failed or the operator crashed. */
+    /** Reconciles each KVCluster once. Returns false if a reconciliation failed or the operator crashed. */
     public boolean passOnce() {
         now = now.plus(Duration.ofSeconds(1));
         try {
@@ -247,7 +253,10 @@ public final class Ground {
         write.run();
     }
 
-    /** Lets the load be sampled for so long. Returns how often that woke the operator, which then settles. */
+    /**
+     * Lets the autoscaler sample the load for this many simulated seconds. Each new decision triggers reconciliations
+     * until nothing changes. Returns the number of such decisions.
+     */
     public int sample(int seconds) {
         var wakes = new AtomicInteger();
         for (int second = 0; second < seconds; second++) {

@@ -42,7 +42,7 @@ public final class SmallServer implements AutoCloseable {
         return new KubernetesClientBuilder().withConfig(config).build();
     }
 
-    /** Requests so far. */
+    /** The requests that this server has received so far, oldest first. */
     public List<Request> heard() {
         return List.copyOf(heard);
     }
@@ -66,7 +66,7 @@ public final class SmallServer implements AutoCloseable {
         server.stop(0);
     }
 
-    /** What the client sent. */
+    /** An HTTP request that the test server has received. */
     public record Request(String method, String path, String body) {}
 
     /** The answer that the client gets. */

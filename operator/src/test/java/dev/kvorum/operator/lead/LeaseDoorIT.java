@@ -16,7 +16,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A leader has a few seconds to renew its Lease; one bad request must not use them up. */
+/**
+ * Tests the requests for the leader election's Lease. The leader has only a few seconds to renew it, so one hanging or
+ * refused request must not use up that time.
+ */
 class LeaseDoorIT {
 
     private static final OperatorSettings SETTINGS = new FakeSettings(Duration.ZERO, Duration.ofSeconds(2));
@@ -48,7 +51,10 @@ class LeaseDoorIT {
         }
     }
 
-    /** The client's own retries back off exponentially, and would still be waiting when the server is back. */
+    /**
+     * The Kubernetes client's own retries must be off for the Lease. They back off exponentially, and would still be
+     * waiting when the API server is back.
+     */
     @Test
     @Timeout(20)
     void refusalIsToldAtOnceAndNotRepeatedByTheClient() throws IOException {

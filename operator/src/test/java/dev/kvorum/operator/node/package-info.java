@@ -1,4 +1,4 @@
-/** Tests of the nodes' admin API over sockets. */
+/** Tests the operator's client for the nodes' admin API against a local HTTP server. */
 @NullMarked
 package dev.kvorum.operator.node;
 

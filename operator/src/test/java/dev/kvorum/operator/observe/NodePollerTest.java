@@ -145,7 +145,7 @@ class NodePollerTest {
                 poller.watch(DEMO, Map.of("demo-zone-a-0", door), Pace.SETTLING).get("demo-zone-a-0"));
     }
 
-    /** Fakes a node at every address, which belongs to no cluster yet. */
+    /** A fake node that answers at every address. It belongs to no cluster until a test sets another state. */
     private static final class Node implements NodeAdmin {
         private final AtomicInteger asked = new AtomicInteger();
         private final Map<Door, CountDownLatch> heldBack = new ConcurrentHashMap<>();

@@ -1,4 +1,4 @@
-/** Tests of the pure planning. */
+/** Tests the parts of the operator that plan a reconciliation without any I/O. */
 @NullMarked
 package dev.kvorum.operator.plan;
 

@@ -18,8 +18,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the operator's requests to the authority (the nodes' Raft group), and how it stops when another operator takes
- * over.
+ * Tests the operator's requests to the cluster's Raft group, and how the operator stops when another one takes over the
+ * cluster.
  */
 class AuthorityStepsTest {
 
@@ -114,11 +114,14 @@ class AuthorityStepsTest {
                 .containsExactly("quorum");
     }
 
-    /** This happens if an administrator has declared the bucket, and the polled node does not know yet. */
+    /**
+     * The cluster can refuse a new bucket if an administrator has just created one of that name, and the operator's
+     * last poll did not show it.
+     */
     @Test
     void aBucketThatTheAuthorityRefusesIsTold() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        // Skip the first call, which only stores the new spec.
+        // Fail the operator's second write from now on. The first only stores the new spec in the ConfigMap.
         ground.plan(new Trouble(
                 ground.calls().count() + 1,
                 Moment.BEFORE,
@@ -132,7 +135,10 @@ class AuthorityStepsTest {
                 .contains("orders: bucket orders is conflict lww");
     }
 
-    /** Nodes report read and write levels as strings of digits, while the spec has numbers. */
+    /**
+     * Nodes report a bucket's read and write quorums as strings of digits, while the spec has numbers. The operator
+     * must treat "2" and 2 as equal.
+     */
     @Test
     void aLevelThatIsANumberIsNoDifference() {
         Ground ground = Ground.ofThree().runUntilIdle();

@@ -104,7 +104,7 @@ class CausesTest {
                 .contains("replication.durability fsync → os");
     }
 
-    /** Such objects remain after {@code kubectl delete --cascade=orphan}. */
+    /** Objects without an owner remain when a KVCluster is deleted with {@code kubectl delete --cascade=orphan}. */
     @Test
     void objectsLeftByAnEarlierKVClusterOfThisNameAreTakenOver() {
         Ground ground = Ground.ofThree().runUntilIdle();

@@ -103,7 +103,10 @@ class ClusterLoopTest {
                         .containsEntry(ClusterRef.CLUSTER_ID, "uid-first"));
     }
 
-    /** With this budget Kubernetes refuses a second eviction by itself, even while the operator is paused or down. */
+    /**
+     * With {@code minAvailable} one below the number of nodes, Kubernetes itself refuses a second eviction, even while
+     * the operator is paused or down.
+     */
     @Test
     void budgetKeepsAllNodesButOneAndNeedsNoWritingWhenOneIsDown() {
         Ground ground = Ground.ofThree().runUntilIdle();

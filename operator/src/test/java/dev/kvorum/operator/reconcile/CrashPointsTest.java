@@ -33,12 +33,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Fails each of the operator's calls in turn while it creates or repairs a cluster. The result must always be the same.
+ * Makes each of the operator's writes fail in turn while it creates, repairs or updates a cluster. The final state must
+ * always be the same.
  *
- * <p>The operator keeps nothing in memory that it needs, so a crash after an answer is a crash before the next call:
- * {@link Moment} needs no third moment for it.
+ * <p>A failure is injected either before or after the write takes effect. A crash after the answer needs no case of its
+ * own: the operator keeps no progress in memory, so it equals a crash before the next write.
  *
- * <p>Each call has a cluster and an operator of its own, so the calls are tried side by side.
+ * <p>Each case has a fake cluster and an operator of its own, so the cases run in parallel.
  */
 class CrashPointsTest {
 
@@ -149,7 +150,10 @@ class CrashPointsTest {
                 .allMatch(document -> document.write().equals("quorum"));
     }
 
-    /** The operator stores the bootstrap document first, so that it sends the same one after a crash. */
+    /**
+     * The operator must store the document that bootstraps the cluster before it sends it to any node. Otherwise it
+     * could send a different one to the remaining nodes after a crash.
+     */
     @Test
     void documentIsWrittenDownBeforeTheFirstNodeGetsIt() {
         Ground ground = Ground.ofThree();

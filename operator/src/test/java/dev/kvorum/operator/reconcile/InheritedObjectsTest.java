@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the operator on a running cluster whose objects the first release (commit d0d75e2) wrote. */
+/** Tests the operator on a running cluster whose Kubernetes objects were written by the operator's first release. */
 class InheritedObjectsTest {
 
     private static final String[] ALL = {"demo-zone-a-0", "demo-zone-b-0", "demo-zone-c-0"};

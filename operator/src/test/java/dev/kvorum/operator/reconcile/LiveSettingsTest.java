@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Settings that nodes take without a restart: timeouts, and how durable a write is. */
+/** Tests changes of the settings that nodes accept without a restart, such as timeouts and the durability of writes. */
 class LiveSettingsTest {
 
     private static final List<String> PODS = List.of("demo-zone-a-0", "demo-zone-b-0", "demo-zone-c-0");
@@ -48,13 +48,16 @@ class LiveSettingsTest {
         assertThat(files(ground)).doesNotContain("requestTimeoutMs");
     }
 
-    /** If the refused value reached the settings file, a restarted node would exit at once. */
+    /**
+     * A value that running nodes refuse must not reach the settings file in the ConfigMap. Otherwise a restarted node
+     * would exit at once.
+     */
     @Test
     void aValueThatNodesRefuseIsNamedAndKeptFromThoseThatStart() {
         Ground ground = ready();
 
         ground.change("config: {requestTimeoutMs: 0}");
-        // The operator keeps retrying, so settle() would never succeed.
+        // The operator keeps retrying the refused value, so runUntilIdle() would fail here.
         ground.passOnce();
         ground.passOnce();
 
@@ -92,7 +95,7 @@ class LiveSettingsTest {
         return values.toList();
     }
 
-    /** All settings files that pods may start from. */
+    /** The text of all the nodes' settings files in the ConfigMap, concatenated. */
     private static String files(Ground ground) {
         StringBuilder files = new StringBuilder();
         ground.api

@@ -23,7 +23,10 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The page of settings names the metrics of our own that the operator exposes, and no others. */
+/**
+ * Tests that {@code docs/reference/operator-settings.md} lists exactly the {@code kvorum_*} metrics that the operator
+ * exposes.
+ */
 @QuarkusTest
 @QuarkusTestResource(RefusingServer.class)
 class MetricsPageIT {

@@ -9,7 +9,7 @@ import dev.kvorum.operator.observe.NodeWatch.Pace;
 import dev.kvorum.operator.plan.ConditionType;
 import org.junit.jupiter.api.Test;
 
-/** What the status says while a node copies its data from the others. */
+/** Tests what the KVCluster's status says while a node copies its data from other replicas. */
 class RebuildStatusTest {
     private static final String POD = "demo-zone-b-0";
 

@@ -77,7 +77,10 @@ class RefusedSpecTest {
         assertThat(ground.condition(ConditionType.DEGRADED).status()).isEqualTo("False");
     }
 
-    /** This happens after an update from an operator release that did not store the last valid spec. */
+    /**
+     * The spec is invalid and no valid one is stored. This happens when a newer operator with stricter rules replaces
+     * one that did not store the last valid spec.
+     */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -103,7 +106,10 @@ class RefusedSpecTest {
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("InvalidSpec");
     }
 
-    /** The KVCluster was deleted with its objects, so nobody knows how its nodes ran. */
+    /**
+     * The KVCluster was deleted with all its objects except the volumes, and is applied again with an invalid spec. No
+     * valid spec is left to fall back on, so the operator must create nothing.
+     */
     @Test
     void nothingIsMadeFromABadSpecOverKeptVolumes() {
         Ground ground = Ground.ofThree().runUntilIdle();

@@ -114,7 +114,10 @@ class RepairTest {
                 .noneMatch(text -> text.contains("loops"));
     }
 
-    /** The server takes a selector as one value: a key added to it would turn clients away for good. */
+    /**
+     * Somebody adds a label to the selector of the client Service, which then matches no pod. The operator must remove
+     * the label, although it tolerates additions in most other maps.
+     */
     @Test
     void keyAddedToASelectorIsTakenAway() {
         Ground ground = Ground.ofThree().runUntilIdle();
@@ -133,7 +136,10 @@ class RepairTest {
                 .anyMatch(line -> line.contains("Repaired: Service demo-kv (spec.selector"));
     }
 
-    /** The number is the key of a port: an apply alone would leave the moved one beside ours, under the same name. */
+    /**
+     * Somebody changes the number of a Service's port. Server-side apply matches ports by number, so it would add the
+     * right port beside the changed one. The API server refuses that, because both have the same name.
+     */
     @Test
     void portThatWasMovedIsPutBack() {
         Ground ground = Ground.ofThree().runUntilIdle();

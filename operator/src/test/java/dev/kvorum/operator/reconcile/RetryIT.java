@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 @QuarkusTestResource(RefusingServer.class)
 class RetryIT {
 
-    /** The first pass and the five repetitions after which the SDK gives up by itself. */
+    /**
+     * The number of attempts after which the Java Operator SDK gives up by default: the first reconciliation and five
+     * retries.
+     */
     private static final int GIVEN_UP = 1 + 5;
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -45,7 +48,7 @@ class RetryIT {
                           replication: {factor: 1}
                         """, KVCluster.class)).create();
 
-        // With the SDK's own metrics, the retry timer would die after the first retry.
+        // With the SDK's built-in metrics, its retry timer would die after the first retry, and this would time out.
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(failedPasses()).isGreaterThan(GIVEN_UP));
         assertThat(meters.get("kvorum.operator.writes").counter().count()).isPositive();
         assertThat(client.resources(Service.class).inNamespace("default").list().getItems())

@@ -89,7 +89,8 @@ class RollingTest {
     }
 
     /**
-     * This includes the moment when the last zone's template has changed, but its StatefulSet does not report that yet.
+     * The condition Ready must stay False for the whole rolling update. That includes the moment when the last zone's
+     * template has changed, but its StatefulSet's status does not show it yet.
      */
     @Test
     void readyIsNotTrueBeforeTheLastNodeServesFromTheChangedTemplate() {
@@ -173,7 +174,10 @@ class RollingTest {
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).status()).isEqualTo("False");
     }
 
-    /** An image that the spec no longer names is a change of the spec, though the operator chooses the next one. */
+    /**
+     * Removing {@code spec.image} is a change of the spec, so the nodes restart with the operator's default image. A
+     * new default image alone restarts nothing.
+     */
     @Test
     void imageThatIsNoLongerNamedIsThatOfTheOperator() {
         Ground ground = Ground.of(OF_SIX).runUntilIdle();
@@ -208,7 +212,10 @@ class RollingTest {
         assertThat(before).hasSize(2);
     }
 
-    /** A pod of the former template that is started again on its host needs the file with which it was made. */
+    /**
+     * During a rolling update the old settings file must stay in the ConfigMap. Pods of the old template mount it, and
+     * could not restart without it.
+     */
     @Test
     void settingsOfNodesThatWaitForTheirTurnStay() {
         Ground ground = Ground.of("""

@@ -22,7 +22,10 @@ class TemplatesTest {
     private static final String NEXT = "kvorum/kv-node:0.2.0";
     private static final String TYPO = "kvorum/kv-node:typo";
 
-    /** The kubelet sorts containers by name, so that of a mesh comes before the node's. */
+    /**
+     * The kubelet sorts container statuses by name, so a service mesh's sidecar comes before the node's container. The
+     * operator must not take a failing sidecar for a broken node and replace the pod.
+     */
     @Test
     void failingContainerOfAMeshCostsNoServingNodeWhileAChangeWaits() {
         Ground ground = Ground.ofThree().runUntilIdle();
@@ -71,7 +74,10 @@ class TemplatesTest {
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
 
-    /** This happens after {@code kubectl delete pods --all}, or when every host was lost. */
+    /**
+     * All pods are recreated at once in a rolling update, as after {@code kubectl delete pods --all} or the loss of
+     * every host. Zones that the update has not reached must come back with their old template.
+     */
     @Test
     void podsThatAreAllMadeAnewAreMadeAsTheyRanThoughAChangeWaits() {
         Ground ground = Ground.ofThree().runUntilIdle();
@@ -108,7 +114,10 @@ class TemplatesTest {
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
 
-    /** An unknown setting makes a node exit at its start, so the other zones must keep their former settings file. */
+    /**
+     * A bad setting can make a node exit at its start. So while one zone tries new settings, the other zones must keep
+     * their former settings file.
+     */
     @Test
     void settingsThatOneZoneTriesAreNotThoseOfTheOthers() {
         Ground ground = Ground.ofThree().runUntilIdle();

@@ -132,7 +132,10 @@ class WaitingChangesTest {
         assertThat(ground.api.all(StatefulSet.class)).isEmpty();
     }
 
-    /** Pods with their uids, and what they are made from. */
+    /**
+     * The uid and generation of each pod, StatefulSet and ConfigMap, to show later that none was replaced or got
+     * another spec.
+     */
     private static List<String> running(Ground ground) {
         return Stream.of(Pod.class, StatefulSet.class, ConfigMap.class)
                 .flatMap(type -> ground.api.all(type).map(HasMetadata.class::cast))
