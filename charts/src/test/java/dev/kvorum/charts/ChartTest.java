@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The chart as Helm renders it. */
+/** Tests the operator's Helm chart by rendering it with {@code helm template}. */
 class ChartTest {
 
     private static final String DEFINITION = "kvclusters.kvorum.dev.yaml";
@@ -129,7 +129,10 @@ class ChartTest {
         return bad;
     }
 
-    /** The values file documents each value; the schema knows each and no other. */
+    /**
+     * {@code values.yaml} documents the chart's values, and {@code values.schema.json} validates them. Both must list
+     * the same ones.
+     */
     @Test
     void schemaAndValuesKnowTheSameNames() {
         JsonNode schema = Manifests.read(Manifests.CHART.resolve("values.schema.json"));

@@ -16,7 +16,7 @@ record Grant(String group, String resource, String verb) implements Comparable<G
         return new Grant(call.group(), call.resource(), call.verb());
     }
 
-    /** All that the rules of a Role or ClusterRole allow. */
+    /** All permissions that the rules of a Role or ClusterRole grant. */
     static SortedSet<Grant> of(JsonNode role) {
         var grants = new TreeSet<Grant>();
         for (JsonNode rule : role.path("rules")) {
@@ -30,7 +30,10 @@ record Grant(String group, String resource, String verb) implements Comparable<G
         return grants;
     }
 
-    /** Whether the line reports that this permission is missing, as a server's refusal or a client's failed watch. */
+    /**
+     * Whether this log line or status message says that this permission is missing. It may quote the API server's
+     * refusal, or report a watch that failed with 403.
+     */
     boolean isComplaint(String line) {
         return line.contains("cannot %s resource \"%s\"".formatted(verb, resource))
                 || (verb.equals("watch") && line.contains("Received 403") && line.contains("/" + resource + "?"));

@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The kustomize base is the chart with its default values, for those without Helm. */
+/**
+ * Tests that the kustomize base, which is for users without Helm, has the same objects as the Helm chart with its
+ * default values.
+ */
 class KustomizeTest {
 
     private static final Path BASE = Path.of("kustomize");

@@ -24,7 +24,10 @@ class LeaderIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** Half the duration of the Lease. A take-over within this time did not wait for the Lease to expire. */
+    /**
+     * Half the duration of the Lease. If the standby operator leads within this time, it has not waited for the Lease
+     * to expire.
+     */
     private static final Duration AT_ONCE = Duration.ofSeconds(5);
 
     private static final Duration SOON = Duration.ofMillis(1);

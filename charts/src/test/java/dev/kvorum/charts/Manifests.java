@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Kubernetes objects as YAML documents, as rendered or as committed. */
+/** A set of Kubernetes objects, parsed from the output of Helm or kustomize, or from a committed YAML file. */
 record Manifests(List<ObjectNode> objects) {
 
     static final Path CHART = Path.of("kvorum-operator");
@@ -20,7 +20,10 @@ record Manifests(List<ObjectNode> objects) {
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
     private static final String KUBERNETES = "1.34.0";
 
-    /** What {@code helm template} makes of the chart with one of the committed sets of values. */
+    /**
+     * The objects that {@code helm template} renders from the chart with the named file in {@code
+     * src/test/resources/values}.
+     */
     static Manifests ofChart(String values) {
         return of(template(values));
     }

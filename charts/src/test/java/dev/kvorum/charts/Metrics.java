@@ -10,7 +10,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The metrics that nodes and operator expose, read from the reference pages. Other tests keep those pages true. */
+/**
+ * The names of the metrics that nodes and operator expose, read from the pages in {@code docs/reference}. Other tests
+ * check that those pages match the code.
+ */
 record Metrics(SortedSet<String> names) {
 
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z_]+)(\\{[^`]*})?` \\|");

@@ -30,9 +30,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Who reaches whom under the chart's policy and those that the operator makes: {@code reachable.txt}, row by row. The
- * clusters {@code orders} and {@code carts} share a namespace; {@code orders} names its clients and its Prometheus,
- * {@code carts} and {@code books} do not.
+ * Tests which connections are allowed by the chart's NetworkPolicy together with those that the operator creates. The
+ * table in {@code reachable.txt} lists each connection with its expected result.
+ *
+ * <p>There are three KVClusters: {@code orders}, {@code carts} and {@code books}. The first two share a namespace. Only
+ * {@code orders} names the clients and the Prometheus that may connect to it.
  */
 class NetworkPoliciesTest {
 

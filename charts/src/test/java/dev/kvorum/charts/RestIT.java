@@ -21,7 +21,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the operator writes to an API server when nothing happens. */
+/**
+ * Tests the operator's writes against a local API server. While all clusters are healthy it must only renew its Lease,
+ * but it must still undo a manual edit.
+ */
 class RestIT {
 
     private static final int CLUSTERS = 10;
@@ -71,7 +74,10 @@ class RestIT {
         }
     }
 
-    /** The API server treats a selector as one value. With an added key, the Service would select no pod. */
+    /**
+     * Somebody adds a label to the selector of each Service, which then matches no pod. The API server treats a
+     * selector as one value, so the operator's apply must remove the label again.
+     */
     @Test
     void keyAddedToTheSelectorOfAServiceIsTakenAwayAgain() throws IOException {
         try (Stand stand = new Stand(directory, recorder);

@@ -31,10 +31,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that the chart's RBAC roles grant exactly what the operator uses, and that it survives a missing permission.
+ * Tests that the chart's RBAC roles grant exactly what the operator uses, and that the operator survives a missing
+ * permission.
  *
- * <p>The operator must use every permission here. The fake API server of the operator's own tests also enforces these
- * roles.
+ * <p>The scenario here must make the operator use every granted permission. The operator's unit tests also check the
+ * roles: their fake API server refuses requests that these do not grant.
  */
 class RolesIT {
 
@@ -97,8 +98,8 @@ class RolesIT {
     }
 
     /**
-     * Runs one operator per permission, without that permission. It must name what it lacks, stay up, and continue once
-     * it is granted.
+     * For each RBAC permission, runs an operator that lacks it. The operator must report the missing permission, stay
+     * up, and continue once it is granted.
      */
     @Test
     void withoutAnyOneGrantTheOperatorSaysWhatItLacksAndGoesOnOnceItHasIt() throws Exception {
@@ -154,7 +155,7 @@ class RolesIT {
         }
     }
 
-    /** The name for the operator, namespace and cluster that test this permission. */
+    /** The name of the operator, the namespace and the KVCluster in the run that withholds this permission. */
     private static String nameOf(Grant grant) {
         return "%s-%s".formatted(grant.verb(), grant.resource().replace('/', '-'));
     }
@@ -168,8 +169,9 @@ class RolesIT {
     }
 
     /**
-     * Makes the operator use all its permissions. The cluster meets a blocked pod, a failed start, a corrected spec,
-     * manual edits and a rolling restart.
+     * Runs a scenario in which the operator needs all its permissions. First a pod's name is taken, and the spec names
+     * a broken image. Then the spec is corrected, objects are edited by hand, and a changed setting causes a rolling
+     * restart.
      */
     private static void live(StandCluster cluster) {
         ObjectNode other = cluster.takePodName("-zone-a-0");
@@ -187,7 +189,10 @@ class RolesIT {
         until(cluster, () -> isRepaired(cluster));
     }
 
-    /** A failure names the cluster, which is called after the withheld permission, and shows where it stands. */
+    /**
+     * Waits until the condition holds. On a timeout, the error shows the KVCluster's status messages, its pods, and its
+     * name, which tells the withheld permission.
+     */
     private static void until(StandCluster cluster, BooleanSupplier condition) {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(condition.getAsBoolean())
@@ -207,7 +212,10 @@ class RolesIT {
                 .noneMatch(RolesIT::isDamaged);
     }
 
-    /** Whether the cluster says why the pod is missing, which only an event of the StatefulSet knows. */
+    /**
+     * Posts a FailedCreate event on the StatefulSet of the missing pod, and returns whether the KVCluster's status
+     * quotes it. The operator can know the text only by reading events.
+     */
     private static boolean isExplained(StandCluster cluster) {
         cluster.objects("statefulsets.apps").stream()
                 .filter(set -> Meta.name(set).endsWith("zone-a"))

@@ -1,9 +1,9 @@
 /**
- * Tests the manifests that the chart and the kustomize base render: golden files, refusals, roles, network policies,
- * alerts.
+ * Tests the manifests that the Helm chart and the kustomize base render. This covers golden files, invalid values, RBAC
+ * roles, network policies and alerts.
  *
- * <p>A test that needs {@code helm}, {@code kubectl} or {@code promtool} is skipped, with the reason, where it is
- * missing.
+ * <p>A test that needs {@code helm}, {@code kubectl} or {@code promtool} is skipped, with the reason, if that program
+ * is not installed.
  */
 @NullMarked
 package dev.kvorum.charts;

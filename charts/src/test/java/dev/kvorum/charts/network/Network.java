@@ -5,13 +5,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A cluster's network under policies.
+ * A model of the network of a Kubernetes cluster, which tells whether a set of NetworkPolicies allows a connection.
  *
- * @param namespaces labels of each namespace by its name
+ * @param namespaces the labels of each namespace, by its name
  */
 public record Network(Map<String, Map<String, String>> namespaces, List<JsonNode> policies) {
 
-    /** Whether a connection gets through, from any port to this one. */
+    /**
+     * Whether the policies allow a connection from {@code from} to the given port of {@code to}. Both egress and
+     * ingress must allow it.
+     */
     public boolean lets(Endpoint from, Endpoint to, Door door) {
         return mayLeave(from, to, door) && mayEnter(from, to, door);
     }
@@ -82,7 +85,7 @@ public record Network(Map<String, Map<String, String>> namespaces, List<JsonNode
     /** A port with its protocol. */
     public record Door(int port, String protocol) {
 
-        /** Reads {@code 7601/UDP}; without a protocol it is TCP. */
+        /** Parses a port such as {@code 7601/UDP}. Without a protocol it is TCP. */
         public static Door of(String text) {
             String[] parts = text.split("/", 2);
             return new Door(Integer.parseInt(parts[0]), parts.length == 2 ? parts[1] : "TCP");

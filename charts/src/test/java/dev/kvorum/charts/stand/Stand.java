@@ -17,13 +17,16 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** An API server with its controllers and kubelets, for operators to work on. */
+/**
+ * A small Kubernetes inside the test's JVM, against which tests run operators. It has an API server, controllers and
+ * fake kubelets.
+ */
 public final class Stand implements AutoCloseable {
 
     /** Name of the operators' Lease, in {@link #NAMESPACE}. */
     public static final String LEASE = "kvorum-operator";
 
-    /** Where the operators run. */
+    /** The namespace in which the test's operators run and keep their Lease. */
     public static final String NAMESPACE = "kube-system";
 
     private static final Duration RESYNC = Duration.ofMinutes(2);
@@ -45,7 +48,10 @@ public final class Stand implements AutoCloseable {
         server.start(objects, (pod, run) -> Optional.empty(), guard);
     }
 
-    /** Another operator, not started yet, for all namespaces; its name is its identity and its user agent. */
+    /**
+     * Creates an operator, not started yet, that watches all namespaces. It uses {@code name} as its identity in the
+     * Lease and as its HTTP user agent.
+     */
     public StandOperator operator(String name) {
         return operator(name, RESYNC);
     }
@@ -57,7 +63,10 @@ public final class Stand implements AutoCloseable {
         return new StandOperator(new StandSettings(name, LEASE, resync), "", server.url(), nodes);
     }
 
-    /** An operator, not started yet, for one namespace only, whose name is also its own and that of its Lease. */
+    /**
+     * Creates an operator, not started yet, that watches only this namespace. The operator and its Lease are named
+     * after the namespace.
+     */
     public StandOperator operatorOf(String namespace) {
         return new StandOperator(new StandSettings(namespace, namespace, RESYNC), namespace, server.url(), nodes);
     }
@@ -72,7 +81,10 @@ public final class Stand implements AutoCloseable {
         return new StandCluster(user, "default", "demo");
     }
 
-    /** A KVCluster in a namespace of its own, both of that name. */
+    /**
+     * Creates a namespace with this name, and returns a handle for a KVCluster of the same name in it. The KVCluster
+     * itself is not created yet.
+     */
     public StandCluster alone(String name) {
         ObjectNode namespace = Json.object();
         Meta.metadata(namespace).put("name", name);
@@ -80,7 +92,7 @@ public final class Stand implements AutoCloseable {
         return new StandCluster(user, name, name);
     }
 
-    /** Who holds the Lease; empty if nobody does. */
+    /** The name of the operator that holds the leader election's Lease; empty if none does. */
     public String leader() {
         return user.find("leases.coordination.k8s.io", NAMESPACE, LEASE)
                 .map(lease -> lease.at("/spec/holderIdentity").asText())

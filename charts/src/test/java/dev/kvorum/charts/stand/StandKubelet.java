@@ -43,7 +43,10 @@ final class StandKubelet implements AutoCloseable {
         }
     }
 
-    /** Advances one pod. If another writer has changed the pod meanwhile, the next round tries again. */
+    /**
+     * Takes one pod to its next state, as a kubelet would. If another writer has changed the pod meanwhile, the next
+     * iteration of the kubelet's loop tries again.
+     */
     private void run(ObjectNode pod) {
         try {
             if (pod.at("/metadata").has("deletionTimestamp")) {

@@ -48,7 +48,11 @@ public final class StandOperator implements AutoCloseable {
     private final Operator operator;
     private final LoadPoller load;
 
-    /** @param namespace the only one to watch; empty for all */
+    /**
+     * Wires an operator to the API server at {@code url}, without starting it.
+     *
+     * @param namespace the only namespace to watch; empty for all
+     */
     StandOperator(StandSettings settings, String namespace, String url, NodeAdmin nodes) {
         clusters = new ClusterMeter(meters);
         client = new KubernetesClientBuilder()
@@ -145,7 +149,7 @@ public final class StandOperator implements AutoCloseable {
         return exits.get();
     }
 
-    /** Stops as at SIGTERM. */
+    /** Shuts the operator down as SIGTERM would: it stops reconciling, and then releases the Lease. */
     @Override
     public void close() {
         leadership.onStop(new ShutdownEvent());

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The operator's settings as the chart makes them, but with shorter times.
+ * The operator's settings for tests: those of the Helm chart, but with shorter times.
  *
- * @param pod name of the operator
- * @param name of the Lease
- * @param resync how long a cluster may go without being reconciled
+ * @param pod the name of the operator
+ * @param name the name of the leader election's Lease
+ * @param resync how long a KVCluster may go without being reconciled
  */
 record StandSettings(String pod, String name, Duration resync) implements OperatorSettings, OperatorSettings.Lease {
 
