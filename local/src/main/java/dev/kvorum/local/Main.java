@@ -3,8 +3,8 @@ package dev.kvorum.local;
 import dev.kvorum.local.launch.Launcher;
 
 /**
- * Entry point of {@code ./kvorum} for the commands {@code up}, {@code down}, {@code status}, {@code logs}, {@code
- * ring}, {@code members}, {@code recover}, {@code get}, {@code put} and {@code del}, see {@link Launcher}.
+ * Entry point for the commands of {@code ./kvorum} that manage the local development cluster, such as {@code up},
+ * {@code down}, {@code status} and {@code get}. It hands the arguments to {@link Launcher}.
  */
 public final class Main {
 

@@ -1,9 +1,10 @@
 /**
- * The stand-in: a small replacement for Kubernetes on one computer, which {@code ./kvorum up} starts. This package is
- * its entry point.
+ * A small replacement for Kubernetes on one computer, called the stand-in, which {@code ./kvorum up} starts. This
+ * package holds its entry point.
  *
- * <p>Each package below may import those before it in this list: json, wire, schema, cel, resources, store, patch,
- * ownership, objects, tables, api, controllers, kubelet, launch. How they work together: docs/internals/local.md.
+ * <p>Each subpackage may import only those before it in this list: json, wire, schema, cel, resources, store, patch,
+ * ownership, objects, tables, api, controllers, kubelet, launch. docs/internals/local.md describes how they work
+ * together.
  */
 @NullMarked
 package dev.kvorum.local;

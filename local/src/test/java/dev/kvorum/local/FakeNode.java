@@ -11,8 +11,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 
 /**
- * Replaces the node program in tests. It answers health probes on its address, shows its environment, resolves names,
- * counts its starts in its data directory, and ends with the code it is asked for.
+ * A tiny HTTP server that tests run in pods in place of the real node. It answers health probes, and reports its
+ * configuration, its DNS lookups and how often it was started. A request for {@code /crash} makes it exit with code 7.
  */
 public final class FakeNode {
 

@@ -70,7 +70,10 @@ final class NodesIT {
         cluster.kubectl("wait", "sts/demo-zone-b", "--for=jsonpath={.status.readyReplicas}=" + pods, "--timeout=20s");
     }
 
-    /** The answer to a POST, which the client never sends twice; empty when there is none. */
+    /**
+     * Sends a request to a fake node and returns the response body, or "" if none came. It uses POST because the HTTP
+     * client may repeat a GET by itself, which could crash a node twice.
+     */
     private String ask(String uri) {
         try {
             HttpRequest request = HttpRequest.newBuilder(URI.create(uri))

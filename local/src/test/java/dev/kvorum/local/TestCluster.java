@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stand-in (our local replacement for Kubernetes) in this JVM on a free port, with {@link FakeNode} as the node
- * program, and kubectl to talk to it.
+ * A test fixture that runs the local Kubernetes emulation in this JVM on a free port, and runs kubectl against it. Its
+ * pods run {@link FakeNode} in place of the real node.
  */
 final class TestCluster implements AutoCloseable {
 
@@ -83,7 +83,7 @@ final class TestCluster implements AutoCloseable {
         return said.out();
     }
 
-    /** Runs kubectl and expects failure; answers what it said on stderr. */
+    /** Runs kubectl, expects it to fail, and returns its stderr. */
     String kubectlFails(String... arguments) {
         Said said = kubectlWith(null, arguments);
         if (said.code() == 0) {

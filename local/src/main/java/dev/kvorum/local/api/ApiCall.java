@@ -4,15 +4,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One API request, described in the terms of Kubernetes RBAC rules, for a {@link Guard} to allow or refuse.
+ * One request to the Kubernetes API, described in the terms of RBAC rules, so that a {@link Guard} can allow or refuse
+ * it.
  *
  * @param agent name of the client program from its User-Agent, without the version
  * @param verb {@code get}, {@code list}, {@code watch}, {@code create}, {@code update}, {@code patch}, {@code delete}
  *     or {@code deletecollection}
- * @param group of the API; empty for the core group
- * @param resource the plural, with a subresource if there is one: {@code kvclusters/status}
- * @param namespace empty if the request concerns all namespaces, or objects outside of namespaces
- * @param name of the object; empty if the request concerns a collection
+ * @param group the API group; empty for the core group
+ * @param resource the resource's plural name, with a subresource if there is one: {@code kvclusters/status}
+ * @param namespace empty if the request concerns all namespaces, or cluster-scoped objects
+ * @param name the object's name; empty if the request concerns a collection
  */
 public record ApiCall(String agent, String verb, String group, String resource, String namespace, String name) {
 
@@ -39,8 +40,8 @@ public record ApiCall(String agent, String verb, String group, String resource, 
     }
 
     /**
-     * The same request with the verb {@code create}. An apply of an object that does not exist needs this permission,
-     * too.
+     * The same request with the verb {@code create}. A server-side apply needs that permission besides {@code patch} if
+     * its object does not exist yet.
      */
     ApiCall asCreation() {
         return new ApiCall(agent, "create", group, resource, namespace, name);

@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * The API server of the stand-in (our local replacement for Kubernetes), on a loopback port. The constructor opens the
+ * A minimal Kubernetes API server for the local development cluster, on a loopback port. The constructor opens the
  * port, so clients may already connect; their requests wait until {@link #start}. Each request runs on a virtual
  * thread.
  */
@@ -53,7 +53,7 @@ public final class ApiServer implements AutoCloseable {
         start(objects, logs, Guard.OPEN);
     }
 
-    /** Starts to answer requests. Those that the guard does not allow are refused with 403. */
+    /** Starts to answer requests. The guard checks the permissions of each, and a denied request gets 403. */
     public void start(Objects objects, ContainerLogs logs, Guard guard) {
         Router router = new Router(objects, logs, guard);
         server.createContext("/", exchange -> handle(exchange, router));
@@ -83,8 +83,8 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /**
-     * Refuses requests that a web page made the user's browser send to this port. Such a request carries the page's own
-     * address in its header Host or Origin.
+     * Refuses requests that a web page made the user's browser send to this port (CSRF, DNS rebinding). Such a request
+     * carries the page's own address in its Host or Origin header.
      */
     private void requireLocal(Request request) {
         Set<String> ours = Set.of("127.0.0.1:" + port(), "localhost:" + port());

@@ -47,7 +47,8 @@ final class CollectionDoor {
 
     private Reply watch(Request request, ResourceType type, String namespace) {
         if (request.header("Upgrade").equalsIgnoreCase("websocket")) {
-            // Some clients try a WebSocket first. They take a plain 200 as the request to use plain HTTP for the watch.
+            // Some clients try to watch over a WebSocket, which this server does not offer. An empty 200 makes them
+            // fall back to plain HTTP.
             return new Reply.Text(200, "");
         }
         Watch watch = new Watch(objects, type, selected(request, type, namespace), request);

@@ -1,8 +1,9 @@
 package dev.kvorum.local.api;
 
 /**
- * Decides which API requests are allowed. Called before each request on objects, from many threads. Tests use a guard
- * that refuses requests of the operator, to see what the operator does without a permission.
+ * The permission check of the local Kubernetes API server, in place of RBAC. It is called before each request on
+ * objects, from many threads. Tests supply one that denies some requests, to see how the operator copes without a
+ * permission.
  */
 @FunctionalInterface
 public interface Guard {

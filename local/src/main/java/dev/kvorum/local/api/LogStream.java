@@ -73,8 +73,8 @@ final class LogStream implements Reply.Writing {
     }
 
     /**
-     * The position in the file at which to begin: the start or, if the client asked for the last lines only, the first
-     * of these.
+     * The file offset from which the log is sent: 0, or the start of the last {@code tailLines} lines if the client
+     * asked for only those.
      */
     private long start(FileChannel channel) throws IOException {
         if (tailLines == Long.MAX_VALUE) {

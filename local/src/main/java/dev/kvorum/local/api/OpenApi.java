@@ -40,8 +40,8 @@ final class OpenApi {
         ObjectNode index = Json.object();
         ObjectNode paths = index.putObject("paths");
         for (GroupVersion version : types.groupVersions()) {
-            // The hash in the address changes with the definitions, so that clients do not use an old copy from their
-            // cache.
+            // The URL contains a hash of the resource types, so a client does not reuse its cached document after a CRD
+            // has changed.
             String hash = Integer.toHexString(types.in(version).hashCode());
             paths.putObject(version.path()).put("serverRelativeURL", "/openapi/v3/" + version.path() + "?hash=" + hash);
         }

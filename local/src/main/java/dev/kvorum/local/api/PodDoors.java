@@ -123,8 +123,8 @@ final class PodDoors {
     }
 
     /**
-     * Whether a pod that is not ready may be evicted without using up the disruption budget. This is so if the policy
-     * of the budget says so, or while enough other pods are healthy.
+     * Whether a pod that is not ready may be evicted without counting against this PodDisruptionBudget. It may if
+     * {@code unhealthyPodEvictionPolicy} is {@code AlwaysAllow}, or while enough other pods are healthy.
      */
     private static boolean mayLeaveBroken(JsonNode budget) {
         int desired = budget.at("/status/desiredHealthy").asInt();

@@ -12,13 +12,13 @@ import java.util.List;
 /** An answer of the API server to a client. */
 sealed interface Reply {
 
-    /** A JSON document. */
+    /** A response with a JSON body. Each warning is sent as a {@code Warning} header. */
     record Document(int code, JsonNode body, List<String> warnings) implements Reply {}
 
-    /** Plain text. */
+    /** A response with a plain text body. */
     record Text(int code, String body) implements Reply {}
 
-    /** A stream, such as a watch. It ends when the client disconnects or {@code writing} returns. */
+    /** A streamed response, such as a watch. It ends when the client disconnects or {@code writing} returns. */
     record Stream(String contentType, Writing writing) implements Reply {}
 
     /**

@@ -25,13 +25,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP request, with its whole body.
+ * One HTTP request to the API server, with its whole body.
  *
  * @param method the HTTP method
  * @param path the segments of the path
- * @param query the parameters; if one is repeated, its last value
- * @param headers as sent
- * @param body as text, empty if there is none; a protobuf body has one character for each byte
+ * @param query the query parameters; if one is repeated, its last value
+ * @param headers the headers as sent
+ * @param body the body as text, empty if there is none; a protobuf body has one character for each byte
  */
 record Request(String method, List<String> path, Map<String, String> query, Headers headers, String body) {
 
@@ -126,7 +126,11 @@ record Request(String method, List<String> path, Map<String, String> query, Head
         throw ApiProblem.badRequest("the body is not an object");
     }
 
-    /** The options of a write, from the parameters of the HTTP request. */
+    /**
+     * Reads the options of a write from the query parameters: field manager, field validation and dry run.
+     *
+     * @param door whether the request writes the object itself, its status or its scale
+     */
     WriteOptions writeOptions(Door door) {
         String manager = parameter("fieldManager");
         return new WriteOptions(

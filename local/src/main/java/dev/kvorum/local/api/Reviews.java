@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Answers access reviews, such as those of {@code kubectl auth can-i}. The stand-in (our local replacement for
- * Kubernetes) has only one user. A review of that user's rules shows what the guard allows. All other reviews answer
- * that the request is allowed.
+ * Answers the requests in which a Kubernetes client asks for its own permissions, as {@code kubectl auth can-i} does. A
+ * SelfSubjectRulesReview lists the verbs that the server's permission check ({@link Guard}) allows. A
+ * SelfSubjectAccessReview always answers "allowed", because the local API server has no users.
  */
 final class Reviews {
 
@@ -48,7 +48,7 @@ final class Reviews {
         return new Reply.Document(201, review, List.of());
     }
 
-    /** Adds one rule for each resource type, with the verbs that the guard allows on it. */
+    /** Fills in the answer to a SelfSubjectRulesReview: for each resource type, the verbs that the client may use. */
     private void rules(Request request, String namespace, ObjectNode status) {
         ArrayNode rules = status.putArray("resourceRules");
         for (ResourceType type : types.all()) {

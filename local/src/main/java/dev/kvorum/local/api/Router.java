@@ -66,8 +66,8 @@ final class Router {
         boolean inNamespace = rest.getFirst().equals("namespaces") && rest.size() >= 3;
         String namespace = inNamespace ? rest.get(1) : "";
         List<String> steps = inNamespace ? rest.subList(2, rest.size()) : rest;
-        // A path such as namespaces/a/status addresses the namespace itself, although it looks like that of a
-        // resource status in the namespace.
+        // The path namespaces/a/status means the status of the Namespace "a", not a resource type "status" inside that
+        // namespace. The same holds for "finalize".
         boolean isNamespaceDoor =
                 inNamespace && rest.size() == 3 && List.of("status", "finalize").contains(rest.get(2));
         return isNamespaceDoor ? resource(request, version, "", rest) : resource(request, version, namespace, steps);

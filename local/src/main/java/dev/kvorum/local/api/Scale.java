@@ -10,7 +10,10 @@ import dev.kvorum.local.resources.ResourceType;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** The {@code autoscaling/v1} Scale of an object, which shows and changes its number of replicas. */
+/**
+ * The {@code scale} subresource of a Kubernetes object, through which {@code kubectl scale} reads and sets its number
+ * of replicas.
+ */
 record Scale(ScalePaths paths) {
 
     static Scale of(ResourceType type) {
@@ -38,7 +41,7 @@ record Scale(ScalePaths paths) {
         return scale;
     }
 
-    /** A copy of the object with the number of replicas that the client sent as a Scale. */
+    /** Writes the number of replicas from the Scale that a client sent into the object, and returns the object. */
     ObjectNode applied(ObjectNode object, ObjectNode scale) {
         JsonNode replicas = scale.at("/spec/replicas");
         if (!replicas.isMissingNode() && !replicas.isIntegralNumber()) {

@@ -68,7 +68,10 @@ final class Watch implements Reply.Writing {
         }
     }
 
-    /** The revision after which changes are sent; -1 if the watch has already ended with an error. */
+    /**
+     * Begins the watch, and sends all existing objects if the client named no resourceVersion. Returns the revision
+     * after which changes must follow, or -1 if it has sent an error instead.
+     */
     private long start(OutputStream out) throws IOException {
         String from = request.parameter("resourceVersion");
         if (!from.isEmpty() && !from.equals("0")) {

@@ -1,10 +1,11 @@
 /**
- * The HTTP API of the stand-in (our local replacement for Kubernetes), as kubectl and other Kubernetes clients expect
- * it: discovery, OpenAPI, objects, watches, tables and subresources.
+ * A minimal Kubernetes API server for the local development cluster. It offers what kubectl and other clients expect:
+ * discovery, OpenAPI, objects, watches, tables and subresources.
  *
- * <p>Source: the Kubernetes API concepts. The API uses plain HTTP on the loopback address and knows no users: any
- * program that can reach the loopback address of this computer may use it. Requests with a foreign Host or Origin
- * header, such as those of a web page, are refused. Allowed imports: all but controllers, kubelet, launch.
+ * <p>It follows the page "API concepts" of the Kubernetes documentation. It uses plain HTTP on the loopback address
+ * without authentication, so any program on this computer may use it. Requests with a foreign Host or Origin header,
+ * such as those of a web page, are refused. May import all packages of this module except controllers, kubelet and
+ * launch.
  */
 @NullMarked
 package dev.kvorum.local.api;

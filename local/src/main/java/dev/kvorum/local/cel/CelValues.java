@@ -75,8 +75,8 @@ final class CelValues {
     }
 
     /**
-     * The name of a property as CEL rules have to spell it. Double underscores are replaced first, because the other
-     * replacements add new ones.
+     * Escapes a property name as Kubernetes does for CEL rules, for example {@code a-b} to {@code a__dash__b}. Double
+     * underscores are escaped first, because the other replacements add new ones.
      */
     private static String escaped(String name) {
         if (RESERVED.contains(name)) {

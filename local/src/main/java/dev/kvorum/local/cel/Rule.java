@@ -44,8 +44,8 @@ final class Rule {
     }
 
     /**
-     * Evaluates the rule and returns the error if it is broken. Empty if the rule holds, or if it compares with the old
-     * value and there is none.
+     * Evaluates the CEL rule on a value, and returns an error if the value violates it. A rule that needs {@code
+     * oldSelf} is skipped if there is no old value, as when an object is created.
      */
     Optional<FieldError> check(Schema schema, JsonNode value, @Nullable JsonNode old, String path) {
         boolean isTransition = OLD_SELF.matcher(text).find();
@@ -80,8 +80,8 @@ final class Rule {
             String said = String.valueOf(message.eval(variables)).strip();
             return said.isEmpty() || said.contains("\n") ? plainMessage() : said;
         } catch (CelEvaluationException e) {
-            // The message expression of the rule failed. The rule is still broken, so its plain message is used, as by
-            // the API server.
+            // The value violates the rule, but the rule's messageExpression cannot be evaluated. Fall back to its fixed
+            // message, as Kubernetes does.
             return plainMessage();
         }
     }
@@ -103,8 +103,8 @@ final class Rule {
     }
 
     /**
-     * The type of the value as the API server shows it in messages. For a field that may be an integer or a string, the
-     * schema names no type, and the text is empty.
+     * The value's schema type in quotes, which Kubernetes prints in place of the value when a CEL rule fails. An
+     * int-or-string field has no schema type, so its quotes are empty.
      */
     private static String shown(Schema schema) {
         return '"' + schema.type() + '"';

@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The CEL rules of a schema, as a tree: those of the value itself, and those of its fields and items. Immutable, safe
- * for use by many threads.
+ * The CEL validation rules of a custom resource's schema, as a tree: those of one value, and those of its fields and
+ * items. Immutable and thread-safe.
  *
- * <p>Some rules compare with the old value. For them, fields are matched by name, and items of a list of type map by
- * their keys. Items of other lists have no old value.
+ * <p>On an update, a rule can compare a value with its old one, {@code oldSelf}. The old value of a field is found by
+ * name, and that of an item in a list of type map by its keys. Items of other lists have no old value.
  */
 public final class Rules {
 

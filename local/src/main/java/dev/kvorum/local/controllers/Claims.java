@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Binds each volume claim at once to a new volume, which is a directory. The directory is deleted with its volume, the
- * volume with its claim, and the claim only after the last pod that uses it.
+ * Binds each PersistentVolumeClaim at once to a new PersistentVolume, which is a directory on this computer. A deleted
+ * claim stays until no pod uses it; then its volume and the directory are deleted too.
  */
 final class Claims implements Controller {
 

@@ -65,8 +65,8 @@ public final class ControlLoop implements AutoCloseable {
     }
 
     /**
-     * Runs a controller once. If another writer has changed an object since the controller read it, the controller
-     * stops and returns false, and is run again.
+     * Runs a controller once, and returns false if it threw, so that the loop runs it again shortly. A 404 or 409 only
+     * means that another writer changed an object meanwhile, and is logged at debug level.
      */
     private static boolean succeeds(Controller controller) {
         try {

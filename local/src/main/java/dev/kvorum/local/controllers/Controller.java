@@ -1,9 +1,9 @@
 package dev.kvorum.local.controllers;
 
 /**
- * A part of the stand-in (our local replacement for Kubernetes) that moves objects of some kind towards their desired
- * state, such as the pods of StatefulSets. {@code reconcile} looks at all these objects and takes the next step. Only
- * the control loop calls it.
+ * A simplified Kubernetes controller for the local development cluster, such as the one that creates the pods of
+ * StatefulSets. Each call of {@code reconcile} looks at all objects of its kind and moves them one step towards their
+ * desired state. Only the thread of {@link ControlLoop} calls it.
  */
 interface Controller {
 

@@ -35,7 +35,7 @@ final class GarbageCollector implements Controller {
         this.agent = new Agent(objects, "garbage-collector");
     }
 
-    /** An object, with the qualified plural of its resource type. */
+    /** A Kubernetes object, with the name of its resource type, such as {@code statefulsets.apps}. */
     private record Found(String resource, ObjectNode object) {}
 
     @Override

@@ -10,7 +10,10 @@ import dev.kvorum.local.objects.Objects;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** Creates one Node for each of three zones, and for each further zone that a KVCluster names. */
+/**
+ * Creates the Kubernetes Node objects of the local cluster, one per zone: {@code zone-a} to {@code zone-c}, and any
+ * other zone that a KVCluster names.
+ */
 final class Nodes implements Controller {
 
     static final String ZONE_LABEL = "topology.kubernetes.io/zone";

@@ -81,7 +81,10 @@ final class StatefulSets implements Controller {
         }
     }
 
-    /** Creates a pod with its claims. A claim that is being deleted has to go first, so that the pod gets a new one. */
+    /**
+     * Creates a StatefulSet's pod and its missing PersistentVolumeClaims. While one of its claims is still being
+     * deleted, the pod is not created, so that it later gets a fresh claim.
+     */
     private void create(ObjectNode set, int ordinal) {
         for (ObjectNode claim : PodTemplate.claims(set, ordinal)) {
             Optional<ObjectNode> present = agent.find("persistentvolumeclaims", Meta.namespace(set), Meta.name(claim));

@@ -77,8 +77,8 @@ public final class Json {
     }
 
     /**
-     * One line of a stream, such as a watch. Characters outside of ASCII are escaped, because some clients take the
-     * number of bytes for the number of characters, and read a NUL for each byte too many.
+     * Serializes a value as one line of a stream, such as a watch. Non-ASCII characters are escaped, because some
+     * clients confuse byte and character counts and would read stray NULs after multi-byte characters.
      */
     public static byte[] line(JsonNode node) {
         try {
@@ -97,8 +97,8 @@ public final class Json {
     }
 
     /**
-     * A copy of the tree as if it had been parsed from text. Code may have built the original with other number types,
-     * and Jackson would not call such trees equal.
+     * A copy of the tree, made by writing it as text and parsing it again, so that trees can be compared. Jackson
+     * treats the same number as unequal if one tree holds it as an int and the other as a long.
      */
     public static ObjectNode normalised(ObjectNode node) {
         return parseObject(new String(bytes(node), StandardCharsets.UTF_8));

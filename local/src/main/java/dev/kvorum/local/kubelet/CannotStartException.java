@@ -1,8 +1,8 @@
 package dev.kvorum.local.kubelet;
 
 /**
- * A container cannot be started: its manifest asks for something that the stand-in (our local replacement for
- * Kubernetes) does not support, or for an object that does not exist yet. The message says what.
+ * The local kubelet cannot start a container. Either the pod uses a Kubernetes feature that is not supported here, or
+ * it refers to an object, such as a Secret, that does not exist yet. The message names the cause.
  */
 final class CannotStartException extends Exception {
 

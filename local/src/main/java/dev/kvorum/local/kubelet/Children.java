@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds all processes of a local cluster. Each has the home directory of the cluster on its command line. So all are
- * found even if the stand-in (our local replacement for Kubernetes) was killed and could store nothing about them.
+ * Finds the processes of a local cluster in the operating system's process list. Each is started with the cluster's
+ * state directory on its command line. So they can be found without pid files, even after their parent was killed.
  */
 public final class Children {
 
@@ -22,21 +22,21 @@ public final class Children {
 
     private final Path home;
 
-    /** Looks for the processes that belong to this home directory. */
+    /** Looks for the processes of the local cluster whose state is in the directory {@code home}. */
     public Children(Path home) {
         this.home = home.toAbsolutePath().normalize();
     }
 
     /**
-     * The beginning of a command that starts a JVM. It contains the name and address by which {@link #running} finds
-     * the process. The caller adds the flags and the program.
+     * The beginning of a command line that starts a JVM for the local cluster. It sets the system properties by which
+     * {@link #running} later recognizes the process. The caller appends the JVM flags and the program.
      */
     public List<String> java(String name, String address) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         return new ArrayList<>(List.of(java, HOME + home, NAME + name, ADDRESS + address));
     }
 
-    /** All processes of the local cluster that run now, even if an earlier stand-in has started them. */
+    /** All running processes of the local cluster, including any left over from an earlier {@code ./kvorum up}. */
     public List<Child> running() {
         try (Stream<ProcessHandle> processes = ProcessHandle.allProcesses()) {
             return processes.flatMap(process -> child(process).stream()).toList();

@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 final class Environment {
 
     /**
-     * Variable that tells a node on which address to listen. In Kubernetes each pod has a network of its own, and the
-     * variable is not needed.
+     * The environment variable that tells a node on which address to listen. Local pods share the host's network and
+     * use the same ports, so each must bind to its own loopback address.
      */
     static final String BIND_HOST = "KVORUM_BIND_HOST";
 

@@ -19,8 +19,8 @@ import java.nio.file.StandardCopyOption;
 final class HostsFile {
 
     /**
-     * Java security properties for processes of the local cluster. Pods and their addresses change, so a JVM must not
-     * remember that a name was unknown, and an old address only for 1 s.
+     * The DNS cache settings for the JVMs of the local cluster. Pods come and go, so a failed lookup is not cached at
+     * all, and a successful one for only 1 s.
      */
     private static final String CACHE_RULES =
             "networkaddress.cache.ttl=1\nnetworkaddress.cache.negative.ttl=0\nnetworkaddress.cache.stale.ttl=0\n";

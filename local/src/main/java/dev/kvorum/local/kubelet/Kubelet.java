@@ -49,8 +49,8 @@ public final class Kubelet implements ContainerLogs, AutoCloseable {
     }
 
     /**
-     * Starts the kubelet. Pods that a previous stand-in (our local replacement for Kubernetes) left behind are marked
-     * as not ready before this returns.
+     * Starts the kubelet. It first marks all scheduled pods as not ready, because their stored status dates from the
+     * previous run of the local cluster, whose processes are gone.
      */
     public static Kubelet start(Objects objects, Programs programs, Layout layout) {
         Kubelet kubelet = new Kubelet(objects, programs, layout);
@@ -170,7 +170,7 @@ public final class Kubelet implements ContainerLogs, AutoCloseable {
         return Files.exists(path) ? Optional.of(path) : Optional.empty();
     }
 
-    /** Ends the processes of all pods. The pod objects stay, and run again after the next start. */
+    /** Stops the processes of all pods. The Pod objects stay, so the pods run again when the local cluster restarts. */
     @Override
     public void close() {
         thread.interrupt();

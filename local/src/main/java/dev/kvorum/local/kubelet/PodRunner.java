@@ -236,7 +236,7 @@ final class PodRunner {
         try {
             ending.get(pause.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            // The pause is over, and the pod does not have to end.
+            // The normal case: the pause has elapsed, and nobody has asked to stop the pod.
             return;
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);

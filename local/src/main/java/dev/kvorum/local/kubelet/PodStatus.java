@@ -105,8 +105,8 @@ final class PodStatus {
     }
 
     /**
-     * The status of the pod's first container. The stand-in (our local replacement for Kubernetes) runs no pods with
-     * more than one.
+     * The status of the pod's only container, which is added if missing. The local kubelet refuses pods with several
+     * containers.
      */
     private static ObjectNode container(ObjectNode pod) {
         ObjectNode status = Json.child(pod, "status");

@@ -11,8 +11,9 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * One probe of a container. Until its first success it runs every 200 ms, so that a probe with a long period does not
- * delay the start of a node. Failures still count only once per period. Used by one thread.
+ * One startup, liveness or readiness probe of a container. Until its first success it runs every 200 ms, so that a long
+ * {@code periodSeconds} does not delay a node's start. Only one failure per period counts towards {@code
+ * failureThreshold}. Used by one thread.
  */
 final class Probe {
 

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sends requests to the API server of the running stand-in (our local replacement for Kubernetes). Used by commands of
- * {@code ./kvorum}, which run in processes of their own.
+ * An HTTP client for the Kubernetes API server of the local cluster. Commands such as {@code ./kvorum status} use it,
+ * because they run in another process than that server.
  */
 final class ApiClient {
 
@@ -65,7 +65,7 @@ final class ApiClient {
             URI uri = URI.create("http://" + address + "/health/ready");
             return send(HttpRequest.newBuilder(uri).timeout(TIMEOUT).build()).statusCode() == 200;
         } catch (IOException | IllegalArgumentException e) {
-            // The process does not answer, or the text is no address: it is not ready.
+            // A process that does not answer, or has no valid address, counts as not ready.
             return false;
         }
     }

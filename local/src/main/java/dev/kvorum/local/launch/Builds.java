@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 /** The programs that the build of this checkout has produced: the node and the operator. */
 record Builds(Program node, Program operator) {
 
-    // Heap and metaspace of a node have fixed sizes. If the heap grew, or the metaspace triggered a first collection,
-    // the node would stand still for half a second while it starts. With the limits of inlining, which the node's image
-    // has too, a new node spends less time on compiling its code.
+    // JVM flags for a node of the local cluster. Heap and metaspace start large enough, because growing them would
+    // pause a starting node for half a second. The limits on inlining, which the container image has too, shorten JIT
+    // compilation after a start.
     private static final List<String> NODE = List.of(
             "-Xms256m",
             "-Xmx256m",
@@ -54,17 +54,14 @@ record Builds(Program node, Program operator) {
         throw new FailedException("the node is not built (no kvorum-server jar in " + target + "): mvn package");
     }
 
-    /**
-     * The programs that the stand-in (our local replacement for Kubernetes) runs instead of the container images that
-     * our manifests name.
-     */
+    /** Tells the local kubelet to run the node's jar wherever a pod asks for the image {@code kvorum/kv-node}. */
     Programs programs() {
         return new Programs(Map.of("kvorum/kv-node", node.arguments()));
     }
 
     /**
-     * Writes an archive of parsed classes for the node and one for the operator, from which they start faster. The
-     * build ends with this.
+     * Writes the class data sharing (CDS) archives with which the JVMs of node and operator start faster. This is the
+     * last step when {@code ./kvorum} builds the project.
      */
     void prepare() throws FailedException, IOException, InterruptedException {
         Process ofOperator = operator.archiveClasses();

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Turns the nodes' answers about ring changes into text for a terminal. */
+/**
+ * Formats the output of {@code ./kvorum plan} and {@code ./kvorum transitions}: planned, running and past
+ * redistributions of shards among the nodes.
+ */
 final class ChangeTables {
     private static final int BAR = 30;
     private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB", "PB", "EB");

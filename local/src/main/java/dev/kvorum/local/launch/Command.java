@@ -14,17 +14,15 @@ sealed interface Command {
     /** Show the processes of the local cluster, with their addresses. */
     record Status(Output output) implements Command {}
 
-    /**
-     * Show the ring: how many shards each node holds, and which node leads the authority (the cluster's Raft group).
-     */
+    /** Show how many shards each node holds, and which node leads the cluster's Raft group. */
     record Ring(Output output) implements Command {}
 
     /** Show the members of the cluster as the first node that answers sees them. */
     record Members(Output output) implements Command {}
 
     /**
-     * Found a new authority group if most voters are gone for good. Without the user's consent, only show what the
-     * recovery would do.
+     * Start a new Raft group for the cluster's metadata after most voters of the old one are lost for good. Without
+     * {@code --yes}, only show what the recovery would do.
      */
     record Recover(Consent consent) implements Command {}
 
@@ -39,26 +37,26 @@ sealed interface Command {
     record Delete(String key) implements Command {}
 
     /**
-     * Run the stand-in (our local replacement for Kubernetes) in this process. {@code up} starts a process with this
-     * command in the background.
+     * Run the local replacement for Kubernetes in this process. {@code up} starts a background process with this
+     * command.
      */
     record Serve() implements Command {}
 
     /**
-     * Write the archives of parsed classes, from which operator and nodes start faster. The build ends with this
-     * command.
+     * Write the class data sharing (CDS) archives with which operator and nodes start faster. The script {@code
+     * ./kvorum} runs this command after a build.
      */
     record Prepare() implements Command {}
 
     /**
-     * Show what a ring change would move, without making it.
+     * Show how many shards and bytes would move if the cluster had another set of nodes, without changing anything.
      *
-     * @param replicas how many nodes shall hold shards; 0 if {@code nodes} says which
-     * @param nodes each as {@code NAME} or {@code NAME=WEIGHT}; none for the present ones
+     * @param replicas the wanted number of nodes; 0 if {@code nodes} names them
+     * @param nodes the wanted nodes, each as {@code NAME} or {@code NAME=WEIGHT}; empty to go by the present ones
      */
     record Plan(int replicas, List<String> nodes, Output output) implements Command {}
 
-    /** Show, follow or cancel the running ring change, or list the former ones. */
+    /** Show, follow or cancel the running redistribution of shards among the nodes, or list the past ones. */
     record Transitions(Action action, Output output) implements Command {}
 
     enum Action {

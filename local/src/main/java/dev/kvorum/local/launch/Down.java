@@ -14,10 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/**
- * Stops all processes of a local cluster, even if its stand-in (our local replacement for Kubernetes) was killed and
- * cannot stop them.
- */
+/** Runs {@code ./kvorum down}: stops all processes of the local cluster, including those whose parent was killed. */
 final class Down {
 
     private static final Duration GRACE = Duration.ofSeconds(40);
@@ -39,8 +36,9 @@ final class Down {
     }
 
     /**
-     * Ends the stand-in first, which ends the operator and the nodes in order. Then ends processes that still run, for
-     * example because somebody has killed the stand-in.
+     * Stops all processes of the local cluster, and returns how many there were. It first stops their parent, the
+     * process that emulates Kubernetes, which shuts the operator and the nodes down in order. Then it stops any that
+     * are left, for example because the parent had been killed.
      */
     int endAll() throws FailedException, InterruptedException {
         Children children = home.children();

@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Counts how often each node has ended since {@code ./kvorum up} began. The restart count in the pod's status cannot be
- * used for this. It covers the whole life of the pod, and every {@code down} and {@code up} increases it.
+ * Detects a crash-looping node while {@code ./kvorum up} waits for the cluster. It counts only restarts since this
+ * {@code up} began. The pod's {@code restartCount} alone would mislead, because every earlier {@code down} and {@code
+ * up} has raised it too.
  */
 final class Endings {
 
@@ -19,8 +20,8 @@ final class Endings {
     private final Map<String, Integer> restartsBefore = new HashMap<>();
 
     /**
-     * Why it makes no sense to wait for this pod any longer: its node has ended five times. Empty while the pod may
-     * still become ready. The first call for a pod starts the count.
+     * Returns an error message if the pod's process has restarted five times and is still not ready; otherwise empty.
+     * The first call for a pod starts the count.
      */
     Optional<String> hopeless(JsonNode pod) {
         JsonNode container = pod.at("/status/containerStatuses/0");
@@ -33,8 +34,8 @@ final class Endings {
     }
 
     /**
-     * 1 if the pod's container is about to start for the first time since {@code up}. This start will increase the
-     * restart count, although the node has not failed.
+     * Returns 1 if the container ran before this {@code ./kvorum up} and has yet to start again, else 0. That start
+     * will raise its restart count, but must not be counted as a crash.
      */
     private static int firstStart(JsonNode container) {
         return container.has("containerID") && !container.path("state").has("running") ? 1 : 0;

@@ -72,7 +72,7 @@ record Home(Path checkout) {
 
     void remember(int port) throws IOException {
         Files.createDirectories(state());
-        // The launcher polls the file, and must not find it empty.
+        // Write and rename, because "./kvorum up" polls the port file and must never find it empty.
         Path next = Files.writeString(state().resolve("port.next"), port + "\n");
         Files.move(next, portFile(), StandardCopyOption.ATOMIC_MOVE);
         Files.writeString(kubeconfig(), """

@@ -69,8 +69,8 @@ final class Keys {
     }
 
     /**
-     * The nodes that run, sorted by name. These are all processes of the local cluster except the stand-in (our local
-     * replacement for Kubernetes) and the operator.
+     * The running processes of the store's nodes, sorted by name. The local cluster's two other processes, the
+     * Kubernetes emulation and the operator, are left out.
      */
     private List<Child> nodes() {
         return home.children().running().stream()

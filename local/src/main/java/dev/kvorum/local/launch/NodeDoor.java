@@ -49,8 +49,8 @@ final class NodeDoor {
     }
 
     /**
-     * Shows what a recovery of the authority (the cluster's Raft group) would do, and starts the recovery if the user
-     * has agreed.
+     * Runs {@code ./kvorum recover}, which replaces the cluster's Raft group after most of its voters are lost. It
+     * prints the plan, and carries it out only if the user gave {@code --yes}.
      */
     int recover(Command.Consent consent) throws FailedException, IOException, InterruptedException {
         requireUp();

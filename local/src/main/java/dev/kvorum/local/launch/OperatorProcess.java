@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the operator as a child process of the stand-in (our local replacement for Kubernetes), and restarts it when it
- * ends, as its Deployment would do in Kubernetes.
+ * Runs the operator of the local cluster as a child process, and restarts it when it exits, as a Deployment would in
+ * Kubernetes.
  */
 final class OperatorProcess implements AutoCloseable {
 

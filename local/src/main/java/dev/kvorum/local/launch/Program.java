@@ -7,19 +7,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A program of the checkout, with its JVM settings. The build stores an archive of the program's parsed classes beside
- * the jar, which halves the time to start. If the archive belongs to another build or JDK, the JVM notices that and
- * starts without the archive.
+ * A Java program of this checkout, node or operator, with its JVM settings. The build stores a class data sharing (CDS)
+ * archive beside the jar, which halves the time to start. If the archive belongs to another build or JDK, the JVM
+ * notices that and starts without it.
  *
- * @param jar that the build produced
- * @param settings JVM flags of this program, beside those that all programs have in common
- * @param classes file with the names of the classes that a start loads, one per line, as module {@code images} keeps it
+ * @param jar the jar that the build produced
+ * @param settings JVM flags of this program, besides those that all programs have in common
+ * @param classes the file that lists the classes for the archive, one per line; module {@code images} keeps it
  */
 record Program(Path jar, List<String> settings, Path classes) {
 
     /**
-     * JVM flags with which the archive of parsed classes is written and read. If they differed between the two, the JVM
-     * would not use the archive.
+     * JVM flags that must be the same when the class data sharing (CDS) archive is written and when the program starts.
+     * Otherwise the JVM would ignore the archive.
      */
     private static final List<String> SHAPE = List.of(
             "-XX:+UseSerialGC",
@@ -36,7 +36,7 @@ record Program(Path jar, List<String> settings, Path classes) {
         return arguments;
     }
 
-    /** Starts a JVM that writes the archive of parsed classes. The caller waits until the process ends. */
+    /** Starts a JVM that writes the program's class data sharing (CDS) archive. The caller must wait for it to exit. */
     Process archiveClasses() throws IOException {
         Files.deleteIfExists(archive());
         List<String> command = new ArrayList<>(

@@ -45,7 +45,10 @@ final class Progress {
         }
     }
 
-    /** Shows on a terminal what the start waits for at the moment. */
+    /**
+     * Shows what {@code ./kvorum up} is waiting for. On a terminal the line is overwritten in place; elsewhere it is
+     * printed only when it changes.
+     */
     void waiting(String what) {
         if (onTerminal) {
             System.err.print(ERASE + "  " + what + " … " + elapsedText());

@@ -10,21 +10,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A plan to replace an authority that has lost most of its voters: on which node a new authority group is founded, and
- * what may be lost. Of the nodes that answer, the one that has applied most entries of the authority's log is chosen.
- * The authority is the Raft group that decides nodes, shards and buckets.
+ * A plan to replace the Raft group that holds the cluster's metadata, after most of its voters are lost. Of the nodes
+ * that still answer, the one with the newest Raft state starts the new group. Log entries that this node has not
+ * applied are lost.
  *
- * @param pod on which to start the recovery
- * @param generation number of the new group
- * @param text the plan, which the user reads before agreeing
+ * @param pod the pod of the node that starts the new group
+ * @param generation the number of the new group, one higher than that of the old one
+ * @param text the plan as the user reads it before agreeing
  */
 record RecoveryPlan(String pod, String clusterId, long generation, String text) {
 
     /**
-     * Plans the recovery from what the nodes report.
+     * Chooses the node that starts the new Raft group, from the Raft state that each node reports.
      *
-     * @param rings the answers to {@code GET /admin/v1/ring}, by pod; at least one
-     * @throws FailedException if there is nothing to recover
+     * @param rings the answers to {@code GET /admin/v1/ring}, by pod
+     * @throws FailedException if no node answered, or if one still knows a leader, so that no recovery is needed
      */
     static RecoveryPlan of(SortedMap<String, JsonNode> rings) throws FailedException {
         for (Map.Entry<String, JsonNode> each : rings.entrySet()) {

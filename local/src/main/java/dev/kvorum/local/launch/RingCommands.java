@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 
-/** The commands {@code ./kvorum plan} and {@code ./kvorum transitions}. */
+/**
+ * The commands {@code ./kvorum plan} and {@code ./kvorum transitions}, which preview, show and cancel a redistribution
+ * of shards among the nodes.
+ */
 record RingCommands(NodeDoor door) {
     private static final Duration LOOK = Duration.ofSeconds(1);
 
@@ -34,7 +37,10 @@ record RingCommands(NodeDoor door) {
         return target;
     }
 
-    /** Deals the nodes out to the present zones in turn, and names them as their pods would be named. */
+    /**
+     * Lists the nodes that the cluster would have at the size {@code replicas}. They are assigned to the present zones
+     * round-robin, and named as their pods would be.
+     */
     private static void spread(int replicas, List<JsonNode> owners, ArrayNode nodes) {
         TreeMap<String, JsonNode> byZone = new TreeMap<>();
         owners.forEach(owner -> byZone.put(Json.text(owner, "zone"), owner));

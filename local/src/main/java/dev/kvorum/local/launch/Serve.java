@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The process that {@code up} starts in the background: the stand-in (our local replacement for Kubernetes), with the
- * operator and the nodes as child processes. Runs until SIGTERM.
+ * The background process that {@code ./kvorum up} starts. It emulates Kubernetes, and runs the operator and the nodes
+ * as child processes until it gets SIGTERM.
  */
 final class Serve {
 
@@ -25,8 +25,8 @@ final class Serve {
             }
             ApiServer server = server(home);
             home.remember(server.port());
-            // Start the operator before the stand-in has loaded its objects, because both take seconds. The port is
-            // already open, and the operator's first requests wait there.
+            // Start the operator before the API server has loaded its objects, because both take seconds. The port is
+            // already open, so the operator's first requests just wait.
             OperatorProcess operator = OperatorProcess.start(home, builds);
             StandIn standIn = StandIn.start(server, home.state(), builds.programs());
             Runtime.getRuntime()

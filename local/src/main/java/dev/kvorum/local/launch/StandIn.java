@@ -13,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 
-/** A complete stand-in for Kubernetes in this JVM: API server, controllers, kubelet. */
+/** A small replacement for Kubernetes that runs inside this JVM: API server, controllers and kubelet. */
 public final class StandIn implements AutoCloseable {
 
     private final ApiServer server;
@@ -29,8 +29,9 @@ public final class StandIn implements AutoCloseable {
     }
 
     /**
-     * Starts the stand-in behind an API server whose port is already open.
+     * Loads the stored Kubernetes objects, starts the kubelet and the controllers, and lets the API server answer.
      *
+     * @param server an API server whose port is open, but which has not been started
      * @param state the directory for all state of the local cluster; created if it does not exist
      */
     public static StandIn start(ApiServer server, Path state, Programs programs) throws IOException {

@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Shows for the stand-in (our local replacement for Kubernetes), the operator and each pod whether it runs. */
+/**
+ * Runs {@code ./kvorum status}: shows whether the local Kubernetes emulation, the operator and each pod are running and
+ * ready.
+ */
 final class Status {
 
     static final String STAND_IN = "stand-in";

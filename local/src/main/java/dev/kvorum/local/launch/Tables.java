@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Turns the nodes' answers about ring and members into tables that {@code ./kvorum ring} and {@code members} print. */
+/**
+ * Formats the nodes' JSON answers as the tables that {@code ./kvorum ring} (placement of shards) and {@code ./kvorum
+ * members} (state of each node) print.
+ */
 final class Tables {
 
     private static final int SHORT_ID = 8;
@@ -16,8 +19,8 @@ final class Tables {
     private Tables() {}
 
     /**
-     * A table from the answer to {@code GET /admin/v1/ring}: who leads the authority (the cluster's Raft group), how
-     * many shards each node holds, and which shards lack complete replicas.
+     * Formats the answer to {@code GET /admin/v1/ring}. The text shows the Raft leader, how many shards each node
+     * holds, and the shards with a replica that lacks data.
      */
     static String ring(JsonNode ring) {
         Map<String, String> names = new TreeMap<>();

@@ -42,8 +42,7 @@ final class Up {
         Builds.find(home);
         Process started = null;
         if (!api.answers() || home.children().running(Status.STAND_IN).isEmpty()) {
-            // If an earlier stand-in was killed, its nodes may still run, and would hold the addresses and the data
-            // directories.
+            // If an earlier run was killed, its nodes may still be alive and hold their addresses and data directories.
             new Down(home).endAll();
             started = spawn();
         }
@@ -64,8 +63,8 @@ final class Up {
     }
 
     /**
-     * Starts the process of the stand-in (our local replacement for Kubernetes). If {@code setsid} is installed, the
-     * process gets a session of its own, so that Ctrl-C or closing the terminal does not end it.
+     * Starts the background process that emulates Kubernetes. If {@code setsid} is installed, the process gets a
+     * session of its own, so that Ctrl-C or closing the terminal does not end it.
      */
     private Process spawn() throws IOException {
         Files.createDirectories(home.standInLog().getParent());
@@ -100,10 +99,7 @@ final class Up {
         }
     }
 
-    /**
-     * Creates the example KVCluster if there is no KVCluster at all. Otherwise the user's own ones are left as they
-     * are.
-     */
+    /** Creates the example KVCluster, unless some KVCluster exists already. */
     private void applyExample() throws FailedException, IOException, InterruptedException {
         if (!api.list(CLUSTERS).isEmpty()) {
             return;
@@ -170,8 +166,8 @@ final class Up {
     }
 
     /**
-     * Whether the KVCluster is Ready. Its status may date from before a restart of the stand-in, so all its pods must
-     * be ready, too.
+     * Whether the KVCluster and all its pods are Ready. Its own status is not enough, because that may have been stored
+     * before the local cluster was last stopped.
      */
     private static boolean isReady(JsonNode cluster, List<JsonNode> pods) {
         List<JsonNode> own = pods.stream().filter(pod -> isOf(cluster, pod)).toList();

@@ -1,9 +1,10 @@
 /**
- * The commands of {@code ./kvorum} that concern the local cluster, and the process in which the stand-in (our local
- * replacement for Kubernetes) runs.
+ * The commands of {@code ./kvorum} that manage the local development cluster, and the background process that emulates
+ * Kubernetes for it.
  *
- * <p>Invariants: at most one stand-in runs per home directory. After {@code down} no process of the local cluster runs.
- * Exit codes: 0 done, 1 failed with the reason printed, 2 wrong usage. Allowed imports: all.
+ * <p>Invariants: at most one such background process runs per state directory. After {@code down} no process of the
+ * local cluster runs. Exit codes: 0 done, 1 failed with the reason printed, 2 wrong usage. May import all packages of
+ * this module.
  */
 @NullMarked
 package dev.kvorum.local.launch;

@@ -11,12 +11,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Access to the Kubernetes objects for one component of the stand-in (our local replacement for Kubernetes), such as
- * the scheduler. Resource types are named by their qualified plural. If a resource type is not defined, the component
- * sees no objects of it.
+ * The in-process Kubernetes client with which one local controller, or the kubelet, reads and writes objects. Resource
+ * types are given by names such as {@code statefulsets.apps}. Looking up a type that is not defined finds no objects.
  *
  * @param objects all objects of the local cluster
- * @param name the component, as field manager and as source of events
+ * @param name the controller's name, recorded as field manager and as source of events
  */
 public record Agent(Objects objects, String name) {
 

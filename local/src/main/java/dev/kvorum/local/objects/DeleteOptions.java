@@ -27,10 +27,7 @@ public record DeleteOptions(
         ORPHAN
     }
 
-    /**
-     * Options for a deletion by a component of the stand-in (our local replacement for Kubernetes), with the grace
-     * period of the pod.
-     */
+    /** The default options for a deletion: background propagation, no preconditions, and a pod's own grace period. */
     public static DeleteOptions plain() {
         return new DeleteOptions(null, Propagation.BACKGROUND, null, null, WriteOptions.Effect.STORED);
     }

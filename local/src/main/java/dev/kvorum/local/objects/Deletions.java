@@ -46,8 +46,8 @@ final class Deletions {
     }
 
     /**
-     * Whether this update removes the last finalizer of an object that is being deleted. Then nothing holds up the
-     * deletion any more, and the object is removed.
+     * Whether this update removes the last finalizer of an object that is being deleted and has no grace period. The
+     * caller then removes the object instead of storing it.
      */
     boolean isLastStep(ObjectNode before, ObjectNode after) {
         boolean hadFinalizers = !Meta.finalizers(before).isEmpty();

@@ -208,8 +208,8 @@ public final class Objects {
     }
 
     /**
-     * Gives fields that this request may not change their old values again. A request on the object itself may not
-     * change its status, and a request on the status may change nothing else.
+     * Reverts the parts of an update that its endpoint may not change. A write to the object itself keeps the old
+     * status, and a write to the {@code status} subresource keeps everything else.
      */
     private void shutOtherDoors(ResourceType type, @Nullable ObjectNode before, ObjectNode after, Door door) {
         if (door == Door.STATUS && before != null) {

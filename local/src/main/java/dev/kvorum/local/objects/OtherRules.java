@@ -12,7 +12,7 @@ import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Rules of several kinds of object, each of which needs only a few lines. */
+/** Defaults and validation for the built-in Kubernetes kinds that need too few for a class of their own. */
 final class OtherRules {
 
     /** Secrets: moves the plain text of {@code stringData} into {@code data}, encoded as Base64. */

@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks which fields of a StatefulSet may change, and refuses settings that the stand-in (our local replacement for
- * Kubernetes) does not support.
+ * Sets the defaults of a StatefulSet and validates it. It refuses changes to immutable fields, and any retention policy
+ * for volume claims but {@code Retain}, which is all that the local controller implements.
  */
 final class StatefulSetRules implements KindRules {
 

@@ -46,7 +46,7 @@ public record WriteOptions(String manager, Operation operation, Door door, Unkno
         DRY_RUN
     }
 
-    /** Options for a write by a component of the stand-in (our local replacement for Kubernetes) itself. */
+    /** The options with which the local cluster's own controllers write: a plain update that refuses unknown fields. */
     public static WriteOptions by(String manager) {
         return new WriteOptions(manager, Operation.UPDATE, Door.MAIN, Unknown.STRICT, Effect.STORED);
     }

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * The result of a write to an object.
+ * The result of a write to a Kubernetes object.
  *
- * @param object as stored
+ * @param object the object as stored
  * @param outcome whether the object was created, changed, removed or left as it was
- * @param warnings for the user, one sentence each
+ * @param warnings warnings for the client, such as about unknown fields; one sentence each
  */
 public record Written(ObjectNode object, Outcome outcome, List<String> warnings) {
 

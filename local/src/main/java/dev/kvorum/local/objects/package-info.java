@@ -1,11 +1,11 @@
 /**
- * Processes each write to an object before it reaches the store: identity, unknown fields, defaults, validation,
- * generation, field ownership, and deletion with grace periods and finalizers. Clients (through the HTTP API) and
- * controllers both write through this package.
+ * Applies the rules of the Kubernetes API to each write before it is stored. They cover names, unknown fields,
+ * defaults, validation, generation, field ownership, and deletion with grace periods and finalizers. HTTP clients and
+ * the local controllers both write through this package.
  *
- * <p>Source: the Kubernetes API conventions. Invariants: if a write names a resourceVersion, it is refused unless the
- * object is still at this version. A write that changes nothing stores nothing. Allowed imports: all packages below
- * api.
+ * <p>It follows the Kubernetes API conventions. Invariants: if a write names a resourceVersion, it is refused unless
+ * the object is still at this version. A write that changes nothing stores nothing. May import all packages of this
+ * module except tables, api, controllers, kubelet and launch.
  */
 @NullMarked
 package dev.kvorum.local.objects;

@@ -9,7 +9,7 @@ package dev.kvorum.local.ownership;
  */
 public record Conflict(String field, String manager, String apiVersion) {
 
-    /** The other writer as conflict messages name it: {@code "kubectl-edit" using apps/v1}. */
+    /** The field's present owner as Kubernetes names it in conflict messages: {@code "kubectl-edit" using apps/v1}. */
     public String withWhom() {
         return "\"" + manager + "\" using " + apiVersion;
     }

@@ -69,8 +69,8 @@ record FieldSet(SortedSet<Path> paths) {
     }
 
     /**
-     * The paths of all fields in a value that have no fields of their own, and of each item of a list that merges by
-     * key.
+     * The paths that a client owns after writing this value: every leaf field, and every item of a list that
+     * server-side apply merges item by item.
      */
     static FieldSet of(Schema schema, JsonNode value) {
         SortedSet<Path> paths = new TreeSet<>();

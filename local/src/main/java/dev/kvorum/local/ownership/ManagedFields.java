@@ -51,7 +51,7 @@ final class ManagedFields {
         return others;
     }
 
-    /** Sets which fields a writer owns. The time of the entry changes only if the fields do. */
+    /** Sets which fields a field manager owns. Its timestamp in {@code managedFields} changes only if that set does. */
     void set(Writer writer, FieldSet fields, String time) {
         Entry before = entries.get(writer);
         if (fields.isEmpty()) {

@@ -115,8 +115,9 @@ public final class Ownership {
     }
 
     /**
-     * Removes from the merged object the fields that the writer applied earlier but not now, if nobody else owns them.
-     * A list item is removed as a whole and before its fields, because without its key fields it could not be found.
+     * Removes the fields that a client's previous server-side apply had and its present one omits, unless another
+     * client owns them too. The key fields of a list item are removed only with the whole item, which could not be
+     * found without them.
      */
     private void removeDropped(FieldSet dropped, Map<Writer, FieldSet> others, ObjectNode merged) {
         for (Path path : dropped.paths()) {

@@ -15,8 +15,8 @@ final class Steps {
     private Steps() {}
 
     /**
-     * Whether a value can only have one owner as a whole: a plain value, an atomic list or map, or an empty list or
-     * map.
+     * Whether server-side apply tracks the ownership of this value as a whole and not by its parts. That holds for
+     * scalars, and for lists and maps that are atomic or empty.
      */
     static boolean isLeaf(Schema schema, JsonNode value) {
         if (value.isObject()) {
@@ -25,7 +25,10 @@ final class Steps {
         return !value.isArray() || value.isEmpty() || schema.listType() == Schema.ListType.ATOMIC;
     }
 
-    /** The part of a path that names an item of a list: by its keys or, in a list of plain values, by its value. */
+    /**
+     * The path step that names a list item in {@code managedFields}: {@code k:} with the item's key fields, or {@code
+     * v:} with its value in a list of scalars.
+     */
     static String of(Schema list, JsonNode item) {
         return list.listType() == Schema.ListType.MAP ? "k:" + Validation.keyOf(list, item) : "v:" + item;
     }

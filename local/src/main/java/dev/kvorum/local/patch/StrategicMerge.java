@@ -142,8 +142,8 @@ public final class StrategicMerge {
     }
 
     /**
-     * Sorts the list {@code name}: first the items that {@code order} names, in this order, then the other items as
-     * they were.
+     * Applies the patch directive {@code $setElementOrder} to the list {@code name}. The items that {@code order} names
+     * come first, in that order; the others follow as they were.
      */
     private static void reorder(Schema schema, ObjectNode target, String name, JsonNode order) {
         if (!(target.get(name) instanceof ArrayNode list)) {

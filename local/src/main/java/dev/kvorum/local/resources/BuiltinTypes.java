@@ -30,9 +30,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The built-in kinds that the stand-in (our local replacement for Kubernetes) serves. Deployments, Jobs and other kinds
- * for which the stand-in has no controller are left out. So creating one fails with an error, and does not silently do
- * nothing.
+ * The built-in Kubernetes kinds that the local API server serves. Deployments, Jobs and other kinds without a local
+ * controller are left out, so that creating one fails instead of silently doing nothing.
  */
 final class BuiltinTypes {
 

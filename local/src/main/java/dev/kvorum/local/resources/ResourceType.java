@@ -44,8 +44,8 @@ public record ResourceType(GroupVersion groupVersion, Names names, Scope scope, 
     }
 
     /**
-     * The name as in {@code statefulsets.apps}. Error messages use it, and so does the code of the stand-in (our local
-     * replacement for Kubernetes).
+     * The plural name with the API group, such as {@code statefulsets.apps}. It identifies the resource type in this
+     * module's code and in error messages.
      */
     public String qualifiedName() {
         return group().isEmpty() ? plural() : plural() + "." + group();

@@ -66,7 +66,10 @@ public final class ResourceTypes {
         return in(version).stream().filter(type -> type.plural().equals(plural)).findFirst();
     }
 
-    /** The resource type with this qualified name. It must be served, as built-in ones always are. */
+    /**
+     * The resource type with this name, such as {@code statefulsets.apps}. Throws if the API server does not serve it,
+     * which cannot happen for a built-in type.
+     */
     public ResourceType get(String qualifiedName) {
         ResourceType type = byName.get(qualifiedName);
         if (type == null) {

@@ -10,15 +10,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Facts about built-in kinds that the Fabric8 model classes do not contain: how lists merge, defaults, required fields.
- * Source: the OpenAPI document and the defaults of Kubernetes 1.34, for the kinds that the stand-in (our local
- * replacement for Kubernetes) serves.
+ * Facts about built-in Kubernetes kinds that the Fabric8 model classes lack: how lists merge, defaults, and required
+ * fields. They are taken from Kubernetes 1.34 and its OpenAPI document, for the kinds that the local API server serves.
  */
 final class BuiltinFacts {
 
     /**
-     * Lists that merge item by item: "Class.field", and the fields that identify an item. A strategic merge patch uses
-     * only the first of them.
+     * The lists that a patch or apply merges item by item. The map's key is "Class.field", and its value names the
+     * fields that identify an item. A strategic merge patch uses only the first of those fields.
      */
     private static final Map<String, List<String>> MAP_LISTS = Map.ofEntries(
             entry("Container.env", List.of("name")),
@@ -112,7 +111,7 @@ final class BuiltinFacts {
 
     private BuiltinFacts() {}
 
-    /** Adds to the schema of a field what is known about the field here. */
+    /** Adds a field's merge strategy, default and format to its schema, as far as this class's tables list them. */
     static void describe(Class<?> model, String field, ObjectNode property) {
         String place = model.getSimpleName() + "." + field;
         List<String> keys = MAP_LISTS.get(place);
@@ -152,8 +151,8 @@ final class BuiltinFacts {
     }
 
     /**
-     * Moves a {@code $ref} into an {@code allOf}. OpenAPI 3.0 ignores everything beside a {@code $ref}, so a default
-     * could not stand there.
+     * Wraps the property's {@code $ref} in an {@code allOf}, so that a default can be added. OpenAPI 3.0 ignores all
+     * siblings of a {@code $ref}.
      */
     private static ObjectNode inline(ObjectNode property) {
         JsonNode reference = property.remove("$ref");

@@ -42,8 +42,8 @@ public record FieldError(String path, Reason reason, String detail) {
         }
 
         /**
-         * Whether no CEL rule can be evaluated after an error with this reason, because a value may not have the type
-         * that the rules expect.
+         * Whether a schema error of this kind makes the API server skip the object's CEL validation rules. After such
+         * an error, a value may lack the type or size that those rules rely on.
          */
         boolean isBlocking() {
             return switch (this) {
@@ -63,7 +63,10 @@ public record FieldError(String path, Reason reason, String detail) {
                         + " to complete validation");
     }
 
-    /** Whether CEL rules can still be evaluated if an object has these errors. */
+    /**
+     * Whether the CEL validation rules should still run on an object with these schema errors. They are skipped after
+     * errors such as a wrong type or a missing required field.
+     */
     public static boolean leaveRulesMeaningful(List<FieldError> errors) {
         return errors.stream().noneMatch(error -> error.reason.isBlocking());
     }

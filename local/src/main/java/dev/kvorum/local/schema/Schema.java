@@ -133,10 +133,7 @@ public record Schema(ObjectNode node, Map<String, ObjectNode> definitions) {
         return Json.textOrNull(node, "x-kubernetes-patch-merge-key");
     }
 
-    /**
-     * Whether this is a list of plain values, and a strategic merge patch adds its values and does not replace the
-     * list.
-     */
+    /** Whether this is a list of scalars to which a strategic merge patch adds its values, instead of replacing it. */
     public boolean mergesValues() {
         return Json.text(node, "x-kubernetes-patch-strategy").startsWith("merge") && patchMergeKey() == null;
     }

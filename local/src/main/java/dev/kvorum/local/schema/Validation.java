@@ -19,7 +19,7 @@ public final class Validation {
 
     private Validation() {}
 
-    /** All errors in an object, except in its metadata, which is checked elsewhere. */
+    /** Validates an object against its schema and returns all errors. The object's {@code metadata} is skipped. */
     public static List<FieldError> check(Schema schema, ObjectNode object) {
         Validation validation = new Validation();
         validation.object(schema, object, "");
@@ -153,8 +153,8 @@ public final class Validation {
     }
 
     /**
-     * Adds an error if a list, map or text is longer than the schema allows. Messages say "items" also for the entries
-     * of a map, as those of the API server do.
+     * Adds an error if a list or map has more entries than the schema allows. The message says "items" for both, as
+     * Kubernetes does.
      */
     private void atMost(Schema schema, String limit, int size, String path) {
         JsonNode max = schema.node().path(limit);
@@ -196,7 +196,10 @@ public final class Validation {
         };
     }
 
-    /** The fields that identify an item in a list of type map, as one object. Missing ones have their defaults. */
+    /**
+     * The key fields that identify an item in a list with {@code x-kubernetes-list-type: map}, as one object. A key
+     * field that the item lacks gets its default from the schema.
+     */
     public static ObjectNode keyOf(Schema list, JsonNode item) {
         ObjectNode key = Json.object();
         for (String name : list.mapKeys()) {

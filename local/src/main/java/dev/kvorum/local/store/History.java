@@ -8,9 +8,9 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Keeps the latest changes of objects for watches. Their number and their total size are limited. A JSON tree takes
- * some 180 bytes of memory for each value, and a pod has hundreds, so with a limit on the number alone, a cluster that
- * runs for hours would fill the heap.
+ * Keeps the latest changes of Kubernetes objects, so that a watch can resume from an earlier revision. Both their
+ * number and their total size are limited. A limit on the number alone would let the heap fill up: each JSON value
+ * takes some 180 bytes, and a pod has hundreds.
  */
 final class History {
 
@@ -24,7 +24,9 @@ final class History {
     private long forgotten;
 
     /**
-     * @param forgotten the highest revision whose change is not kept, because it happened before this process started
+     * Creates an empty history.
+     *
+     * @param forgotten the store's revision at startup; changes up to it are not available to watches
      */
     History(long forgotten) {
         this.forgotten = forgotten;

@@ -15,12 +15,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * All objects and their latest changes. Safe for use by many threads; {@link #exclusively} makes several steps atomic.
+ * Stores the Kubernetes objects of the local cluster and their latest changes, as etcd does for Kubernetes.
+ * Thread-safe; {@link #exclusively} makes several calls atomic.
  */
 public final class ObjectStore {
 
-    // Revisions skipped at each start. The revision of a deletion is in no file, so the store does not know the last
-    // one after a restart. Without the gap, a revision could be used twice.
+    // How far the revision counter jumps ahead at a restart. The store recovers the counter from the objects' files,
+    // but deletions use up revisions and leave no file. Without the jump, a revision could be issued twice.
     private static final long ROOM_AT_RESTART = 1_000_000;
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -56,7 +57,7 @@ public final class ObjectStore {
         return exclusively(() -> Optional.ofNullable(objects.get(key)));
     }
 
-    /** The objects of a resource type, sorted by name: those of one namespace, or of all if the namespace is "". */
+    /** The objects of a resource type in one namespace, or in all if that is "". Sorted by namespace and name. */
     public List<ObjectNode> list(String resource, String namespace) {
         return exclusively(() -> {
             List<ObjectNode> found = new ArrayList<>();

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of the protobuf messages that the stand-in (our local replacement for Kubernetes) can read. They are
- * listed in {@code messages.txt}.
+ * The field definitions of the Kubernetes protobuf messages that the local API server can decode. They are loaded from
+ * {@code messages.txt}.
  */
 final class Messages {
 

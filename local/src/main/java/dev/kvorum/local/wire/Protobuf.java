@@ -33,8 +33,8 @@ public final class Protobuf {
     }
 
     /**
-     * Reads the envelope around an object, a {@code runtime.Unknown}. Its field 1 is the type, with apiVersion as field
-     * 1 and kind as field 2. Its field 2 is the object.
+     * Decodes the {@code runtime.Unknown} message in which Kubernetes wraps an object, and then the object. Its
+     * protobuf field 1 holds apiVersion and kind, as nested fields 1 and 2. Its field 2 holds the encoded object.
      */
     private static ObjectNode envelope(ByteBuffer buffer) throws UnreadableException {
         String apiVersion = "";
@@ -143,8 +143,8 @@ public final class Protobuf {
     }
 
     /**
-     * Reads a value that is a number or a string. Field 1 says which: 0 for a number, which is in field 2, and 1 for a
-     * string, which is in field 3.
+     * Decodes a Kubernetes {@code IntOrString}. If its protobuf field 1 is 0, the value is the number in field 2; if it
+     * is 1, the string in field 3.
      */
     private static void intOrString(ObjectNode object, Field field, ByteBuffer content) throws UnreadableException {
         boolean isText = false;

@@ -1,9 +1,6 @@
 package dev.kvorum.local.wire;
 
-/**
- * A protobuf body has a kind or a field that the stand-in (our local replacement for Kubernetes) cannot read. The
- * message names it.
- */
+/** The local API server cannot decode a protobuf request body: it is malformed, or has an unknown kind or field. */
 public final class UnreadableException extends Exception {
 
     private static final long serialVersionUID = 1;

@@ -11,14 +11,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** An assignment such as {@code spec.zones[0].name = a}. It creates missing objects and list items along the path. */
+/**
+ * An edit with which a test case sets one field of a KVCluster, such as {@code spec.zones[0].name = a}. Missing objects
+ * and lists along the path are created.
+ */
 record Assignment(List<String> path, String value) {
 
     private static final Pattern STEP = Pattern.compile("[^.\\[\\]]+");
     private static final Pattern REPEATED = Pattern.compile("<(.+?)\\*(\\d+)>");
     private static final String ABSENT = "(absent)";
 
-    /** Carries out all assignments of a text in turn. */
+    /** Applies a list of field assignments, separated by {@code "; "}, to the object in order. */
     static void applyAll(String text, ObjectNode object) {
         for (String one : text.split("; ", -1)) {
             if (!one.isBlank()) {

@@ -5,12 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One validation case: a KVCluster that is created or changed, with the recorded answer of a real API server.
+ * One validation test case: a KVCluster that is created or updated, with the recorded answer of a real API server.
  *
- * @param row as it stands in the file
- * @param before the object that is created, with the status it is to have
- * @param after the object that it is to become; null if the case tests the creation
- * @param answers what the API server complains of, sorted; empty: it accepts
+ * @param row the case's line in its file
+ * @param before the object to create, with the status that it should have
+ * @param after the object after the update; null if the case tests the creation
+ * @param answers the errors that the real API server reported, sorted; empty if it accepted the object
  */
 record Case(String row, ObjectNode before, @Nullable ObjectNode after, List<String> answers) {
 

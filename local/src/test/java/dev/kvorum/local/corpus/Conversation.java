@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
 
 /**
- * Sends validation cases to an API server over plain HTTP, as dry runs, and blocks for the answers. To test a change,
- * it first creates the object in a namespace of its own, and deletes it afterwards.
+ * Sends KVCluster validation test cases to a Kubernetes API server as dry runs, and returns its answers. To test an
+ * update, it first really creates the original object in a test namespace, and deletes it afterwards.
  */
 final class Conversation {
 
@@ -59,7 +59,7 @@ final class Conversation {
         }
     }
 
-    /** What the server complains of, sorted; nothing when it accepts. */
+    /** Submits the test case as a dry run, and returns the server's errors, sorted; empty if the server accepts it. */
     List<String> answerTo(Case asked) {
         ObjectNode after = asked.after();
         if (after == null) {
@@ -74,14 +74,14 @@ final class Conversation {
         }
     }
 
-    /** The object as the server would store it. */
+    /** Creates the test case's KVCluster as a dry run, and returns it as the server would store it, with defaults. */
     JsonNode asWouldBeCreated(Case asked) {
         Answer answer = ask("POST", ALL + TRIED, asked.before());
         assertThat(answer.code()).as("%s", answer).isEqualTo(201);
         return answer.body();
     }
 
-    /** All clusters, as {@code kubectl get} asks for them. */
+    /** Lists the KVClusters of the test namespace in the table format that {@code kubectl get} requests. */
     JsonNode table() {
         return ask("GET", ALL, Json.object(), "application/json;as=Table;v=v1;g=meta.k8s.io")
                 .body();

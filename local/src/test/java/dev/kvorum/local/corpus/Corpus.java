@@ -31,7 +31,7 @@ final class Corpus {
 
     private Corpus() {}
 
-    /** All files of cases, sorted by name. */
+    /** The files with the validation test cases for KVClusters, sorted by name. */
     static List<Path> files() {
         try (Stream<Path> files = Files.list(FOLDER)) {
             return files.sorted().toList();

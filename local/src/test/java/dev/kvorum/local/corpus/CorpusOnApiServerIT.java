@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests that the API server named by {@code KVORUM_E2E_KUBECONFIG} still gives the recorded answer to each example
- * spec.
+ * Tests that a real Kubernetes API server still accepts or refuses each example KVCluster as was recorded earlier.
+ * {@code KVORUM_E2E_KUBECONFIG} names the server.
  */
 @EnabledIfEnvironmentVariable(
         named = RealServer.KUBECONFIG,

@@ -37,7 +37,8 @@ class CorpusTest {
     }
 
     /**
-     * Leaves out cases that the operator never sees: specs that do not parse as a KVCluster, and invalid object names.
+     * The operator's own validation must refuse exactly the specs that a real API server refused. Cases that cannot
+     * reach the operator are left out: specs that do not parse as a KVCluster, and invalid metadata.
      */
     @ParameterizedTest
     @MethodSource("creationsThatCanBeRead")

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests the CRD apart from its validation rules. It uses our local API server, and a real one if
- * {@code KVORUM_E2E_KUBECONFIG} names it.
+ * Tests the defaults, printer columns and {@code scale} subresource of the KVCluster CRD. It runs against our local API
+ * server, and also a real one if {@code KVORUM_E2E_KUBECONFIG} is set.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 class DefinitionIT {
@@ -78,8 +78,8 @@ class DefinitionIT {
     }
 
     /**
-     * If the server added defaults to list items, the three-way merge of {@code kubectl apply} would find a difference
-     * every time.
+     * The CRD must not declare defaults inside list items. Otherwise the stored list would differ from the manifest,
+     * and {@code kubectl apply} would report a change every time.
      */
     @ParameterizedTest
     @MethodSource("servers")

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The API server that {@code KVORUM_E2E_KUBECONFIG} names, with this checkout's CRD, made reachable without credentials
- * by {@code kubectl proxy}.
+ * Connects tests to the real API server that {@code KVORUM_E2E_KUBECONFIG} names. It installs this checkout's CRD there
+ * and starts {@code kubectl proxy}, so that tests can use plain HTTP.
  */
 final class RealServer implements AutoCloseable {
 

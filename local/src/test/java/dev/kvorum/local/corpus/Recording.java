@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records in the files of example specs what the API server named by {@code KVORUM_E2E_KUBECONFIG} answers now. Run it
- * in the directory {@code local}.
+ * Regenerates the expected answers of the KVCluster validation tests. It sends each example spec to the real API server
+ * that {@code KVORUM_E2E_KUBECONFIG} names, and writes the errors into the example's file. Run it in the directory
+ * {@code local}.
  */
 final class Recording {
 

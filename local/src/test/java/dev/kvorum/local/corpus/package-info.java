@@ -1,9 +1,10 @@
 /**
- * Tests the validation of KVClusters on a corpus of several hundred specs and changes, each with the answer of a real
- * API server, word for word.
+ * Tests the validation of KVClusters on several hundred example specs and updates, each with the recorded answer of a
+ * real API server.
  *
- * <p>The files are among the test resources of {@code crds}. The real server, the stand-in (our local replacement for
- * Kubernetes) and the operator's own rules are held to the same answers, so a spec that works here works there.
+ * <p>The examples are among the test resources of module {@code crds}. A real API server, our local one and the
+ * operator's own validation must all agree with the recorded answers. So a spec that is accepted locally is also
+ * accepted by Kubernetes.
  */
 @NullMarked
 package dev.kvorum.local.corpus;
