@@ -10,13 +10,12 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * Builds an archive of a program's classes, already parsed and linked (class data sharing). At start the JVM maps this
- * file and need not read the jars. The same list of classes, jars and JDK always give the same archive. The JDK's newer
- * AOT cache would save another tenth of a second, but it contains timings and clock readings, so it would differ in
- * each build.
+ * Builds a program's class data sharing (CDS) archive, which the JVM maps at start instead of parsing classes from
+ * jars. The same class list, jars and JDK always give the same archive. The JDK's newer AOT cache would save another
+ * tenth of a second, but it contains timings, so the image would not be reproducible.
  *
- * <p>The JVM uses the archive only if the jars have the same size and time as when the archive was written, and their
- * paths end in the same way.
+ * <p>The JVM uses the archive only if the jars have the same size and modification time as when it was written. Their
+ * paths below their common prefix must be the same too.
  */
 final class ClassArchive {
 
@@ -24,8 +23,10 @@ final class ClassArchive {
     private final Path work;
 
     /**
-     * @param java the Java runtime of the image, which will read the archive
-     * @param work directory in which the list of classes is written for the JVM
+     * Prepares to write class data sharing (CDS) archives.
+     *
+     * @param java the {@code java} executable of the image; the JVM that reads an archive must also have written it
+     * @param work a directory for the temporary list of classes
      */
     ClassArchive(Path java, Path work) {
         this.java = java;
@@ -67,8 +68,8 @@ final class ClassArchive {
     }
 
     /**
-     * The content of a class file, looked up in the jars. Empty if no jar has the class, because the committed list is
-     * older than the program.
+     * The content of a class file from the program's jars or the JDK. Empty if the class no longer exists, which
+     * happens when the committed list of classes to archive is outdated.
      */
     private static byte[] classFile(String entry, List<ZipFile> jars) throws IOException {
         for (ZipFile jar : jars) {

@@ -11,16 +11,16 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The names of the classes that a program loads at start, which go into its class archive. The list is a committed file
- * beside this class. It is not made anew for each image: which classes a run loads depends on the timing of its
- * threads, so each image would differ. An outdated list only makes the start slower, by a few milliseconds for a
- * hundred missing classes.
+ * The classes that a program loads at start, which go into its class data sharing (CDS) archive. The list is a
+ * committed resource file. It is not recorded at each build, because the loaded classes vary with thread timing, and
+ * the image would not be reproducible. An outdated list only slows the start, by a few milliseconds per hundred missing
+ * classes.
  */
 final class ClassList {
 
     private ClassList() {}
 
-    /** The names of the listed classes, sorted, with slashes between packages. */
+    /** The classes for the program's class data sharing (CDS) archive, sorted, in the form {@code java/lang/String}. */
     static List<String> of(Program program) {
         String name = fileName(program);
         try (InputStream list = Objects.requireNonNull(ClassList.class.getResourceAsStream(name), name)) {
@@ -37,8 +37,8 @@ final class ClassList {
     }
 
     /**
-     * The classes that a running process has loaded, to renew the list. Classes that the JVM generated at run time are
-     * left out.
+     * Asks a running JVM with {@code jcmd} which classes it has loaded, to renew the list for the class data sharing
+     * (CDS) archive. Classes generated at run time are left out.
      */
     static SortedSet<String> learn(ProcessHandle process)
             throws BuildFailedException, IOException, InterruptedException {

@@ -22,7 +22,11 @@ final class DebianFiles {
     private final Machine machine;
     private final Path work;
 
-    /** @param work directory for downloaded packages; its content is deleted first */
+    /**
+     * Prepares to download Debian packages for this processor architecture.
+     *
+     * @param work directory for the downloaded packages; its content is deleted before the download
+     */
     DebianFiles(Machine machine, Path work) {
         this.machine = machine;
         this.work = work;

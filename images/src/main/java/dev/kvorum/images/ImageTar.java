@@ -35,15 +35,19 @@ final class ImageTar {
     private final Machine machine;
     private final Path work;
 
-    /** @param work directory for the packed layers, until the image is written */
+    /**
+     * Prepares to write images for this processor architecture.
+     *
+     * @param work directory in which the library jib caches compressed layers
+     */
     ImageTar(Machine machine, Path work) {
         this.machine = machine;
         this.work = work;
     }
 
     /**
-     * Writes the image {@code repository:version} to a file. It has one layer for each tree, and one with the
-     * directories to which the image's user may write.
+     * Writes a program's container image to a tar file. The image has one layer for each directory in {@code layers},
+     * and a last one with the directories to which the image's user may write.
      */
     void write(Program program, ProgramFiles files, List<Tree> layers, Path tar)
             throws BuildFailedException, IOException, InterruptedException {

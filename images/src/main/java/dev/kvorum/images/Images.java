@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Builds the image of a program from a checkout whose modules are built. Does nothing if the image was built from the
- * same inputs.
+ * Builds the container images of node and operator from the jars that Maven has built. An image whose inputs have not
+ * changed is not built again.
  */
 final class Images {
 
@@ -20,9 +20,11 @@ final class Images {
     private List<Tree> base = List.of();
 
     /**
-     * @param checkout where the built programs are
+     * Prepares to build container images.
+     *
+     * @param checkout the project's root directory, in which Maven has built the programs
      * @param target directory for the finished image files
-     * @param place where the images are built: the same path in every build, see {@link Workplace}
+     * @param place the working directory; its path ends up in the image, so it must be the same in every build
      */
     Images(Path checkout, Path target, Path place) {
         this.checkout = checkout;

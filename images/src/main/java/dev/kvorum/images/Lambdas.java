@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Lists the lambdas of a class in the format of the JVM's class list, as {@code -XX:DumpLoadedClassList} writes it in
- * JDK 25. With these lines, the class archive also contains the classes behind the lambdas, which the JVM would
- * otherwise generate at run time.
+ * Lists the lambdas of a class in the format that {@code -XX:DumpLoadedClassList} writes in JDK 25. Given these lines,
+ * the JVM adds the lambdas' classes to a class data sharing (CDS) archive, and need not generate them at each start.
  */
 final class Lambdas {
 
@@ -20,7 +19,10 @@ final class Lambdas {
 
     private Lambdas() {}
 
-    /** The lines for the lambdas of this class, sorted. Empty if the class file is empty. */
+    /**
+     * One {@code @lambda-proxy} line of the JVM's class list format for each lambda in this class file, sorted. An
+     * empty array of bytes gives no lines.
+     */
     static List<String> in(byte[] classFile) {
         if (classFile.length == 0) {
             return List.of();

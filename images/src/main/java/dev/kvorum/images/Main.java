@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The command {@code ./kvorum images [--learn]}. It builds the images of node and operator, and prints the path of each
- * tar file. With {@code --learn} it builds nothing, but renews the committed lists of classes from the running nodes
- * and operator of the local cluster.
+ * The command {@code ./kvorum images [--learn]}. It builds the container images of node and operator, and prints the
+ * path of each tar file. With {@code --learn} it instead records which classes the running local nodes and operator
+ * have loaded. Those lists are committed, and go into the images' class data sharing (CDS) archives.
  */
 public final class Main {
 

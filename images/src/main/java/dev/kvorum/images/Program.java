@@ -16,8 +16,8 @@ enum Program {
     OPERATOR("operator", "The operator of Kvorum: runs KVClusters", "operator/target/quarkus-app", "quarkus-run[.]jar");
 
     /**
-     * JVM flags that must be the same when the class archive is written and when the program starts. Otherwise the JVM
-     * can use the archive only partly or not at all.
+     * JVM flags that must be the same when the class data sharing (CDS) archive is written and when the program starts.
+     * Otherwise the JVM can use the archive only partly or not at all.
      */
     private static final List<String> SHAPE = List.of(
             "-XX:+UseSerialGC",
@@ -81,7 +81,7 @@ enum Program {
         return "/opt/" + programName;
     }
 
-    /** JVM flags that must be the same when the class archive is written and when the program starts. */
+    /** The JVM flags that writing the class data sharing (CDS) archive and running the program must have in common. */
     static List<String> shape() {
         return SHAPE;
     }
@@ -94,10 +94,10 @@ enum Program {
     }
 
     /**
-     * JVM flags for the memory. The heap of a node has its full size from the start, a quarter of the container's
-     * memory. If the heap grew, or the metaspace triggered a first collection, the node would stand still for half a
-     * second. The JVM allows another quarter outside the heap, where the node keeps its cached objects. The operator
-     * keeps its data in the heap.
+     * JVM flags for memory. A node's heap has its full size from the start, a quarter of the container's memory.
+     * Growing the heap or the metaspace would pause the node for half a second. By default the JVM allows as much
+     * direct memory again, which the node uses for its cache. The operator keeps all its data in the heap, and so gets
+     * half.
      */
     private List<String> memory() {
         return switch (this) {
@@ -107,9 +107,9 @@ enum Program {
     }
 
     /**
-     * JVM flags for the JIT compiler. Without limits it inlines most of the replication protocol into a few huge
-     * methods, and compiles them again whenever a new kind of message arrives. A new node on few cores is slow for all
-     * that time. The operator runs too little code for the second JIT compiler to pay off.
+     * JVM flags for the JIT compiler. A node limits inlining: otherwise the JIT builds a few huge methods, and
+     * recompiles them whenever a new kind of message arrives. That keeps a new node on few cores slow for a long time.
+     * The operator does so little work that it uses only the C1 compiler.
      */
     private List<String> compiler() {
         return switch (this) {
@@ -118,7 +118,7 @@ enum Program {
         };
     }
 
-    /** The ports that the configuration of the image lists. They only inform people and tools, and open nothing. */
+    /** The ports that the image declares, like {@code EXPOSE} in a Dockerfile. They are only documentation. */
     List<String> ports() {
         return switch (this) {
             case KV_NODE -> List.of("8080/tcp", "6379/tcp", "7600/tcp", "7601/tcp", "7601/udp", "9600/tcp");

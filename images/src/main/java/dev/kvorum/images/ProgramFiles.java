@@ -17,20 +17,23 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * The files of a program as the build of the checkout has left them.
+ * The files that Maven has built for a program, node or operator.
  *
  * @param jar the program's own jar
- * @param needed other files, relative to the jar: first the jars, in the order of the class path
- * @param version of the program, from the manifest of its jar
+ * @param needed the other files it needs, relative to that jar; jars come first, in class path order
+ * @param version the program's version, from the manifest of its jar
  */
 record ProgramFiles(Path jar, List<String> needed, String version) {
 
-    /** Directory in an image for native libraries. The jars contain them, but in an image they are unpacked already. */
+    /**
+     * The directory in the image for native libraries. They are extracted from the jars when the image is built, so
+     * that the program need not unpack them at start.
+     */
     static final String NATIVE = "native";
 
     /**
-     * The modification time of every file in an image. It is fixed, because the JVM refuses a class archive if the
-     * times of the jars have changed.
+     * The modification time of every file in an image. It is fixed, because the JVM refuses its class data sharing
+     * (CDS) archive if the times of the jars have changed.
      */
     static final Instant TIME = Instant.ofEpochSecond(1);
 

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 record Tree(Path root) {
 
-    /** Creates an empty tree in this directory. The former content of the directory is deleted. */
+    /** Creates an empty directory for a layer's files, and deletes whatever was there before. */
     static Tree fresh(Path root) throws IOException {
         remove(root);
         return new Tree(Files.createDirectories(root));

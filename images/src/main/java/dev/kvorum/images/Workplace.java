@@ -10,9 +10,9 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * The directory in which images are built. Its path is the same on every computer: a class archive contains the paths
- * of its jars and of the JVM that wrote it, so it would otherwise differ in each checkout. Only one build at a time
- * uses the directory, and leaves it empty.
+ * The locked working directory in which container images are built. Its path is the same on every computer, because the
+ * JVM records paths in the image's class data sharing (CDS) archive. With varying paths the image would not be
+ * reproducible. One build at a time uses the directory, and leaves it empty.
  *
  * @param root the directory, empty at first
  * @param turn the locked file that makes other builds wait

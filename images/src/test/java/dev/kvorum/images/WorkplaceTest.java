@@ -35,7 +35,10 @@ class WorkplaceTest {
         Workplace.enter(place).close();
     }
 
-    /** Another process would wait for the lock. A second entry by the same process fails, because it would deadlock. */
+    /**
+     * Two builds must not use the working directory at once. A second process would wait for the file lock; within one
+     * JVM, as here, the second attempt throws instead.
+     */
     @Test
     void oneBuildAtATimeIsInIt() throws Exception {
         try (Workplace here = Workplace.enter(place)) {

@@ -1,4 +1,7 @@
-/** Tests of how images are made. What is inside them is tested end to end, because making one takes half a minute. */
+/**
+ * Tests of the code that builds the container images. The finished images are inspected in module {@code e2e}, because
+ * building one takes half a minute.
+ */
 @NullMarked
 package dev.kvorum.images;
 

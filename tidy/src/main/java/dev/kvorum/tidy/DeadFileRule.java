@@ -41,8 +41,8 @@ final class DeadFileRule {
     }
 
     /**
-     * Types of main code that no other file names, not even a test. Those that exist today are listed in {@link
-     * Ratchet#PATH}, so only new ones fail.
+     * Finds unused types in main code: those whose name occurs in no other file, not even a test. Known ones are
+     * tolerated if {@link Ratchet#PATH} lists them, so only new ones fail the build.
      */
     static List<TreeFile> deadTypes(Tree tree) {
         SortedMap<String, Integer> filesNaming = filesByWord(tree);
@@ -82,8 +82,8 @@ final class DeadFileRule {
     }
 
     /**
-     * Whether the file may be binary: a picture in the docs, or a resource of a test, such as an archive or a damaged
-     * file. Some other file has to name it.
+     * Whether this file is exempt from the rule that every file must be text. Pictures in the docs are, and so are test
+     * resources, such as archives or deliberately damaged files.
      */
     private static boolean mayBeBinary(TreeFile file) {
         return isPicture(file) || (isResource(file) && file.isTest());
@@ -117,7 +117,7 @@ final class DeadFileRule {
         SortedMap<String, Integer> count = new TreeMap<>();
         for (TreeFile file : tree.files()) {
             if (file.path().equals(Ratchet.PATH)) {
-                continue; // the ratchet lists unused types by name, which does not make them used
+                continue; // this file lists the known unused types, which must not count as a use
             }
             WORD.matcher(file.text())
                     .results()

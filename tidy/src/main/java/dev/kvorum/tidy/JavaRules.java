@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Rules about the content of Java files: documentation, tests that sleep or never run, floating point in protocols. */
+/**
+ * Lint rules for Java files. They find missing Javadoc, tests that sleep or never run, and floating point numbers in
+ * the store's core.
+ */
 final class JavaRules {
 
     private static final Pattern TEST =
@@ -39,8 +42,8 @@ final class JavaRules {
     }
 
     /**
-     * Finds floating point numbers in the protocols. These compute with integers only, because floating point rounds,
-     * and its results are harder to predict.
+     * Finds {@code double} and {@code float} in {@code kv-node/core}. The distributed protocols there compute with
+     * integers only, because rounding would make their results harder to predict.
      */
     static List<Finding> integers(Tree tree) {
         return Stream.of("double", "float")

@@ -16,10 +16,10 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
 /**
- * What the rules need to know about a Java file, read from its syntax tree. Names are as written in the file; imports
- * are not resolved.
+ * The facts about a Java file that the lint rules need, read from its syntax tree. Names are as written in the file;
+ * imports are not resolved.
  *
- * @param packageName as declared; empty if there is no declaration
+ * @param packageName the declared package; empty if there is no declaration
  */
 record JavaSource(
         TreeFile file, String packageName, List<DeclaredType> types, List<DeclaredMethod> methods, List<Use> uses) {
@@ -48,10 +48,10 @@ record JavaSource(
     }
 
     /**
-     * A method or constructor with a body or without.
+     * A method or constructor that a Java file declares.
      *
      * @param name {@code Type.method}, or {@code Type} for a constructor
-     * @param lines from its first modifier to its closing brace
+     * @param lines its length in lines, from its first modifier to its end
      */
     record DeclaredMethod(String name, int line, int lines, int parameters, List<Trait> traits) {
 

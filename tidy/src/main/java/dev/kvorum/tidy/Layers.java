@@ -34,8 +34,9 @@ final class Layers {
     };
 
     /**
-     * Packages of the core on which all others may depend. Each of the other packages implements one feature and knows
-     * no other feature; only {@code node} knows them all.
+     * The basic packages of {@code kv-node/core}, on which all its other packages may depend. Each other package
+     * implements one feature and must not depend on another feature. Only the package {@code node}, which wires the
+     * features together, may use them all.
      */
     private static final Set<String> FOUNDATION = Set.of("step", "wire", "ring", "version", "request", "lane", "shard");
 

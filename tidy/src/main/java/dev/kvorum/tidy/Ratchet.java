@@ -6,17 +6,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The files, methods and constructors that exceed a size limit today, with their sizes, as committed in {@link #PATH}.
- * These sizes may only go down. The test fails if one has grown. It also fails if one has shrunk, until the smaller
- * number is committed, because a later change could otherwise grow it again unnoticed.
+ * The known exceptions to the project's size limits for files, methods and constructors, as listed with their sizes in
+ * {@link #PATH}. The check fails if one has grown. It also fails if one has shrunk, until the smaller number is
+ * committed, so that it cannot grow back unnoticed.
  */
 record Ratchet(SortedMap<String, Integer> allowed) {
 
     static final String PATH = "tidy/ratchet.txt";
 
     /**
-     * Parses the committed sizes. Each line has a number, the name of the limit, and a place. Blank lines and those
-     * that begin with {@code #} are skipped.
+     * Parses the list of tolerated size violations. Each line has a size, the name of the limit, and the file or method
+     * that exceeds it. Blank lines and those that begin with {@code #} are skipped.
      */
     static Ratchet parse(String text) {
         SortedMap<String, Integer> allowed = new TreeMap<>();

@@ -2,7 +2,7 @@ package dev.kvorum.tidy;
 
 import java.util.List;
 
-/** A rule for the checkout. It looks only at the committed files and returns every place that breaks the rule. */
+/** A lint rule for this repository. It takes the repository's files and returns every place that breaks the rule. */
 @FunctionalInterface
 interface Rule {
 

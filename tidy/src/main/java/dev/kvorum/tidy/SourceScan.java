@@ -23,7 +23,10 @@ import javax.lang.model.element.Modifier;
 import javax.lang.model.type.TypeKind;
 import org.jspecify.annotations.Nullable;
 
-/** Walks over the syntax tree of a Java file and collects what {@link JavaSource} holds. */
+/**
+ * Walks the syntax tree of a Java file, and collects for the lint rules its types, its methods, and its uses of {@code
+ * sleep} and floating point.
+ */
 final class SourceScan extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
     private final TreeFile file;

@@ -6,8 +6,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Finds words that no committed file may contain. The patterns are written with character classes, so that this file
- * does not contain the words itself.
+ * Finds text that no committed file may contain, such as registry host names or one computer's absolute paths. The
+ * patterns have brackets around single letters, as in {@code wor[d]}, so that this file does not match them itself.
  */
 final class TextRules {
 

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The files of a checkout that are committed, or that {@code git add} would add. Files that {@code .gitignore} excludes
- * are left out.
+ * The files of the repository that the lint rules check, committed or not. Build output and IDE files are left out by a
+ * fixed list of names.
  */
 record Tree(List<TreeFile> files) {
 

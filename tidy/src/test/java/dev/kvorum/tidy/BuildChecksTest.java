@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Each check that runs inside Maven fires: modules with one violation each are built with the root POM and core's POM
- * of this checkout. Switching a check off there fails its test here.
+ * Tests that the static checks of the Maven build, such as the formatter and Error Prone, really fail the build. It
+ * builds small modules with one deliberate violation each, using the project's real POMs. So switching a check off in
+ * those POMs fails a test here.
  */
 class BuildChecksTest {
 

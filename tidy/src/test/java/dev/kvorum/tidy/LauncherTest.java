@@ -82,7 +82,10 @@ class LauncherTest {
         assertThat(directory.resolve("maven-calls")).doesNotExist();
     }
 
-    /** The running cluster was started from the old build, so a rebuild would only cost minutes. */
+    /**
+     * {@code ./kvorum status} must not rebuild an outdated jar. The running cluster was started from the old build
+     * anyway, so a rebuild would only cost minutes.
+     */
     @Test
     void staleBuildAnswersQuestionsToTheCluster() throws Exception {
         Files.createDirectories(checkout.resolve("local/target"));
@@ -92,7 +95,10 @@ class LauncherTest {
         assertThat(directory.resolve("maven-calls")).doesNotExist();
     }
 
-    /** In the locale C, Java cannot open a path with an accent, which the checkout's path may have. */
+    /**
+     * The script must start Java with a UTF-8 locale. In the locale C, Java could not open a checkout whose path has
+     * non-ASCII characters.
+     */
     @Test
     void javaReadsNamesAsUtf8WhateverTheLocale() throws Exception {
         script(directory.resolve("jdk/bin/java"), "#!/bin/sh\necho \"charmap $(locale charmap)\"\n");

@@ -15,9 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A real Maven build of modules that break a check on purpose. Each has one class and a renamed copy of core's POM.
+ * The result of a real Maven build of small modules that each violate a static check on purpose. Each module has one
+ * class and a renamed copy of the POM of {@code kv-node/core}.
  *
- * @param output all that Maven said
+ * @param output all that Maven printed
  */
 record PlantedBuild(String output) {
 
@@ -31,7 +32,9 @@ record PlantedBuild(String output) {
         }
     }
 
-    /** Builds all modules, by name. */
+    /**
+     * Writes the given modules into the directory, each under its name in the map, and builds them in one Maven run.
+     */
     static PlantedBuild of(Path directory, SortedMap<String, Module> planted) throws IOException, InterruptedException {
         Path root = Tree.root();
         String modules = planted.keySet().stream()
@@ -64,7 +67,7 @@ record PlantedBuild(String output) {
         return failure.find() ? failure.group() : "";
     }
 
-    /** What Maven said while it built this module. */
+    /** The part of Maven's output that belongs to this module; empty if Maven did not get to it. */
     String logOf(String module) {
         int start = output.indexOf("< dev.kvorum:planted-" + module + " >");
         if (start < 0) {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.tools.ToolProvider;
 
-/** Classes that break a layer on purpose, compiled into a directory of their own. */
+/** Writes and compiles small classes that violate a package dependency rule on purpose, to test that rule. */
 record PlantedClasses(Path directory) {
 
     /** Adds an empty class to a package. */
