@@ -9,12 +9,16 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * A model of nodes with one core each, from the figures in {@code docs/performance.md}. A joining node is paid for at
- * once, and serves only when the whole change has ended. A leaving node stops serving at once, and is paid until then.
+ * Models how a cluster of nodes with one core each responds to traffic, from the figures in {@code
+ * docs/performance.md}. A joining node costs money at once, but serves only when the resize has ended. A leaving node
+ * stops serving at once, but costs money until the resize has ended.
  */
 final class Cluster {
 
-    /** Nine reads to one write. Two cores serve 118,000 reads or 23,600 writes a second. */
+    /**
+     * CPU time of an average request, with nine reads to one write. Two cores serve 118,000 reads or 23,600 writes a
+     * second.
+     */
     static final double SECONDS_PER_REQUEST = 0.9 * 2 / 118_000 + 0.1 * 2 / 23_600;
 
     static final double COPY_BYTES_PER_SECOND = 3.75e6;
@@ -24,7 +28,10 @@ final class Cluster {
     private static final double SATURATED_P99_MS = 27;
     private static final double COPYING_P99_MS = 86;
 
-    /** Assumed, for copying and for a compaction of three minutes in every forty. */
+    /**
+     * CPU cores that a node is assumed to spend on background work. It does such work while it copies shards during a
+     * resize, and in a compaction that takes three minutes in every forty.
+     */
     private static final double BACKGROUND_CORES = 0.3;
 
     private final Trace trace;
@@ -60,7 +67,10 @@ final class Cluster {
         }
     }
 
-    /** Serves the requests of one tick. Saturated nodes report only what they served, which hides the true demand. */
+    /**
+     * Simulates one tick (10 s) of traffic, and returns the metrics that the nodes report. Saturated nodes report only
+     * the requests that they served, which hides the true demand from the autoscaler.
+     */
     Sample advance(int tick) {
         if (tick >= resizedAtTick) {
             owners = ordered;

@@ -4,8 +4,11 @@ import dev.kvorum.operator.autoscale.Sample;
 import java.util.Arrays;
 import java.util.function.ToIntFunction;
 
-/** The sizes of a cluster at each tick of a trace: as ordered, as serving clients, and as paid for. */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares these records
+/**
+ * The number of nodes at each time step of a simulation: how many the scaler asked for, how many served clients, and
+ * how many cost money. The three differ while nodes join or leave.
+ */
+@SuppressWarnings("ArrayRecordComponent") // these records are never compared
 record Course(int[] ordered, int[] serving, int[] paid) {
 
     static Course of(Trace trace, ToIntFunction<Sample> scaler) {
@@ -21,8 +24,9 @@ record Course(int[] ordered, int[] serving, int[] paid) {
     }
 
     /**
-     * The oracle always has the smallest allowed size that meets the demand. It keeps no reserve and no look-back, but
-     * pays for nodes while they join and leave.
+     * The cluster sizes under an ideal scaler that knows the future, the oracle. It always has the smallest allowed
+     * size that meets the demand, keeps no spare capacity, and shrinks without waiting. It still pays for nodes while
+     * they join and leave.
      */
     static Course ofOracle(Trace trace) {
         int[] sizes = new int[trace.ticks()];

@@ -6,8 +6,9 @@ import dev.kvorum.operator.autoscale.Sample;
 import java.util.Arrays;
 
 /**
- * The threshold rule of a HorizontalPodAutoscaler, with its default tolerance of 10 % and its five minutes before
- * shrinking. In its favour, it also keeps to whole rounds and ignores the load during a change.
+ * A model of Kubernetes' HorizontalPodAutoscaler, with which our autoscaler is compared. It has the default tolerance
+ * of 10 % and waits five minutes before shrinking. To be fair to it, the model also scales by one node per zone and
+ * ignores the load during a resize.
  */
 final class Hpa {
 

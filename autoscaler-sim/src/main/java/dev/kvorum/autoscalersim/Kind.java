@@ -4,7 +4,10 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.function.DoubleUnaryOperator;
 
-/** The shapes of traffic. Loads are given in nodes at their target, and times in hours. */
+/**
+ * The patterns of traffic on which the autoscaler is simulated. A load is given as the number of nodes that it would
+ * keep at their target utilization. Times are in hours.
+ */
 enum Kind {
     STEP,
     RAMP,
@@ -19,7 +22,10 @@ enum Kind {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Whether demand grows by less than a round of nodes in the time that adding a round takes. */
+    /**
+     * Whether demand grows slowly enough for a scaler to keep up. While one node is being added in each zone, the
+     * demand then rises by less than these nodes can serve.
+     */
     boolean growsSlowly() {
         return this == RAMP || this == DAILY || this == DISK || this == MISSING;
     }
@@ -28,7 +34,7 @@ enum Kind {
         return this == DAILY || this == DISK || this == MISSING ? 24 : 12;
     }
 
-    /** The load that is spread evenly over the shards, by the hour. */
+    /** Draws a load curve of this pattern. It maps the hour to the load that is spread evenly over all shards. */
     DoubleUnaryOperator load(Random random) {
         double low = random.nextDouble(1.5, 5);
         double high = low * random.nextDouble(2, 4.5);

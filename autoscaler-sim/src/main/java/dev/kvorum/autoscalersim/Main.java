@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 
-/** The program behind {@code ./kvorum sim autoscaler}. Its exit code is 1 if the totals miss a goal. */
+/**
+ * The program behind {@code ./kvorum sim autoscaler}, which runs the autoscaler on simulated traffic. Its exit code is
+ * 1 if the results of all runs together miss a goal, such as the limit on cost.
+ */
 public final class Main {
 
     private Main() {}

@@ -3,9 +3,9 @@ package dev.kvorum.autoscalersim;
 import java.nio.file.Path;
 
 /**
- * The command line.
+ * The parsed command line of the autoscaler simulation.
  *
- * @param seeds how many traces of each kind
+ * @param seeds how many random traces to simulate for each pattern of traffic
  */
 record Options(int seeds, int firstSeed, Path out) {
 

@@ -13,7 +13,10 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 
-/** Draws a trial: the autoscaler above the HPA, each with the demand and the oracle. */
+/**
+ * Draws the cluster size over time for one traffic trace, as a PNG image. The upper panel shows our autoscaler, the
+ * lower one Kubernetes' HPA. Both also show the demand and the ideal size.
+ */
 final class Plot {
 
     private static final int LEFT = 50;

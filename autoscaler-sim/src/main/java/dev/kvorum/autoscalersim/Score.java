@@ -5,13 +5,13 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * How well a cluster followed one trace, or several.
+ * How well a scaler matched the cluster size to the demand, in one simulated traffic trace or summed over several.
  *
- * @param reversals changes within an hour of a change in the other direction
+ * @param reversals resizes within an hour of a resize in the other direction
  * @param flaps reversals that could have been avoided. Growing again after a shrink is no flap if the demand has risen
  *     above its peak in the hour before that shrink
- * @param shortTicks number of ticks at which fewer nodes served than with a scaler that knows the future
- * @param outsideTicks number of ticks at which the size was outside its limits
+ * @param shortTicks number of time steps at which fewer nodes served than with a scaler that knows the future
+ * @param outsideTicks number of time steps at which the size was below the minimum or above the maximum
  */
 record Score(
         int changes,
@@ -66,7 +66,7 @@ record Score(
         return 100.0 * shortTicks / ticks;
     }
 
-    /** Node-hours as a multiple of the oracle's. */
+    /** The node-hours used, as a multiple of those that an ideal scaler with knowledge of the future needs. */
     double cost() {
         return nodeHours / oracleHours;
     }

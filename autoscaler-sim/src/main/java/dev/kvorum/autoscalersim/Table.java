@@ -9,7 +9,10 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
-/** Collects the scores of trials, and compares them with the goals. */
+/**
+ * Collects the scores of the simulated traffic traces and formats them as tables. It also checks the autoscaler's
+ * goals: no flapping, seldom too few nodes, low cost, and a size within the limits.
+ */
 final class Table {
 
     private static final double MOST_SHORT_PERCENT = 2;
@@ -19,7 +22,7 @@ final class Table {
 
     private record Row(String name, Kind kind, Score autoscaler, Score hpa) {}
 
-    /** A goal, and what was measured for it. */
+    /** Whether the autoscaler met one of its goals, and a line of text with the goal and the measured figure. */
     record Goal(boolean met, String words) {}
 
     private final List<Row> rows = new ArrayList<>();

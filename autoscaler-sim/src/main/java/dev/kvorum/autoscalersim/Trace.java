@@ -9,7 +9,10 @@ import dev.kvorum.operator.autoscale.Policy;
 import java.util.Random;
 import java.util.function.DoubleUnaryOperator;
 
-/** The traffic, data and faults that a cluster meets, without noise. Kind and seed determine all of it. */
+/**
+ * The input of one simulation: the traffic, the amount of data and the gaps in metrics over time, without measurement
+ * noise. The traffic pattern and the seed determine all of these.
+ */
 final class Trace {
 
     static final int TICK_SECONDS = 10;
@@ -20,7 +23,7 @@ final class Trace {
     static final int CPU_PERCENT = 65;
     static final int STORAGE_PERCENT = 70;
 
-    /** The traffic at which a node is at its CPU target. */
+    /** Requests per second at which a node reaches its target CPU utilization. */
     static final int OPS_PER_NODE = (int) (CPU_PERCENT / 100.0 / Cluster.SECONDS_PER_REQUEST);
 
     private final Kind kind;
@@ -35,7 +38,7 @@ final class Trace {
     Trace(Kind kind, long seed) {
         this.kind = kind;
         this.seed = seed;
-        // The first numbers of neighbouring seeds are nearly equal.
+        // Scramble the seed, because Random gives nearly equal first numbers for neighbouring seeds.
         Random random = new Random(new Random(seed * 31 + kind.name().hashCode()).nextLong());
         load = kind.load(random);
         firstVolumes = random.nextDouble(0.3, 1.5);
@@ -61,7 +64,10 @@ final class Trace {
         return new Random(noiseSeed);
     }
 
-    /** Even seeds have a target for CPU, odd seeds the equivalent target for requests. */
+    /**
+     * Whether the scalers aim at a CPU utilization, as they do for even seeds. For odd seeds they aim at the equivalent
+     * number of requests per node.
+     */
     boolean targetsCpu() {
         return seed % 2 == 0;
     }
@@ -82,29 +88,41 @@ final class Trace {
         return kind == Kind.HOT_SHARD && tick >= 3 * TICKS_PER_HOUR && tick < 8 * TICKS_PER_HOUR ? 2 * OPS_PER_NODE : 0;
     }
 
-    /** All copies of the data, in volumes. */
+    /** The size of all stored data at this time step, replicas included, as a multiple of one node's disk capacity. */
     double volumes(int tick) {
         return firstVolumes + addedVolumes * tick / ticks();
     }
 
-    /** One node misses a sample every quarter of an hour, and is silent for up to ten minutes every three hours. */
+    /**
+     * Whether the metrics of one node are missing at this time step. In traces with such gaps, a node misses one sample
+     * every quarter of an hour. It is also silent for up to ten minutes every three hours.
+     */
     boolean lacksSample(int tick) {
         return gapTicks > 0 && (tick % 91 == 90 || (tick + TICKS_PER_HOUR) % (3 * TICKS_PER_HOUR) < gapTicks);
     }
 
-    /** How many nodes are exactly at their target. A hot shard does not count, because nodes cannot divide it. */
+    /**
+     * How many nodes the traffic or the data need at this time step, if each node runs at its target utilization. The
+     * traffic of a hot shard does not count, because more nodes cannot share it.
+     */
     double demand(int tick) {
         return Math.max(evenOps(tick) / OPS_PER_NODE, 100 * volumes(tick) / STORAGE_PERCENT);
     }
 
-    /** The time to start new pods, and for each receiving node to copy what it lacks of its share. */
+    /**
+     * How many time steps a resize from one number of nodes to another takes. New pods must start, and each node that
+     * receives shards must copy the data that it lacks.
+     */
     int resizeTicks(int tick, int from, int to) {
         double share = to > from ? 1.0 / to : 1.0 / to - 1.0 / from;
         double copySeconds = share * volumes(tick) * Cluster.VOLUME_BYTES / Cluster.COPY_BYTES_PER_SECOND;
         return (int) Math.ceil(((to > from ? startSeconds : 0) + copySeconds) / TICK_SECONDS);
     }
 
-    /** The smallest allowed size for a demand. */
+    /**
+     * The smallest cluster size with at least this many nodes and equally many in each zone, clamped to the minimum and
+     * maximum size.
+     */
     static int sizeFor(double nodes) {
         return Math.clamp((long) Math.ceil(nodes / ROUND) * ROUND, MIN, MAX);
     }

@@ -3,7 +3,10 @@ package dev.kvorum.autoscalersim;
 import dev.kvorum.operator.autoscale.Autoscaler;
 import dev.kvorum.operator.autoscale.Policy;
 
-/** One trace, as the autoscaler, the HPA and the oracle followed it. */
+/**
+ * One traffic trace, and the cluster sizes that three scalers chose for it: our autoscaler, Kubernetes' HPA, and an
+ * oracle that knows the future.
+ */
 record Trial(Trace trace, Course autoscaler, Course hpa, Course oracle) {
 
     static Trial of(Trace trace) {

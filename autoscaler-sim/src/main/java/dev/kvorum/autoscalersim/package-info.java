@@ -1,8 +1,9 @@
 /**
- * Runs the operator's autoscaler on traces of traffic, beside a plain HPA and an oracle, on virtual time.
+ * Runs the operator's autoscaler on simulated traffic, on virtual time. It is compared with a plain
+ * HorizontalPodAutoscaler and with an ideal scaler that knows the future.
  *
- * <p>{@link Kind} makes the traces, {@link Cluster} models the nodes, and {@link Score} defines what is measured. Of
- * the operator it may import only {@code autoscale}.
+ * <p>{@link Kind} defines the patterns of traffic, {@link Cluster} models the nodes, and {@link Score} defines what is
+ * measured. From the operator, this package may import only {@code autoscale}.
  */
 @NullMarked
 package dev.kvorum.autoscalersim;
