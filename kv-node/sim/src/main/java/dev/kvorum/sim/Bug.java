@@ -20,11 +20,11 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A known bug to plant into a run, and the scenarios in which to look for it. The simulator plants such bugs one at a
- * time to prove that its checkers find them (mutation testing). A bug in the core is a {@link Patch}; a bug in the
- * simulator's own code around the core is a switch.
+ * A known bug to plant into a simulated run, and the scenarios in which to look for it. The simulator plants such bugs
+ * one at a time to prove that its checkers find them (mutation testing). A bug in the store's protocol code is a {@link
+ * Patch} of the sources. A bug in the simulated disks and restarts is a switch in the simulator.
  *
- * @param scenarios the scenarios that take turns, seed by seed
+ * @param scenarios the sets of faults to try; successive seeds use them in turn
  */
 record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenario> scenarios) {
 
@@ -72,8 +72,8 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
     }
 
     /**
-     * Chooses the repair mechanisms of a run. A planted bug gets only those that it needs, because others would hide
-     * it.
+     * Chooses how replicas are repaired in a run, for example by hinted handoff or anti-entropy. A run with a planted
+     * bug gets only the mechanisms that the bug needs, because others would repair its damage and hide it.
      */
     static Healing healing(Flaws flaws, Dice dice) {
         return switch (flaws.area()) {

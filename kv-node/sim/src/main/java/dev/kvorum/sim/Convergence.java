@@ -42,8 +42,8 @@ final class Convergence {
     }
 
     /**
-     * Waits until the replicas are equal (I9). Anti-entropy must achieve that after any fault; hints alone must, unless
-     * a fault may have destroyed one.
+     * Waits until the replicas of every key are equal. Anti-entropy must achieve that after any fault. In a run without
+     * anti-entropy, hinted handoff must achieve it, unless a fault may have destroyed a hint.
      */
     void awaitEqual(Dice dice) {
         if (world.healing().has(Feature.ANTI_ENTROPY)) {
@@ -57,8 +57,8 @@ final class Convergence {
     }
 
     /**
-     * Waits until anti-entropy has made the replicas equal. Some runs first corrupt a hash, which must be corrected
-     * too.
+     * Waits until anti-entropy has made the replicas equal. Some runs first corrupt a hash in one node's Merkle tree,
+     * which anti-entropy must correct too.
      */
     private void awaitAntiEntropy(Dice dice) {
         if (dice.chance(50)) {
@@ -85,8 +85,8 @@ final class Convergence {
     }
 
     /**
-     * Once all nodes are back, waits until the disks hold no deleted or expired key, and no hint (a write kept for an
-     * absent replica).
+     * Waits until the disks hold no hint (a write kept for an absent replica). If the run removes tombstones, also
+     * waits until all deleted and expired keys are gone. Called only when all nodes are up.
      */
     void awaitCleanDisks(DotChecker checker) {
         patience.until(
@@ -107,7 +107,10 @@ final class Convergence {
         }
     }
 
-    /** Checks that a client which saw a tombstone can still read with that context after the tombstone was removed. */
+    /**
+     * Checks that a client which saw a tombstone can still read the key after the tombstone was removed. The client
+     * sends the tombstone's version with its read, although no replica has that version any more.
+     */
     private void awaitRead(Key key, KvObject removed) {
         var read = new ClientRequest(
                 key,

@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks that replicas refuse writes that were sent under an outdated replica set (I12). Each shard has an entry in the
- * ring, which names its replicas, and an epoch that grows when the entry changes. A replica whose epoch for the shard
- * is newer than that of a write must not acknowledge the write. An acknowledgement must name the epoch that the replica
- * has when it sends it. No node may ever go back to an older ring.
+ * Checks that replicas refuse writes that were sent under an outdated replica set. Each shard has an epoch, which grows
+ * when its list of replicas changes. A replica whose epoch for the shard is newer than that of a write must not
+ * acknowledge the write. An acknowledgement must name the epoch that the replica has when it sends it. No node may ever
+ * go back to an older epoch.
  */
 final class FenceChecker {
 
@@ -40,7 +40,7 @@ final class FenceChecker {
             long there = node.ring().entry(shard).epoch();
             Question question = new Question(node.index(), from, write.id());
             Asked former = asked.get(question);
-            // A write is sent again under each new epoch. An acknowledgement may answer any copy that was admissible.
+            // A coordinator resends a write under each new epoch. Keep a copy that the replica may accept, if any.
             if (former == null || (former.epoch < write.epoch() && former.epoch < former.epochThere)) {
                 asked.put(question, new Asked(shard, write.epoch(), there));
             }

@@ -69,7 +69,10 @@ public final class Main {
         return search.violation() == null ? 0 : 1;
     }
 
-    /** Explores every execution of a Raft group of three voters, once for each of the standard limits. */
+    /**
+     * Explores every execution of a Raft group of three voters, once for each set of limits on terms and crashes in
+     * {@link Bounds#STANDARD}. Returns the exit code.
+     */
     private static int search(PrintStream out) {
         int incomplete = 0;
         for (Bounds bounds : Bounds.STANDARD) {

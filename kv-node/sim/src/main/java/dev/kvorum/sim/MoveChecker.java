@@ -10,8 +10,9 @@ import dev.kvorum.sim.world.World;
 import java.util.List;
 
 /**
- * Looks at the disks when a node reports that it has copied or deleted a moving shard. Anti-entropy would soon hide a
- * bad copy from clients, and a later move would hide a bad deletion.
+ * Checks the disks at the moment when a node reports that it has copied or deleted a shard that moves between nodes. A
+ * later check would miss mistakes: anti-entropy soon repairs a bad copy, and another move can hide an incomplete
+ * deletion.
  */
 final class MoveChecker {
 
@@ -25,7 +26,12 @@ final class MoveChecker {
         this.keys = keys;
     }
 
-    /** Called with the shard's present row, if the report names its epoch. */
+    /**
+     * Checks a node's report that it has copied or deleted a moving shard. A node that gave the shard up must hold none
+     * of its keys. After a copy, enough of the new replicas must hold each acknowledged write.
+     *
+     * @param row the shard's present replicas and move; the caller skips reports from an earlier epoch
+     */
     void onReported(Node node, Row row) {
         Move move = row.move();
         for (Key key : keys) {

@@ -26,9 +26,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The second phase of a run, in which the cluster must recover. All faults end, but some nodes may stay dead if quorums
- * do not need them. Within one minute of virtual time all requests must have ended, the live nodes must agree on who is
- * alive and on the ring, quorum reads must succeed, and the replicas of each key must hold the same object.
+ * The second phase of a simulated run, in which the cluster must recover. All faults end, but some nodes may stay dead
+ * if quorums do not need them. Within one minute of virtual time all requests must have ended, and the live nodes must
+ * agree on membership and on the placement of shards. Quorum reads must succeed, and the replicas of each key must hold
+ * the same object.
  */
 final class Recovery {
 
@@ -116,13 +117,13 @@ final class Recovery {
     }
 
     /**
-     * Kills some nodes for good, but never so many that a quorum is missing. While a node that lost unsynced data still
-     * has to merge it from other nodes, none is killed, because it may need all of them.
+     * Kills some nodes for good, but never so many that a quorum is missing. No node is killed while another one still
+     * has to fetch the writes that it lost in a power failure. That node may need all other replicas.
      */
     private void killSome() {
         var settings = world.settings();
         if (chaos.decidesRows()) {
-            return; // quorums need all remaining nodes, because others lost their volumes
+            return; // nodes may have lost their disks in this run, so quorums may need all the others
         }
         long spare = settings.factor()
                 - Math.max(settings.read(), settings.write())
@@ -157,7 +158,9 @@ final class Recovery {
         return chaos.newest().isComplete(shard, node.id()) && !dead.contains(node.index()) && !node.isWiped();
     }
 
-    /** Whether enough replicas of the key's shard can vote, so that a quorum read of the key must succeed. */
+    /**
+     * Whether at least R replicas of the key's shard are up and have their data, so that a quorum read must succeed.
+     */
     private boolean isReadable(Key key) {
         return chaos.newest().knowsBucket(key.bucket())
                 && voters(shardOf(key)).size() >= world.settings().read();
@@ -318,9 +321,9 @@ final class Recovery {
     // ---- agreement
 
     /**
-     * Whether the replicas of every shard in use may vote in reads, and know the newest ring entry of the shard.
-     * Replicas learn of a newer entry from each other's messages. If all other replicas of a shard lost their disks,
-     * the last one may not have learned of it, and that is no error.
+     * Whether the replicas of every shard in use count towards read quorums again, and know the shard's newest replica
+     * list. Replicas learn of a newer list from each other's messages. So a replica is excused if all others have lost
+     * their disks, because then no node may have told it.
      */
     private boolean areCurrent() {
         for (Key key : clients.keys()) {
@@ -337,8 +340,9 @@ final class Recovery {
     }
 
     /**
-     * Whether all nodes name the same complete replica as the home of each shard, which coordinates the shard's writes.
-     * Each node computes the home from the shard's replicas and the live members, and by now all agree on both.
+     * Whether all nodes name the same write coordinator (home) for each shard, and that node has all of the shard's
+     * data. Each node computes the coordinator from the shard's replicas and the live members, and by now all nodes
+     * agree on both.
      */
     private boolean homesAgree() {
         for (int shard = 0; shard < chaos.newest().ring().shards(); shard++) {

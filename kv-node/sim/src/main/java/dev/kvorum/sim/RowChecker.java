@@ -26,13 +26,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks how nodes act after the replicas of a shard changed, for example because a node lost its volume:
+ * Checks how nodes act after the replicas of a shard changed, for example because a node lost its disk. Each such
+ * change raises the shard's epoch. The rules are:
  * <ul>
- *   <li>An incomplete replica, which may lack data, neither coordinates writes nor votes in reads.
- *   <li>A shard that may have lost acknowledged writes serves nothing until a person accepts the loss.
+ *   <li>A replica that may lack data neither coordinates writes nor counts towards read quorums.
+ *   <li>A shard that may have lost acknowledged writes serves nothing until an administrator accepts the loss.
  *   <li>An answered write has enough acknowledgements of the epoch that the answer names, or of a later one.
- *   <li>A node reports that it has settled at an epoch once all work begun under earlier ones has ended. After that it
- *     acknowledges no write that was begun earlier.
+ *   <li>Once a node has reported that all its work from before an epoch has ended, it acknowledges no write that was
+ *     begun before that epoch.
  * </ul>
  */
 final class RowChecker {
@@ -73,8 +74,8 @@ final class RowChecker {
     private final TreeMap<Integer, Long> settled = new TreeMap<>();
 
     /**
-     * Called when a node coordinates a write: it stores an object that has a new dot (write identity) of the node
-     * itself.
+     * Called when a node coordinates a write. Checks that the node has all data of the shard, and that the shard is not
+     * stopped because of a possible data loss.
      */
     void onIssued(Node node, Key key) {
         int shard = node.ring().shardOf(key.slot());
@@ -151,8 +152,9 @@ final class RowChecker {
     }
 
     /**
-     * Checks that as many replicas hold a write as its answer says. Several messages may have sent the same object,
-     * because repairs send objects, too. One of them must have enough acknowledgements.
+     * Checks that as many replicas acknowledged a write as the answer to the client says. The coordinator may have sent
+     * the same object in several writes, because repairs send objects too. One of these writes must have enough
+     * acknowledgements.
      */
     void onReply(Node node, ClientReply reply) {
         if (!(reply instanceof ClientReply.Written written)
@@ -176,8 +178,9 @@ final class RowChecker {
     }
 
     /**
-     * After a person accepted a data loss, the next coordinator reads only complete replicas. A write that none of
-     * these holds would be missed, so it must not be acknowledged.
+     * Checks an acknowledged write to a shard whose data loss a person has accepted: a replica that is not still being
+     * rebuilt must hold the write. The shard's next write coordinator reads only from such replicas, and would miss the
+     * write otherwise.
      */
     private static void requireHeld(Node node, Sent write) {
         boolean isHeld = node.decided().loss(write.shard) != Loss.ACCEPTED

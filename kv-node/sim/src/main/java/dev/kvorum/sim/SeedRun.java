@@ -25,8 +25,8 @@ import dev.kvorum.sim.world.WorldSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one seed of a scenario with client data: draws the settings, injects faults, then checks the recovery. It tells
- * the checkers what the nodes store, send and answer.
+ * Simulates a whole cluster with its clients for one seed: draws the settings, injects faults, then checks that the
+ * cluster recovers. It passes everything that the nodes store, send and answer to the checkers.
  */
 final class SeedRun implements Course, Witness, DotChecker.Terms {
 

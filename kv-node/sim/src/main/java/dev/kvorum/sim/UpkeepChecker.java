@@ -15,8 +15,10 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Checks two rules whose breach only shows when further faults come at just the wrong moment. A fallback says that it
- * keeps a hint only when that is on its disk. And a key is removed only after every other replica has confirmed it.
+ * Checks two rules of background repair directly, because a breach would harm clients only after further, well-timed
+ * faults. A node that keeps a write for an absent replica (a hint) confirms this only when the hint is on its disk. And
+ * a replica is told to remove a deleted or expired key only after it has confirmed that it holds the key's final
+ * version.
  */
 final class UpkeepChecker {
     private record Confirmed(int replica, DeadKey key) {}

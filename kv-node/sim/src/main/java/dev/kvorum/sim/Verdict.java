@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of one seed.
+ * The result of simulating one seed.
  *
  * @param failure the first violation of an invariant; null if there was none
- * @param hash over everything that happened; the same each time the seed runs
+ * @param hash a hash over everything that happened; the same each time the seed runs
  * @param virtualMs how much virtual time passed
  * @param succeeded number of client requests that were carried out
  * @param trail the last lines of the run's log; empty unless the log was asked for

@@ -18,7 +18,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 class BugBenchTest {
 
-    /** Bugs that need many hundreds of seeds. This test skips them; {@code ./kvorum sim --bugs} looks for them. */
+    /**
+     * Planted bugs that the simulator finds only after many hundreds of seeds. This test skips them; {@code ./kvorum
+     * sim --bugs} looks for them.
+     */
     private static final List<String> RARE = List.of(
             "replication.TORN_TAIL_VOTES",
             "replication.ACTOR_OUTLIVES_FAILED_STORE",

@@ -7,7 +7,10 @@ import dev.kvorum.sim.world.Trail;
 import dev.kvorum.sim.world.WorldSettings;
 import org.junit.jupiter.api.Test;
 
-/** Simulates clusters with the low admission limits that every eleventh seed gets. */
+/**
+ * Tests that overloaded nodes refuse requests without breaking any guarantee. Every eleventh seed gives the nodes very
+ * low admission limits, and this test runs only such seeds.
+ */
 class OverloadSimTest {
     @Test
     void narrowGatesRefuseSomeRequestsAndBreakNoPromise() {

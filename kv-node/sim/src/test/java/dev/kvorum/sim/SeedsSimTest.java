@@ -25,8 +25,8 @@ class SeedsSimTest {
     private static final int FIXED_SEEDS = 10;
 
     /**
-     * Seeds that once failed, each with the mistake behind it. When a run draws its random numbers in another order, a
-     * seed becomes another run and may no longer meet its mistake. So add new seeds, and keep the old ones.
+     * Seeds that once failed, each with its scenario and the bug that it found. When a code change alters the order of
+     * random draws, a seed gives another run and may no longer reach its bug. So add new seeds, and keep the old ones.
      */
     private static final String FOUND = """
             PAUSE, 52, a home that stood still for less than a second overwrote what was promised by its stand-in

@@ -1,4 +1,7 @@
-/** Tests of the simulator: its seeds, its command line, and that it catches what is planted. */
+/**
+ * Tests of the simulator: fixed seeds must pass, the command line must work, and deliberately planted bugs must be
+ * found.
+ */
 @NullMarked
 package dev.kvorum.sim;
 

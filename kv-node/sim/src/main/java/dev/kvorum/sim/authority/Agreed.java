@@ -4,10 +4,7 @@ import dev.kvorum.core.authority.Answer;
 import dev.kvorum.core.authority.AuthorityState;
 import dev.kvorum.core.authority.Submission;
 
-/**
- * A command that the authority's Raft group has committed, its answer, and the state of the authority before and after
- * it.
- */
+/** A command that the cluster's Raft group has committed, its answer, and the replicated state before and after it. */
 record Agreed(long index, AuthorityState before, Submission entry, Answer answer, AuthorityState after) {
 
     boolean isRefused() {
@@ -15,7 +12,8 @@ record Agreed(long index, AuthorityState before, Submission entry, Answer answer
     }
 
     /**
-     * Whether two states of the authority are equal, apart from the answers that it remembers for repeated commands.
+     * Whether two states of the cluster's Raft group are equal, apart from the answers that they keep for retried
+     * commands.
      */
     static boolean isSame(AuthorityState one, AuthorityState other) {
         return one.epoch() == other.epoch()

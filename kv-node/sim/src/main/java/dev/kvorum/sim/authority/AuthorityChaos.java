@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Injects faults into a simulated authority (the cluster's Raft group) at random times, until {@link #stop}. Which
- * kinds of faults there are was drawn from the seed.
+ * Injects faults into the simulated nodes of the cluster's Raft group at random times, until {@link #stop}. The seed
+ * decides which kinds of faults a run has.
  */
 final class AuthorityChaos {
 
@@ -93,7 +93,7 @@ final class AuthorityChaos {
     }
 
     private void flood() {
-        faults.remove(AuthorityFault.FLOOD); // a run has at most one such flood
+        faults.remove(AuthorityFault.FLOOD); // a run has at most one flood of commands
         if (faults.isEmpty()) {
             blows.end();
         }
@@ -113,7 +113,8 @@ final class AuthorityChaos {
     }
 
     /**
-     * Empties the node's volume. Sometimes the new volume is emptied as well, before the authority has registered it.
+     * Replaces the node's disk by an empty one. Sometimes the new disk is emptied as well, before the cluster's Raft
+     * group has registered it.
      */
     private void wipe(AuthorityNode node) {
         lose(node, () -> empty(node));
@@ -129,8 +130,8 @@ final class AuthorityChaos {
     }
 
     /**
-     * Damages data that were synced to the volume: the log from some entry on, or the Raft term and vote. The node's
-     * storage reports the damage at the next start.
+     * Damages data that the node had synced to its disk: the Raft log from some entry on, or the term and vote. The
+     * node's storage reports the damage at the next start.
      */
     private void damage(AuthorityNode node) {
         Volume volume = node.volume();
@@ -154,9 +155,9 @@ final class AuthorityChaos {
     }
 
     /**
-     * Copies the node's volume, or replaces the volume by an earlier copy. It is replaced only if the cluster can
-     * notice that: another node remembers a later state of the volume or, for a node without a vote, the registration
-     * at the authority shows that the copy is outdated.
+     * Takes a backup of the node's disk, or restores an earlier backup. A backup is restored only if the cluster is
+     * able to notice that. Either another node remembers a later state of the disk, or the cluster's Raft group has
+     * registered later starts on it. The second reason counts only for nodes that are not Raft voters.
      */
     private void copyOrRestore(AuthorityNode node) {
         Volume copy = takeCopy(node);
@@ -171,15 +172,15 @@ final class AuthorityChaos {
         } else if (isSeen) {
             lose(node, () -> {
                 node.replace(copy);
-                node.start(); // start it while the nodes that remember a later state are up
+                node.start(); // start while the nodes that saw a later state of this disk are up
             });
         }
     }
 
     /**
-     * Replaces a volume by an earlier copy that has the present number of starts. Normally the cluster recognises a
-     * copy by its lower number. Here only the commit number that the authority has registered shows that the copy is
-     * old.
+     * Rolls a node's disk back to an earlier copy, but keeps the disk's count of process starts. Normally the cluster
+     * recognises an old copy by its lower count. Here the only evidence is the number of synced writes, which is below
+     * the one that the node registered with the cluster's Raft group.
      */
     private void rollBack() {
         List<AuthorityNode> others = new ArrayList<>(world.nodes());
@@ -207,9 +208,10 @@ final class AuthorityChaos {
     }
 
     /**
-     * Replaces the volume by the copy, and makes all other nodes forget what they have seen of the volume. So only the
-     * registration at the authority can show that the copy is old. The process is not killed before it has registered:
-     * each further start counts higher, and then the copy would no longer be recognised.
+     * Replaces the node's disk by an old copy, and makes all other nodes forget what they have seen of the disk. Then
+     * only the count of starts or writes that the cluster's Raft group has registered can show that the copy is old.
+     * The process is not killed before it tries to register, because each restart raises the copy's count of starts and
+     * could hide its age.
      */
     private void replaceUnseen(AuthorityNode node, Volume copy) {
         unjudged.put(node.address(), copy);
@@ -226,7 +228,10 @@ final class AuthorityChaos {
         return entry != null && entry.isOn(node.volume().id) ? entry.registered() : null;
     }
 
-    /** Puts a volume back into a node after the authority has declared it lost and the node has got another one. */
+    /**
+     * Puts a node's former disk back, after the cluster has given that disk up as lost and the node has got another
+     * one.
+     */
     private void restoreFormer(AuthorityNode node) {
         for (Volume volume : former) {
             boolean isOfNode = volume.node.equals(node.volume().node) && !volume.id.equals(node.volume().id);
@@ -239,8 +244,8 @@ final class AuthorityChaos {
     }
 
     /**
-     * Stops the node and lets a person declare its volume lost. After the authority has accepted that, the node comes
-     * back with the volume.
+     * Stops the node, and lets a simulated administrator declare its disk lost. After the cluster's Raft group has
+     * accepted that, the node comes back with the same disk.
      */
     private void giveUp(AuthorityNode node) {
         if (strangers.areAfter(node)) {
@@ -277,8 +282,8 @@ final class AuthorityChaos {
     }
 
     /**
-     * Stops all nodes and empties the volumes of a majority of the authority's voters. Returns a voter that kept its
-     * volume, from which a person can recover the authority.
+     * Stops all nodes and empties the disks of a majority of the Raft voters. Returns a voter that kept its disk, from
+     * which an administrator can rebuild the Raft group.
      */
     AuthorityNode loseMajority() {
         List<NodeId> voters = world.checker().latest().voters();

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the authority, the Raft group of a whole cluster. When the first node applies a committed command,
- * {@link StateLaws} and {@link VolumeLaws} check the result, and every other node must get the same result (I11).
- * Clients must get the answers that follow from the log, in real-time order (I10). A node may only use a state that is
+ * Checks the Raft group that manages the cluster's nodes, shards and buckets. When the first node applies a committed
+ * command, {@link StateLaws} and {@link VolumeLaws} check the result, and every other node must get the same result.
+ * Clients must get the answers that follow from the log, in real-time order. A node may only use a state that is
  * durable on its own disk.
  */
 final class AuthorityChecker {
@@ -46,8 +46,8 @@ final class AuthorityChecker {
     }
 
     /**
-     * How many committed commands were of a kind for which the authority remembers the answer, to give it again when
-     * the command is repeated.
+     * How many committed commands were of a kind whose answer the Raft state machine keeps, so that a retry gets the
+     * same answer.
      */
     int remembered() {
         return remembered;
@@ -57,7 +57,7 @@ final class AuthorityChecker {
         return volumes.isGivenUp(volume);
     }
 
-    /** The newest state of the authority that any node has applied. */
+    /** The newest state of the cluster's Raft group that any node has applied. */
     AuthorityState latest() {
         return agreed.isEmpty()
                 ? AuthorityState.EMPTY
@@ -105,8 +105,8 @@ final class AuthorityChecker {
     }
 
     /**
-     * Called when a node begins to use a newer state of the authority for reads and writes. The state must be on the
-     * node's disk, on which the log was applied up to {@code durableIndex}.
+     * Called when a node begins to route reads and writes by a newer state of the cluster's Raft group. Checks that
+     * this state is on the node's disk, on which the log was applied up to {@code durableIndex}.
      */
     void onRing(String node, AuthorityState adopted, long durableIndex) {
         if (durableIndex == 0 || !stateAt(durableIndex).isFounded()) {
@@ -122,7 +122,8 @@ final class AuthorityChecker {
     }
 
     /**
-     * Called when a node reports that it uses the new replicas of these shards, and has finished all work begun before.
+     * Checks a node's report that it uses the new replica sets of some shards, and has finished all work under the old
+     * ones. The report must not name an epoch above {@code settledEpoch}, for which the node has really done so.
      */
     void onReport(String node, Command.BarrierPassed report, long settledEpoch) {
         report.shards()
@@ -132,14 +133,17 @@ final class AuthorityChecker {
 
     // ---- clients
 
-    /** A client sends a command. The command may only take effect after every command that was answered by now. */
+    /**
+     * Called when a client sends a command. Records the highest log index that was answered so far, because the new
+     * command must take effect after it.
+     */
     void onBegin(long ticket) {
         begunAbove.put(ticket, highestAnswered);
     }
 
     /**
-     * Checks an answer to a client. Returns whether it is the first answer to this command. Later answers must be equal
-     * to the first, if the authority still remembers it.
+     * Checks an answer to a client, and returns whether it is the first answer to this command. A retry must get the
+     * same answer as the first attempt, as long as the Raft state machine still keeps that answer.
      */
     boolean onAnswered(long ticket, long index, Answer answer) {
         boolean isForgotten =

@@ -15,9 +15,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operators and people who send commands to the authority (the cluster's Raft group). Half of the commands are
- * given to a node, which forwards them to the leader. The other half a client sends itself, to one node after another,
- * under the same command id until one of them answers.
+ * Simulates the Kubernetes operators and administrators that send commands to the cluster's Raft group. Half of the
+ * commands are given to a node, which forwards them to the leader. A client sends the other half itself, to one node
+ * after another under the same command id, until a node answers.
  */
 final class AuthorityClients {
 
@@ -82,7 +82,7 @@ final class AuthorityClients {
         }
     }
 
-    /** Lets a person tell this node that a volume is lost for good. */
+    /** Sends this node an administrator's command that declares a disk lost for good. */
     void sayLost(AuthorityNode node, Volume volume) {
         submit(node, new Command.DeclareLost(volume.node, volume.id, Cause.PERSON));
     }
@@ -116,8 +116,8 @@ final class AuthorityClients {
     }
 
     /**
-     * Sends so many commands that the authority forgets the answers to the first ones, and then sends the first ones
-     * again.
+     * Sends so many commands that the Raft state machine drops the answers that it keeps for the first ones. Then
+     * retries those first commands, which must not take effect twice.
      */
     void flood() {
         List<Errand> first = new ArrayList<>();

@@ -1,6 +1,6 @@
 package dev.kvorum.sim.authority;
 
-/** The faults that the simulator injects into a cluster with an authority (its Raft group). */
+/** The faults that the simulator injects into the nodes of the Raft group that manages a cluster. */
 enum AuthorityFault {
     /** A process is killed. Of the writes that it had not synced, the first few survive; how many is random. */
     KILL,
@@ -23,26 +23,29 @@ enum AuthorityFault {
     /** The clock of a node jumps ahead. */
     CLOCK_JUMP,
     /**
-     * A volume is emptied. In half of the cases the node loses its id as well. Sometimes the new volume is emptied
+     * A node's disk is emptied. In half of the cases the node loses its id as well. Sometimes the new disk is emptied
      * again.
      */
     WIPE,
-    /** Data that were synced to a volume are damaged, but the ids of node and volume can still be read. */
+    /** Data that a node had synced are damaged, but the ids of the node and of its disk can still be read. */
     DAMAGE,
-    /** A volume is replaced by a copy of itself that was made earlier. */
+    /** A node's disk is replaced by an earlier copy of itself, as when a backup is restored. */
     OLD_COPY,
-    /** A volume is replaced by an earlier copy of itself, but the copy has the present number of starts. */
+    /**
+     * A node's disk is replaced by an earlier copy of itself, but keeps its count of process starts. So the cluster
+     * cannot recognise the old copy by that count.
+     */
     ROLLED_BACK,
-    /** A volume that was declared lost is put back into its node. */
+    /** A disk that the cluster has given up as lost is put back into its node. */
     FORMER_VOLUME,
-    /** A process at another address claims to be a node of the cluster, on an empty volume. */
+    /** A process with an empty disk, at another address, uses the id of a node of the cluster. */
     THIEF,
-    /** A copy of a node's volume is started at another address while the node runs. */
+    /** A second process is started at another address on a copy of a node's disk, while the node still runs. */
     CLONE,
     /** A node of another cluster asks to be registered in this one. */
     FOREIGNER,
-    /** A node is stopped and its volume declared lost. Later the node comes back with this volume. */
+    /** A node is stopped, and an administrator declares its disk lost. Later the node comes back with this disk. */
     LOSS,
-    /** Clients send a thousand commands at once, and then the first of them again. */
+    /** Clients send a thousand commands, so that the answers to the first ones are forgotten, and then retry those. */
     FLOOD
 }

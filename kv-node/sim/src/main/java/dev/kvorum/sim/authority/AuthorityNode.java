@@ -29,10 +29,7 @@ import dev.kvorum.sim.world.Life;
 import dev.kvorum.sim.world.Victim;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A simulated node: its address, its volume, and the process that runs the authority (the cluster's Raft group) and its
- * log.
- */
+/** A simulated node: its address, its disk, and the process that runs its replica of the cluster's Raft group. */
 final class AuthorityNode implements Victim {
 
     private final AuthorityWorld world;
@@ -79,7 +76,7 @@ final class AuthorityNode implements Victim {
         return group != null && registered;
     }
 
-    /** The authority's code in the running process; null while the process is down. */
+    /** This node's replica of the cluster's Raft group; null while the process is down. */
     @Nullable
     AuthorityGroup group() {
         return group;
@@ -189,7 +186,7 @@ final class AuthorityNode implements Victim {
 
     // ---- volumes
 
-    /** Ends the process and replaces the volume. */
+    /** Cuts the node's power and gives it another disk. The caller starts the node again. */
     void replace(Volume other) {
         losePower();
         volume = other;
@@ -366,8 +363,9 @@ final class AuthorityNode implements Victim {
     }
 
     /**
-     * Checks that a node on a new volume serves only after it knows that the authority has registered the volume, also
-     * after restarts. In an older state its replicas would count as complete, although their data are gone.
+     * Checks that a node with a replaced disk serves only under a cluster state in which the new disk is registered,
+     * also after restarts. An older state would say that the node holds all data of its shards, although these data are
+     * gone.
      */
     private void onServes(AuthorityState state) {
         AuthorityChecker.law(
@@ -375,9 +373,10 @@ final class AuthorityNode implements Victim {
     }
 
     /**
-     * The proof for the authority that the node's present volume is given up. If the log of the volume was lost, the
-     * proof is the volume's count of starts, which is above every registered one. A volume that was never registered
-     * hands on the proof that it began with.
+     * The evidence with which the node asks the cluster's Raft group to register a new disk in place of the present
+     * one. There is evidence only if the Raft log was lost: the present disk's count of process starts, which is above
+     * every registered count. If the present disk was never registered, the evidence about its predecessor is used
+     * again.
      */
     private Proof proof() {
         if (!logLost) {

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Simulates the authority (Raft group) of one cluster for one seed: faults first, then the recovery. */
+/**
+ * Simulates the Raft group that manages a cluster, for one seed: injects faults, then checks that the group recovers.
+ */
 public final class AuthorityRun implements Course {
 
     private static final long LIMIT_US = 120_000_000;

@@ -10,15 +10,15 @@ import dev.kvorum.sim.world.NetworkSettings;
 import java.util.EnumSet;
 
 /**
- * The settings of a simulated authority, drawn from the seed.
+ * The settings of one simulation of the Raft group that manages a cluster, drawn from the seed.
  *
- * @param nodes number of nodes that found the cluster
+ * @param nodes number of nodes that the cluster starts with
  * @param syncMostUs longest time that a healthy disk takes to sync
  * @param clients number of clients that send commands
  * @param strikeMostMs longest time between two faults
  * @param unsafeMs how long faults are injected
- * @param recoveries 1 if at the end a majority of the voters is lost for good, and a person recovers the authority from
- *     one that is left; else 0
+ * @param recoveries 1 if at the end a majority of the voters is lost for good, and an administrator rebuilds the group
+ *     from a voter that is left; else 0
  */
 record AuthoritySettings(
         int nodes,
@@ -71,8 +71,8 @@ record AuthoritySettings(
     }
 
     /**
-     * Settings of the Raft log. The limits are small, so that nodes often compact their logs and send whole states to
-     * each other.
+     * Draws the settings of the Raft log. The limits are small, so that nodes often compact their logs and send
+     * snapshots.
      */
     private static ConsensusConfig log(Dice dice) {
         int compactEntries = dice.of(4, 16, 60, 400);

@@ -153,8 +153,8 @@ final class AuthorityWorld {
     }
 
     /**
-     * The highest commit number of this volume that any running node has seen. Every write to a volume raises its
-     * commit number, so a copy of the volume with a lower one is outdated.
+     * The highest count of synced writes that any running node has seen from this disk. The count only grows, so a disk
+     * that shows a lower one is an outdated copy.
      */
     long highestSeenOf(Volume volume) {
         long highest = 0;
@@ -177,7 +177,7 @@ final class AuthorityWorld {
         deliver(from.address(), to, () -> nodes.get(to).receive(ConsensusCodec.decode(bytes), sender, synced));
     }
 
-    /** Sends a message to the node with this id, and also to every impostor that claims the id. */
+    /** Sends a message to the node or client with this id, and also to every impostor process that uses the same id. */
     void send(AuthorityNode from, NodeId to, AuthorityMessage message) {
         byte[] bytes = AuthorityCodec.encode(message);
         trail.mix(bytes.length);
@@ -206,7 +206,10 @@ final class AuthorityWorld {
         }
     }
 
-    /** Sends a message from a client or an impostor. Network partitions between nodes do not stop it. */
+    /**
+     * Sends a message to a node from a process outside the cluster: a client or an impostor. Network partitions between
+     * nodes do not stop the message.
+     */
     void sendFromOutside(NodeId sender, NodeId to, AuthorityMessage message) {
         byte[] bytes = AuthorityCodec.encode(message);
         if (to.low() < nodes.size()) {

@@ -10,8 +10,8 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.sim.world.Dice;
 
 /**
- * A process at an address of its own that asks the authority (the cluster's Raft group) to be registered, although it
- * does not belong to the cluster. The authority must refuse it.
+ * A process at an address of its own that asks the cluster's Raft group to register it as a node, although it does not
+ * belong to the cluster. The run fails if the group accepts it.
  */
 final class Impostor {
 

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the Raft log of the authority (I11): one leader in a term, logs that match, equal committed entries on all
- * nodes, and votes and acknowledgements that are durable when they are sent.
+ * Checks the Raft log of the group that manages the cluster. Each term has at most one leader, logs match, and all
+ * nodes commit the same entries. Votes and acknowledgements are durable when they are sent.
  */
 final class LogLaws {
 
@@ -33,14 +33,14 @@ final class LogLaws {
     private final TreeMap<Integer, Long> judged = new TreeMap<>();
 
     /**
-     * For each address and term, the index up to which the log was durable. Entries may have been replaced in a later
-     * term.
+     * For each node's address and each term, the index up to which the node's log was durable in that term. It is kept
+     * by term because a later leader may replace entries that the node has rightly acknowledged.
      */
     private final TreeMap<Integer, TreeMap<Long, Long>> reached = new TreeMap<>();
 
     /**
-     * Called when a person has recovered the authority from one node. The new Raft group may use terms again in which
-     * the old one had a leader.
+     * Called when an administrator has rebuilt the Raft group from one surviving node. Forgets the known leaders,
+     * because the new group may reuse terms of the old one.
      */
     void onRecovery() {
         leaders.clear();

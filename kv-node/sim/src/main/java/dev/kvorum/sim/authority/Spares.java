@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides whether the simulation may destroy a volume. It may not if a majority of voters would be missing then, in any
- * configuration of the Raft group that may still be used.
+ * Decides whether the simulation may destroy a node's disk. It may not if the Raft group would lose its majority of
+ * voters, in any configuration that may still be in use.
  */
 final class Spares {
 
@@ -30,7 +30,7 @@ final class Spares {
             long left = known.voters().stream()
                     .filter(id -> !id.equals(own) && isHere(id))
                     .count();
-            boolean isNext = known.learners().contains(own); // it may become a voter any moment
+            boolean isNext = known.learners().contains(own); // a learner may become a voter at any moment
             int majority = isNext ? (known.voters().size() + 1) / 2 + 1 : known.majority();
             if ((isNext || known.isVoter(own)) && left < majority) {
                 return false;
@@ -57,8 +57,8 @@ final class Spares {
     }
 
     /**
-     * The voters that the authority has decided on. The Raft group follows these decisions one change at a time, so it
-     * may still have voters that the authority has already removed.
+     * The voters that the replicated state says the Raft group should have. Raft's own configuration follows one change
+     * at a time, so it may still contain voters that this list no longer has.
      */
     private Configuration decided() {
         AuthorityState latest = world.checker().latest();

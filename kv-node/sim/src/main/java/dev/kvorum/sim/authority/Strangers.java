@@ -11,8 +11,8 @@ import dev.kvorum.sim.world.Dice;
 import java.util.TreeSet;
 
 /**
- * Starts processes that the authority (the cluster's Raft group) must not let into the cluster: thieves of a node's
- * identity, copies of a volume, nodes of other clusters.
+ * Starts processes that the cluster's Raft group must refuse to register. They use the id of an existing node, run on a
+ * copy of a node's disk, or belong to another cluster.
  */
 final class Strangers {
 
@@ -28,14 +28,14 @@ final class Strangers {
     }
 
     /**
-     * Whether a process that is not this node claims the node's identity. While there is one, the node's volume may not
-     * be declared lost, because the authority would then rightly let the thief in.
+     * Whether an impostor with an empty disk has used this node's id in this run. If so, the simulation must not
+     * declare the node's disk lost, because the cluster would then rightly accept the impostor as the node.
      */
     boolean areAfter(AuthorityNode node) {
         return claimed.contains(node.address());
     }
 
-    /** Starts a process at another address that claims the identity of this node, on an empty volume. */
+    /** Starts a process with an empty disk, at another address, that tries to register under the id of this node. */
     void steal(AuthorityNode node) {
         NodeEntry known = world.checker().latest().node(AuthorityWorld.idOf(node.address()));
         if (known != null && known.isCurrent() && known.registered() != null && !node.isAway()) {
@@ -46,8 +46,8 @@ final class Strangers {
     }
 
     /**
-     * Starts a copy of the node's volume at another address, with the number of starts that the authority has
-     * registered.
+     * Starts a process at another address on a copy of the node's disk. It reports the same count of process starts as
+     * the original registered with the cluster.
      */
     void startClone(AuthorityNode node) {
         NodeEntry known = world.checker().latest().node(node.volume().node);

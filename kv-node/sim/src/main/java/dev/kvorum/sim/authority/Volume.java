@@ -37,12 +37,12 @@ final class Volume {
     final VolumeId seat;
 
     /**
-     * Whether this volume replaces another one and is not registered yet. {@link #proof} shows the authority that the
-     * other volume is gone.
+     * Whether this disk replaces a lost one, and the cluster has not registered it yet. The node sends {@link #proof}
+     * with its registration, as evidence that the former disk is gone.
      */
     boolean anew;
 
-    /** Whether this volume replaces another one, registered or not. */
+    /** Whether this disk replaces an earlier disk of the node. Stays true after the cluster has registered the disk. */
     boolean replaces;
 
     Proof proof = new Proof.None();
@@ -55,8 +55,8 @@ final class Volume {
     final TreeMap<Long, Entry> log = new TreeMap<>();
 
     /**
-     * The highest commit number that this node has seen of each other node's volume, by the volume's id. If a node
-     * starts from an old copy of its volume, its number is lower, and this node notices.
+     * For the disk of each other node, by the disk's id, the highest count of synced writes that this node has seen. A
+     * node that starts from an old copy of its disk shows a lower count, and is recognised by that.
      */
     final TreeMap<String, Long> seen = new TreeMap<>();
 
@@ -68,14 +68,14 @@ final class Volume {
     }
 
     /**
-     * The first volume of a node that founds the cluster. Its log begins with all founding voters, or with none if this
-     * node does not vote.
+     * The first disk of one of the nodes that the cluster starts with. Its Raft configuration lists all initial voters,
+     * or is empty if this node is not one of them.
      */
     static Volume founder(NodeId node, VolumeId id, Configuration founding) {
         return new Volume(node, id, Seat.FOUNDING, founding);
     }
 
-    /** An empty volume for a node that lost its former one. */
+    /** An empty disk for a node that lost its former one. */
     static Volume anew(NodeId node, VolumeId id, Proof proof) {
         Volume empty = new Volume(node, id, id, Configuration.NONE);
         empty.anew = true;
@@ -84,7 +84,10 @@ final class Volume {
         return empty;
     }
 
-    /** A copy of this empty volume under the id by which the authority knows the node. */
+    /**
+     * A copy of this empty disk with another node id. A node that lost its id together with its data takes the id under
+     * which the cluster knows it.
+     */
     Volume of(NodeId known) {
         Volume same = new Volume(known, id, seat, Configuration.NONE);
         same.anew = true;
@@ -95,16 +98,16 @@ final class Volume {
     }
 
     /**
-     * Decides what a process on this volume may do.
+     * Creates the state machine that decides whether a process on this disk may act as a member of the cluster.
      *
-     * @param latest the newest state of the authority, which tells the generation of the cluster
+     * @param latest the newest state of the cluster's Raft group, which tells how often the group was rebuilt by force
      */
     Enrolment enrolment(AuthorityState latest) {
         long generation = latest.isFounded() ? latest.charter().generation() : 1;
         return new Enrolment(node, id, anew ? Enrolment.Volume.ANEW : Enrolment.Volume.KEPT, generation);
     }
 
-    /** Whether this state is from after the registration of this volume. */
+    /** Whether this disk is registered in the given state of the cluster, as its node's present or former disk. */
     boolean isKnownTo(AuthorityState state) {
         NodeEntry entry = state.nodes().get(node);
         return entry != null && (entry.isOn(id) || entry.former().contains(id));
@@ -125,7 +128,9 @@ final class Volume {
         return copy;
     }
 
-    /** What a process that starts on this volume tells the authority about the node and the volume. */
+    /**
+     * The description of the node and of this disk with which a starting process registers at the cluster's Raft group.
+     */
     Arrival arrival(RingNode place, long session) {
         RingNode self = new RingNode(node, place.name(), place.zone(), place.weight(), place.host(), place.ports());
         Start start = new Start(AuthorityWorld.CLUSTER, 1, self, new VolumeStart(id, boot, session, syncedCommit), 1);
@@ -172,8 +177,8 @@ final class Volume {
     }
 
     /**
-     * Makes this node the only voter of a new Raft group, with the state on this volume. A person does this after most
-     * voters were lost for good.
+     * Makes this node the only voter of a new Raft group, with the state on this disk. An administrator does this after
+     * most voters were lost for good.
      */
     void recover() {
         hardState = new HardState(hardState.term() + 1, null);

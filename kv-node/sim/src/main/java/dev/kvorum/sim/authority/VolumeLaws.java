@@ -26,9 +26,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks what committed commands do with volumes: which starts the authority (the cluster's Raft group) registers,
- * which replicas become incomplete, and when a shard counts as having lost writes. It keeps its own records, because
- * the authority may forget what this check needs.
+ * Checks how the cluster's Raft group deals with lost and replaced disks. It checks which processes may register, which
+ * replicas are marked as lacking data, and when a shard is marked as possibly having lost writes. The checker keeps its
+ * own records, because the group's state may drop facts that the checks need.
  */
 final class VolumeLaws {
 
@@ -182,7 +182,7 @@ final class VolumeLaws {
             isMore |= isGone(agreed, replica) && without.add(replica);
         }
         if (isMore && !isEnough(shard, without)) {
-            accepted.remove(shard.shard()); // a person has to accept each further loss again
+            accepted.remove(shard.shard()); // an administrator must accept each further data loss anew
             doubtful.add(shard.shard());
         }
         law(shard.incomplete().equals(without), "gone are %s, not what is said: %s", without, shard);
@@ -193,8 +193,8 @@ final class VolumeLaws {
 
     /**
      * Counts a replica as holding all its data again after it has copied the shard, on three conditions. The shard's
-     * epoch has not changed since the copy. All replicas have finished their work under earlier epochs. And no possible
-     * data loss still waits for a person to accept it.
+     * epoch has not changed since the copy. All replicas have finished their work under earlier epochs. And the shard
+     * is not waiting for an administrator to accept a possible data loss.
      */
     private void complete(AuthorityState before, NodeId node, ShardEpoch copied) {
         Set<NodeId> without = incomplete.getOrDefault(copied.shard(), new TreeSet<>());
@@ -209,15 +209,19 @@ final class VolumeLaws {
     }
 
     /**
-     * Whether the remaining complete replicas still have every acknowledged write. The lowest W at the time of the loss
-     * counts. If W was lowered later, that concerns later writes only, and the remaining replicas have these.
+     * Whether so many replicas have kept their data that each acknowledged write is on one of them. That takes N−W+1
+     * replicas, for the lowest write quorum W up to the time of the loss. Lowering W afterwards affects only later
+     * writes, which the remaining replicas have.
      */
     private boolean isEnough(ShardState shard, Set<NodeId> without) {
         int replicas = shard.entry().replicas().size();
         return replicas - without.size() >= replicas - Math.min(replicas, weakestWrite) + 1;
     }
 
-    /** Whether with this command the authority gives up the data that the node held before. */
+    /**
+     * Whether this command makes the cluster write off the node's data, by declaring its disk lost or registering a new
+     * one.
+     */
     private boolean isGone(Agreed agreed, NodeId node) {
         NodeEntry was = agreed.before().node(node);
         NodeEntry is = at(agreed.after(), node);

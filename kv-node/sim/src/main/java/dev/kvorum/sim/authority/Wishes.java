@@ -16,7 +16,10 @@ import dev.kvorum.sim.world.Dice;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Draws the commands that operators and people send to the authority (the cluster's Raft group), sensible or not. */
+/**
+ * Draws random commands for the cluster's Raft group, as Kubernetes operators and administrators would send them. Some
+ * are invalid or outdated on purpose.
+ */
 final class Wishes {
 
     private final AuthorityWorld world;
@@ -36,7 +39,8 @@ final class Wishes {
     }
 
     /**
-     * The number of the operator session under which to send a command: none, the latest session, or the one before it.
+     * Draws the session number to send with a command: 0 for none, the latest one, or the one before it. An operator
+     * opens a session before it changes the cluster, and commands of earlier sessions must then be refused.
      */
     long session() {
         return dice.chance(500) ? 0 : Math.max(0, session - dice.below(2));
@@ -69,8 +73,8 @@ final class Wishes {
     }
 
     /**
-     * A command that accepts the data loss of a shard, as the shard is now or as it was a while ago. The authority must
-     * refuse an outdated one.
+     * Draws a command by which an administrator accepts that a shard may have lost writes. It names the shard's present
+     * epoch or an earlier one. The cluster's Raft group must refuse an outdated command.
      */
     private Command acceptLoss(AuthorityState known) {
         List<ShardState> candidates = new ArrayList<>(known.shards());
@@ -95,8 +99,8 @@ final class Wishes {
     }
 
     /**
-     * A report that an incomplete replica has copied its shard, as the shard is now or as it was a while ago. The
-     * authority must ignore an outdated one.
+     * Draws a report that a replica which lacked data has finished copying its shard. It names the shard's present
+     * epoch or an earlier one. The cluster's Raft group must ignore an outdated report.
      */
     private Command rebuilt(AuthorityState known) {
         List<ShardState> candidates = new ArrayList<>(known.shards());
@@ -115,8 +119,8 @@ final class Wishes {
     }
 
     /**
-     * A report for the present epoch of a shard, but from a volume that its node no longer has. The authority must
-     * ignore it.
+     * Draws a report that a replica has switched to the present epoch of its shard, sent from a disk that the node does
+     * not have. The cluster's Raft group must ignore it.
      */
     private Command reportOfAnother(AuthorityState known) {
         ShardState shard = dice.pick(known.shards());

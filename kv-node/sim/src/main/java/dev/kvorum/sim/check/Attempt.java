@@ -19,8 +19,9 @@ public record Attempt(long number, ClientRequest request, long startedUs) {
     }
 
     /**
-     * Whether the outcome depends on the value that the home of the shard has at that moment, the node that coordinates
-     * the write. This is so for all writes except plain ones whose context says what they replace.
+     * Whether the outcome of this write depends on the value that its coordinator has at that moment. The only
+     * exception is an unconditional write that names the version it replaces, and neither keeps the old expiry nor only
+     * changes the expiry.
      */
     boolean goesByState() {
         boolean keepsExpiry = request.operation() instanceof Operation.Put put && put.expiry() instanceof Expiry.Keep;

@@ -21,16 +21,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that what clients are told about their writes is true (I1 to I6, I14 to I16). Every write has a unique
- * identity, its dot. The checker is told of every object that any node stores, in order. So it sees each dot first at
- * the node that coordinated the write. It requires:
+ * Checks that what clients are told about their writes is true. Every write has a unique id, its dot. The checker is
+ * told of every object that any node stores, in order. So it sees each dot first at the node that coordinated the
+ * write. It requires:
  * <ul>
  *   <li>A dot names one value, and no write is carried out twice.
- *   <li>A write that was acknowledged, or shown to a reader, stays until a write that was entitled to replace it does.
- *   <li>A quorum read covers everything that was acknowledged or shown before it began.
+ *   <li>A write that was acknowledged, or shown to a reader, stays until a write that has seen it replaces it.
+ *   <li>A quorum read includes every write that was acknowledged or shown before the read began.
  *   <li>Siblings, the values that a key has at the same time, come from concurrent writes.
- *   <li>An increment or append is computed from a value that its coordinator did not know to be replaced (I15).
- *   <li>While nothing fails, a write that depends on the present value knows all earlier writes of its key (I16).
+ *   <li>An increment or append is computed from a value that its coordinator did not know to be replaced.
+ *   <li>While nothing fails, a write that depends on the present value knows all earlier writes of its key.
  * </ul>
  */
 public final class DotChecker {
@@ -48,14 +48,17 @@ public final class DotChecker {
         int write(Key key);
 
         /**
-         * Whether hints may count towards W for this key, and its home may overwrite it without reading enough
-         * replicas.
+         * Whether the key's bucket uses sloppy quorums. Then hints on other nodes count towards W, and a coordinator
+         * may overwrite the key without first reading enough replicas.
          */
         default boolean isSloppy(Key key) {
             return false;
         }
 
-        /** The latest time up to which any node may have removed tombstones of the key's shard. */
+        /**
+         * The cut-off time of tombstone removal for the key's shard: some node may have removed keys that were deleted
+         * or expired before this time.
+         */
         default long horizonMs(Key key) {
             return 0;
         }
@@ -64,8 +67,8 @@ public final class DotChecker {
         int lostSince(long us);
 
         /**
-         * Whether no node and no link (connection between nodes) fails in this run. Then only one node at a time
-         * coordinates the writes of a shard, and {@code DotChecker} also checks I16.
+         * Whether no node and no connection fails in this run. Then only one node at a time coordinates the writes of a
+         * shard. So the checker also requires that a write which depends on the present value knows all earlier writes.
          */
         default boolean nothingFails() {
             return false;
@@ -77,14 +80,17 @@ public final class DotChecker {
          */
         long excusedUntilUs(Key key);
 
-        /** When a node last lost its volume; 0 if none did. */
+        /** The virtual time at which a node's disk was last replaced by an empty one; 0 if that never happened. */
         long volumeLostUs();
     }
 
     private final int factor;
     private final Terms terms;
 
-    /** Read results and sloppy writes that fewer than W replicas held at the time. W may be lowered later. */
+    /**
+     * Values that clients were shown, or told are stored, while fewer than W replicas held them. Losing one disk may
+     * lose such a value. They are recorded at once, because the write quorum W may be lowered later.
+     */
     private final Set<Promise> belowW = new HashSet<>();
 
     private final Map<Key, KeyLedger> ledgers = new LinkedHashMap<>();
@@ -108,10 +114,10 @@ public final class DotChecker {
      * Called when a node stores an object. If several waiting writes of a key are carried out together, only the last
      * object is stored, but this method is called for the result of each write.
      *
-     * @param homeSinceUs since when this node could have been the home of the shard without interruption, which
-     *     coordinates its writes; a write without a context must replace everything that was acknowledged before
+     * @param homeSinceUs the virtual time since which no other node can have coordinated the shard's writes. A write
+     *     that names no version to replace must replace everything that was acknowledged before this time
      * @param homeWrite the bucket's W as the node knows it; the node may have missed a write that fewer replicas hold
-     * @return whether the object has a new dot, which means that this node coordinates the write
+     * @return whether the object has a write id (dot) that was never seen before, so this node coordinates the write
      */
     public boolean onStored(Key key, KvObject object, long homeSinceUs, int homeWrite) {
         KeyLedger ledger = ledger(key);
@@ -125,7 +131,9 @@ public final class DotChecker {
         return !issued.isEmpty();
     }
 
-    /** Called when a node removes a key from its disk. From now on nothing has to cover the writes of this object.
+    /**
+     * Called when a node removes a deleted or expired key from its disk. From now on, reads and writes of the key need
+     * not include the removed object's version.
      *
      * @param clocksMs the latest time that any clock has shown so far
      */
@@ -185,7 +193,7 @@ public final class DotChecker {
         }
     }
 
-    /** How many replicas are sure to hold the write. Hints may be dropped. */
+    /** How many replicas are sure to hold an acknowledged write: only one if hints counted, as they may be dropped. */
     private int holders(Attempt attempt, Achieved achieved) {
         boolean isHinted = achieved.repair() == Achieved.Repair.HINTED;
         Violation.unless(
@@ -195,7 +203,10 @@ public final class DotChecker {
         return isHinted ? 1 : achieved.replicas();
     }
 
-    /** No two clients may be given the same number, unless the first write was lost and a person accepted that. */
+    /**
+     * Checks that no two increments of a counter return the same number. That is allowed only if the first increment
+     * may have been lost, for example in a data loss that an administrator accepted.
+     */
     private void requireNewCount(Attempt attempt, long count, Promise promise) {
         Promise former = ledger(attempt.key()).giveCount(count, promise);
         Violation.unless(
@@ -207,8 +218,9 @@ public final class DotChecker {
     }
 
     /**
-     * Checks the context that a client gets back with its write. It must cover the write. It must not cover siblings
-     * that the client has not seen, because the client's next write with this context would replace them.
+     * Checks the context (a version vector) that a client gets back with its write. The context must include the write.
+     * It must not include concurrent values that the client has not seen, because the client's next write with this
+     * context would replace them.
      */
     private static void requireContext(Attempt attempt, Version context, Issued written) {
         Violation.unless(context.covers(written.sibling.dot()), "I6: the context of %s does not cover it", attempt);
@@ -238,8 +250,8 @@ public final class DotChecker {
     }
 
     /**
-     * The writes that must not be lost after this answer. For a change of expiry this is only the changed value, for
-     * any other write everything that the returned context covers.
+     * The writes that must not be lost after this answer to a client. For a change of expiry that is only the changed
+     * value. For any other write it is every write in the version that the answer returns.
      */
     private static Version promised(Attempt attempt, ClientReply.Written reply, Dot dot) {
         return attempt.request().operation() instanceof Operation.Expire ? Version.EMPTY.withDot(dot) : reply.context();
@@ -301,8 +313,9 @@ public final class DotChecker {
     }
 
     /**
-     * Whether this read may miss writes of its context because they are older than the removed tombstones. A replica
-     * cannot tell such a write that was removed from one whose only copies were lost.
+     * Whether this read is excused for missing writes that its client has seen before. It is if data may have been
+     * lost, and these writes are older than the cut-off time of tombstone removal. A replica cannot tell whether such
+     * an old write was deleted and removed, or lost.
      */
     private boolean mayBeForgotten(Attempt read) {
         boolean mayBeLost = terms.volumeLostUs() > 0 || (unsyncedKeys.contains(read.key()) && terms.lostSince(0) > 0);
@@ -320,7 +333,12 @@ public final class DotChecker {
         }
     }
 
-    /** Checks the objects of some replicas of a new set: at most N−W of them may lack a write that W had held. */
+    /**
+     * Checks that no acknowledged write was lost when a replica of the key's shard moved to another node. Of the N
+     * replicas, at most N−W may lack a write that W replicas had held.
+     *
+     * @param objects the key's object on some of the replicas after the move
+     */
     public void onMoved(Key key, List<KvObject> objects) {
         for (Promise promise :
                 unsyncedKeys.contains(key) ? List.<Promise>of() : ledger(key).promises()) {
@@ -352,10 +370,12 @@ public final class DotChecker {
     }
 
     /**
-     * Whether a write that was promised to stay may be gone. That is so if a person accepted a data loss. It is also so
-     * if the key was written with durability {@code os}, which does not wait for the sync, and too many nodes lost
-     * unsynced data since. If one node did, another replica still has the write. If several did, they may get their
-     * lost data from each other, and miss the write.
+     * Whether the loss of an acknowledged or shown write is excused. It is if an administrator accepted a data loss, or
+     * if fewer than W replicas held the write and a disk was lost since.
+     *
+     * <p>It is also excused if the key was written with durability {@code os}, which does not wait for the sync, and
+     * too many nodes lost unsynced data since. If one node did, another replica still has the write. If several did,
+     * they may recover from each other and all miss the write.
      */
     private boolean isVoid(Key key, Promise promise) {
         // A value that a client was shown before W replicas held it may have been on a lost volume only.

@@ -21,8 +21,10 @@ final class Issued {
     private @Nullable Attempt attempt;
 
     /**
-     * @param object what the coordinator stored when it gave the write its dot
-     * @param before covers all earlier writes of the key
+     * Records a write when its coordinator first stores it.
+     *
+     * @param object the key's whole object as the coordinator stored it with this write
+     * @param before a version that includes all earlier writes of the key
      * @param attempt the client's request; null while it is unknown, as for a deletion that is not answered yet
      */
     Issued(Sibling sibling, KvObject object, Version before, @Nullable Attempt attempt) {
@@ -50,7 +52,8 @@ final class Issued {
     }
 
     /**
-     * Whether the write replaces everything that its coordinator has seen. That is so if the client sent no context.
+     * Whether the write replaces every value that its coordinator has seen. It does if the client sent no context, the
+     * version that says which values to replace.
      */
     boolean replacesAll() {
         return attempt == null
@@ -77,8 +80,8 @@ final class Issued {
     }
 
     /**
-     * Whether this write was entitled to replace the value with that dot: its client had seen the value or, if the
-     * client sent no context, the coordinator had.
+     * Whether this write was entitled to replace the value with the given write id (dot). It was if the version that
+     * its client sent includes the value. If the client sent no version, the coordinator must have seen the value.
      */
     boolean kills(Dot dot) {
         if (dot.equals(sibling.dot())) {

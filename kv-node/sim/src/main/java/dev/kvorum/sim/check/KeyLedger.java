@@ -45,8 +45,8 @@ final class KeyLedger {
     }
 
     /**
-     * The writes that must not be lost until an entitled write replaces them. For each dot, the guarantee with the most
-     * replicas is kept.
+     * The acknowledged or shown writes, by write id. Each must stay until a write that has seen it replaces it. If
+     * clients were told of a write several times, the map has the answer that named the most replicas.
      */
     SortedMap<Dot, Promise> owed() {
         return owed;
@@ -85,7 +85,7 @@ final class KeyLedger {
     /**
      * Called when a client is told the new value of a counter.
      *
-     * @return what another client was promised that had been told the same value; null if none had
+     * @return the guarantee given to an earlier client that was told the same value; null if there was no such client
      */
     @Nullable
     Promise giveCount(long count, Promise promise) {
@@ -97,15 +97,15 @@ final class KeyLedger {
         return issued.get(dot);
     }
 
-    /** The dot under which the value of this attempt was first stored; null if no node has stored it. */
+    /** The write id (dot) under which the value of this request was first stored; null if no node has stored it. */
     @Nullable
     Dot dotOf(Attempt put) {
         return dotsOfValues.get(put.number());
     }
 
     /**
-     * The write with this timestamp that the context covers; null if there is none. Used for writes that store no value
-     * by which they could be found, such as deletions.
+     * Finds the write that has this timestamp and is included in the given version; null if there is none. Used for
+     * writes that store no value by which they could be found, such as deletions.
      */
     @Nullable
     Issued findStamped(long hlc, Version context) {
@@ -117,7 +117,9 @@ final class KeyLedger {
         return null;
     }
 
-    /** Records the dots of an object that a node stores. Returns the writes whose dots were never seen before. */
+    /**
+     * Records and checks the values of an object that a node stores. Returns the writes that no node has stored before.
+     */
     List<Issued> meet(KvObject object) {
 
         List<Issued> fresh = new ArrayList<>(1);
@@ -231,8 +233,8 @@ final class KeyLedger {
     }
 
     /**
-     * The attempt that wrote this value. Null if the value has been stored before under another dot: then a change of
-     * its expiry has stored it again.
+     * The client request that wrote this value. Null if the value was stored before under another write id (dot), which
+     * is legal only if a change of its expiry has stored it again.
      */
     private @Nullable Attempt firstWith(long number, Dot dot) {
         Attempt attempt = attempts.get(number);
@@ -247,8 +249,8 @@ final class KeyLedger {
     }
 
     /**
-     * All writes that the object replaces, directly or through other writes: its own dots, the dots that these writes
-     * replaced, and so on.
+     * The ids of all writes whose fate is explained if the key ends with this object. These are the object's own
+     * values, the removed tombstones, and every write that those replaced, directly or through other writes.
      */
     Set<Dot> accountedFor(KvObject object) {
         TreeSet<Dot> accounted = new TreeSet<>(removed.dots);

@@ -3,11 +3,11 @@ package dev.kvorum.sim.check;
 import dev.kvorum.core.version.Version;
 
 /**
- * A guarantee that a client was given: this many replicas hold an object that covers the version.
+ * A guarantee that a client got with an answer: a number of replicas hold this version of the key, or a later one.
  *
  * @param holders number of these replicas
- * @param madeUs virtual time at which the client was told
- * @param sinceUs a replica that lost unsynced data after this virtual time may have lost the object
+ * @param madeUs virtual time at which the client got the answer
+ * @param sinceUs a replica that lost unsynced data after this virtual time may have lost the version
  */
 record Promise(Version version, int holders, long madeUs, long sinceUs) {
 

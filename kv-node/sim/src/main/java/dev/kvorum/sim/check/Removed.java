@@ -10,15 +10,15 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tombstones and expired values that nodes have removed of one key. Checks that no live value was removed, and that
- * no value which they replaced comes back (I7).
+ * The tombstones and expired values of one key that nodes have removed from their disks. Checks that no live value was
+ * removed, and that no deleted or overwritten value comes back afterwards.
  */
 final class Removed {
-    /** The tombstones and expired values themselves. They may come back, and be removed again. */
+    /** The write ids of the removed tombstones and expired values. These may legally come back and be removed again. */
     final TreeSet<Dot> dots = new TreeSet<>();
 
     private Version version = Version.EMPTY;
-    /** {@link #version} after each removal, oldest first. */
+    /** For each removal of the key, oldest first, the merged version of all objects that were removed up to then. */
     private final List<Version> steps = new ArrayList<>();
 
     private long deadSinceMs;
@@ -61,7 +61,11 @@ final class Removed {
         return known.merge(version);
     }
 
-    /** The writes that an answer takes into account. They include what was removed before its values were. */
+    /**
+     * The writes that a read counts as having seen when it returns this object: the object's version, plus the versions
+     * of removed tombstones. A removal is left out if the object still has a value that it deleted, because the read
+     * then happened before that removal.
+     */
     Version shownBy(KvObject object) {
         return steps.reversed().stream()
                 .filter(removed -> !revives(object, removed))

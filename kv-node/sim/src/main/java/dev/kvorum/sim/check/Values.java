@@ -8,22 +8,22 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Makes test values that show which writes made them and whether they are damaged. A put writes one piece, and each
- * append adds another piece of the shortest length. Each piece contains the number of its attempt. Counters are decimal
- * numbers.
+ * Makes test values that show which writes made them and whether they are damaged. A value consists of pieces: a put
+ * writes the first, and each append adds one of the shortest length. Each piece contains the unique number of the
+ * request that wrote it. Counters are decimal numbers.
  */
 public final class Values {
 
     /**
-     * The length of the shortest piece of a value. It has room for the attempt's number and the piece's length only.
+     * The fewest bytes that a test client puts or appends: just enough for the number of its request and the length.
      */
     public static final int LEAST_BYTES = 12;
 
     private Values() {}
 
     /**
-     * The piece that the attempt with this number writes. All its bytes follow from number and length, so that damage
-     * can be detected.
+     * The bytes that the request with this number puts or appends. They all follow from the number and the length, so
+     * that damage can be detected.
      */
     public static byte[] of(long number, int sizeBytes) {
         WireWriter out = new WireWriter(sizeBytes);
@@ -36,8 +36,8 @@ public final class Values {
     }
 
     /**
-     * The numbers of the attempts that wrote the pieces of this value, in order. Empty if the value is damaged or does
-     * not consist of pieces.
+     * The numbers of the put and of the appends that built this value, in order. Empty if the value is damaged or was
+     * not built from the output of {@link #of}.
      */
     static List<Long> numbersOf(byte[] value) {
         List<Long> numbers = new ArrayList<>(1);

@@ -8,14 +8,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a history of reads and writes of registers is linearizable (I10), in O(n log n). Every answer carries the
- * revision at which its request took effect, so the order is known. In this order, each read must show the last write
- * before it. A request may not take effect before another one that had ended when the request began. A write without an
- * answer may have taken effect at any time after its begin, or never.
+ * Checks that a history of reads and writes of registers is linearizable, in O(n log n). Every answer carries a
+ * revision, the number of writes applied when its request took effect, so the order is known. In this order, each read
+ * must show the last write before it. A request may not take effect before another one that had ended when the request
+ * began. A write without an answer may have taken effect at any time after it began, or never.
  */
 public final class WitnessChecker {
 
-    /** One write to a register, the kind of key that this checker follows. Writes have unique ids above 0. */
+    /** One write to a register, as the linearizability check records it. Writes have unique ids above 0. */
     private static final class Write {
         final long beganUs;
         final int key;

@@ -1,10 +1,10 @@
 /**
- * Checkers of histories. They are told what clients asked and saw and what nodes stored, and know nothing else of the
- * simulation. Their own tests give them correct histories and ones with a mistake. A checker that finds a mistake
- * throws a {@link dev.kvorum.sim.check.Violation}, which names the broken invariant of {@code
+ * Checks the histories of simulated runs. The checkers are told what clients asked and saw and what nodes stored, and
+ * know nothing else of the simulation. Their own tests give them correct histories and ones with a mistake. A checker
+ * that finds a mistake throws a {@link dev.kvorum.sim.check.Violation}, which names the broken invariant of {@code
  * docs/internals/replication.md} or {@code docs/internals/consensus.md}.
  *
- * <p>Imports the JDK and the values of {@code core}.
+ * <p>Imports the JDK and the value types of {@code core}.
  */
 @NullMarked
 package dev.kvorum.sim.check;

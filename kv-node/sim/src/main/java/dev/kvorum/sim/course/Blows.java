@@ -6,8 +6,8 @@ import dev.kvorum.sim.world.Schedule;
 import dev.kvorum.sim.world.Victim;
 
 /**
- * Injects faults that can hit every kind of simulated process, at random times. If a process was killed or paused, or
- * its disk slowed down, this ends after a random time.
+ * Injects the faults that all kinds of simulation share: killed or paused processes, power failures and slow disks.
+ * After a random time it restarts or resumes the process, or makes the disk fast again.
  */
 public final class Blows {
 

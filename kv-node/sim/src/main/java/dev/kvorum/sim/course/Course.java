@@ -7,7 +7,10 @@ import dev.kvorum.sim.world.Schedule;
 import dev.kvorum.sim.world.Trail;
 import org.jspecify.annotations.Nullable;
 
-/** One simulated run of one seed, of whatever kind: a whole cluster, a Raft group or an authority. */
+/**
+ * One simulated run of one seed. It simulates a cluster with client data, a bare Raft group, or the Raft group that
+ * manages a cluster.
+ */
 public interface Course {
 
     /** Runs until the end or the first violation. Returns a description of the violation, or null if there was none. */
@@ -21,8 +24,8 @@ public interface Course {
     int answered();
 
     /**
-     * Runs the action. Returns a description of its failure if it throws, or null. Adds the length of the run to the
-     * hash of the run.
+     * Runs a whole simulation. Returns a description of its failure if it throws, or else null. The final virtual time
+     * and the number of events are added to the hash by which runs are compared.
      */
     static @Nullable String failureOf(Action whole, Schedule schedule, Trail trail) {
         String failure = failureOf(whole);

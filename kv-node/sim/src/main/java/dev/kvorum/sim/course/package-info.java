@@ -1,6 +1,6 @@
 /**
- * What the runs of all scenarios share: faults that can hit any process, waiting for the recovery, and the description
- * of a failure. Imports {@code world} and {@code check}.
+ * Code that all kinds of simulation share: it injects faults that can hit any process, waits for the recovery, and
+ * describes failures. Imports {@code world} and {@code check}.
  */
 @NullMarked
 package dev.kvorum.sim.course;

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * What a volume holds of a Raft group: the term and vote (hard state), the log, and the applied state with its mark.
- * The mark is the position in the log up to which entries were applied to the state.
+ * The content of one Raft replica's simulated disk: the term and vote (hard state), the log, and the applied state. The
+ * field {@code mark} is the position in the log up to which entries were applied to that state.
  */
 final class DiskImage {
 

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Injects faults into a Raft group at random times, until {@link #stop}. Which kinds of faults there are was drawn from
- * the seed.
+ * Injects faults into a Raft group at random times, until {@link #stop}. The seed decides which kinds of faults a run
+ * has.
  */
 final class GroupChaos {
 

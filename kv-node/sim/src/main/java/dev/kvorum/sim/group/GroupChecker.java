@@ -27,9 +27,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the safety of a whole Raft group (I11): one leader in a term, logs that match, and the same committed entries
- * and states on all nodes. It is told every entry that a replica stores, commits or applies, and every new leader, and
- * it sees all disks.
+ * Checks the safety of a whole Raft group: one leader in a term, logs that match, and the same committed entries and
+ * states on all nodes. It is told every entry that a replica stores, commits or applies, and every new leader, and it
+ * sees all disks.
  */
 final class GroupChecker {
 
@@ -163,8 +163,9 @@ final class GroupChecker {
     }
 
     /**
-     * The last entry that was committed in a term before this one. The leader of this term must have the entry. A node
-     * may find out late that it has won an earlier term. Such a leader need not have what was committed since.
+     * The last entry that was committed in a term before the given one. The leader of the given term must have this
+     * entry. Entries committed in later terms do not count, because a node may learn late that it has won an old
+     * election.
      */
     private @Nullable Entry lastCommittedBefore(long term) {
         for (Entry entry : committed.descendingMap().values()) {
@@ -195,7 +196,10 @@ final class GroupChecker {
         require(other == null || other.equals(entry), "%s commits %s, and another committed %s", node, entry, other);
     }
 
-    /** Called when a replica has stored a state to which its log was applied up to this mark. */
+    /**
+     * Called when a replica has applied log entries or installed a snapshot. {@code mark} is the log position and the
+     * group's configuration that belong to its new state.
+     */
     void onMark(GroupNode node, Mark mark) {
         rules.onMark(node, mark);
     }

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 final class GroupClients {
 
     /**
-     * Longest pause between two requests of a client that was slowed down. It still sends enough requests for at least
-     * one write and one read.
+     * Longest pause between two requests of a client after the faults, when clients are slowed down. It is short enough
+     * that the run still sees a write and a read succeed in time.
      */
     private static final long SLOW_US = 1_000_000;
 

@@ -14,7 +14,7 @@ final class GroupDraw {
 
     private GroupDraw() {}
 
-    /** Settings with all faults that are aimed at leaders, and some of the others. */
+    /** Draws the settings of a run with all faults that are aimed at Raft leaders, and some of the random faults. */
     static GroupSettings adversary(@Nullable GroupShellFlaw flaw, Dice dice) {
         GroupSettings drawn = of(flaw, dice);
         EnumSet<GroupFault> faults = drawn.faults();

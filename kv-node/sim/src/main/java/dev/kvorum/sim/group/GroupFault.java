@@ -20,11 +20,11 @@ public enum GroupFault {
     CLOG,
     /** A disk becomes up to a hundred times slower. */
     SLOW_DISK,
-    /** Data that were synced to a volume are damaged or gone. */
+    /** Data that a node had synced to its disk are damaged or gone. */
     DAMAGE,
-    /** A volume is emptied. */
+    /** A node's disk is emptied. */
     WIPE,
-    /** A volume is replaced by a copy of itself that was made earlier. */
+    /** A node's disk is replaced by an earlier copy of itself, as when a backup is restored. */
     OLD_COPY,
     /** A leader is asked to hand its leadership to another node. */
     HAND_OVER,

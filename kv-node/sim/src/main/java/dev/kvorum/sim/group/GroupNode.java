@@ -29,8 +29,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated node of a Raft group. It runs the consensus state machine and carries out its effects, on a simulated
- * disk and clock.
+ * A simulated node of a Raft group. It runs the real Raft state machine, and does the sends and disk writes that the
+ * state machine asks for, on a simulated network, disk and clock.
  */
 final class GroupNode implements Victim {
 
@@ -38,7 +38,7 @@ final class GroupNode implements Victim {
      * A copy of the applied state that is being sent to another replica, because that one is too far behind to get log
      * entries.
      */
-    @SuppressWarnings("ArrayRecordComponent") // not compared
+    @SuppressWarnings("ArrayRecordComponent") // these records are never compared
     private record OpenState(Mark mark, byte[] bytes) {}
 
     private final GroupWorld world;
@@ -80,7 +80,7 @@ final class GroupNode implements Victim {
         return index;
     }
 
-    /** Identifies the replica on this node. A node with a new volume is a new replica. */
+    /** The id of the Raft replica on this node. A node whose disk was replaced is a new replica with a new id. */
     ReplicaId id() {
         return id;
     }
@@ -205,7 +205,7 @@ final class GroupNode implements Victim {
         if (earlier != null && world.has(GroupShellFlaw.OLD_COPY_UNNOTICED)) {
             disk.replace(earlier);
         } else {
-            becomeAnother(); // at its start, the node recognises the old copy and takes a new volume
+            becomeAnother(); // a real node would recognise the old copy and rejoin as a new, empty replica
         }
     }
 

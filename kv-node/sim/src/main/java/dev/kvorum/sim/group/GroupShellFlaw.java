@@ -1,21 +1,27 @@
 package dev.kvorum.sim.group;
 
 /**
- * Known bugs in the code around the consensus state machine, which writes to disks and replaces volumes. The simulator
- * plants them one at a time to prove that its checkers find them.
+ * Known bugs in the code around the Raft state machine, which writes to disks and handles lost disks. The simulator
+ * switches them on one at a time to prove that its checkers find them.
  */
 public enum GroupShellFlaw {
     /**
-     * The mark, which says up to where the log was applied, is stored before the state that it belongs to. A crash in
-     * between loses applied entries.
+     * A replica stores the position up to which it has applied the log before it stores the resulting state. A crash
+     * between the two writes loses applied entries.
      */
     APPLIED_NOT_ATOMIC,
-    /** A replica gets a whole state from another one, and stores the mark of this state before the state itself. */
+    /**
+     * A replica that receives a snapshot stores the snapshot's log position before its content. A crash between the two
+     * writes leaves the old state under the new position.
+     */
     SNAPSHOT_NOT_ATOMIC,
     /** Writes are reported as durable before they are. */
     STORED_BEFORE_SYNC,
-    /** After a volume was replaced by an earlier copy, the node continues under the same replica id. */
+    /**
+     * After its disk was replaced by an earlier copy, a node keeps its replica id, although it has forgotten votes and
+     * log entries.
+     */
     OLD_COPY_UNNOTICED,
-    /** After a volume was emptied, the node continues under the same replica id. */
+    /** After its disk was emptied, a node keeps its replica id, although it has forgotten its votes and its log. */
     WIPED_KEEPS_IDENTITY
 }

@@ -76,7 +76,7 @@ final class GroupWorld {
         return settings.flaw() == flaw;
     }
 
-    /** Whether some node has the volume of this replica, undamaged. The node may be down at the moment. */
+    /** Whether the disk of this replica is still in some node, and undamaged. The node may be down at the moment. */
     boolean isHere(ReplicaId id) {
         return !checker.isDamaged(id)
                 && nodes.stream().anyMatch(node -> node.id().equals(id));

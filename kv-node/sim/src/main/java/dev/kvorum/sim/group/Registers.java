@@ -6,8 +6,9 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.Arrays;
 
 /**
- * The state that a simulated Raft group replicates. It has a few registers, each with the id of the last write and the
- * revision at which this write took effect, and a hash over everything that was ever applied, in order. Immutable.
+ * The immutable state that a simulated Raft group replicates. It has a few registers and a revision, which counts the
+ * applied commands. Each register holds the id and the revision of its last write. A hash over all applied entries, in
+ * order, shows whether replicas diverge.
  */
 final class Registers {
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The requests that clients have sent to one process and that are not answered yet. */
 final class Requests {
 
-    /** Is told the result of a request. */
+    /** A callback for the result of a client's request to the Raft group. */
     interface Asker {
         /** The request took effect. {@code state} is the state right after the write, or at the time of the read. */
         void onDone(Registers state);
@@ -67,8 +67,8 @@ final class Requests {
     }
 
     /**
-     * The node got a whole state from another replica in place of log entries. So it will not learn whether its
-     * clients' writes took effect, and these get no answer.
+     * Forgets the writes that wait to be applied, because the node has installed a snapshot in place of their log
+     * entries. The node cannot tell whether these writes took effect, so their clients get no answer.
      */
     void forgetWrites() {
         placed.clear();

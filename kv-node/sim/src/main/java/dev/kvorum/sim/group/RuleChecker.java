@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that replicas follow single rules of the Raft protocol (I11). A broken rule may do harm only after several
+ * Checks that replicas follow individual rules of the Raft protocol. A broken rule may do harm only after several
  * further faults, but these checks see it at once. They compare what the state machine does with the replicas' disks.
  * Numbers in comments are sections of Ongaro's dissertation.
  */
@@ -49,14 +49,14 @@ final class RuleChecker {
     }
 
     /**
-     * Checks the configuration that is stored with an applied state: it must be the last one that was committed before
-     * the state (5.1).
+     * Checks the group configuration that a replica stores with its applied state. It must be the last configuration
+     * that was committed up to the state's log position (Ongaro's dissertation, 5.1).
      */
     void onMark(GroupNode node, Mark mark) {
         if (mark.index() > 0) {
             Map.Entry<Long, Configuration> last = Objects.requireNonNull(decided.floorEntry(mark.index()));
             Configuration right = last.getValue();
-            // a replica that got the log from its first entry on was never told the founding voters
+            // the initial voters are not in the log, so a replica that joined later may know no configuration yet
             boolean isUntold = last.getKey() == 0 && mark.configuration().equals(Configuration.NONE);
             require(
                     isUntold || right.equals(mark.configuration()),
@@ -84,8 +84,9 @@ final class RuleChecker {
     }
 
     /**
-     * Checks a leader that begins a change of configuration. There may be only one change at a time (4.1), and none
-     * before an entry of the leader's own term is committed (raft-dev, July 2015).
+     * Checks a leader that begins a change of configuration. There may be only one change at a time (Ongaro's
+     * dissertation, 4.1). And an entry of the leader's own term must be committed first (raft-dev mailing list, July
+     * 2015).
      */
     private static void requireMayChange(GroupNode node, Consensus leader, Entry change) {
         DiskImage visible = node.disk().visible();
@@ -106,7 +107,10 @@ final class RuleChecker {
         }
     }
 
-    /** Checks that a replica uses the latest configuration in its own log, committed or not (4.1). */
+    /**
+     * Checks that a replica uses the latest configuration in its own log, committed or not (Ongaro's dissertation,
+     * 4.1).
+     */
     private static void requireConfiguration(GroupNode node, Consensus machine) {
         DiskImage visible = node.disk().visible();
         Configuration right = visible.mark.configuration();
@@ -142,8 +146,8 @@ final class RuleChecker {
     }
 
     /**
-     * Checks that a leader commits an entry only if a majority of voters holds it durably, and only if the entry is of
-     * the leader's own term (3.6.2).
+     * Checks that a leader commits an entry only if a majority of voters holds it durably, and the entry is of the
+     * leader's own term (Ongaro's dissertation, 3.6.2).
      */
     private void requireMayCommit(GroupNode node, Consensus leader) {
         Position place = positionAt(node.disk().visible(), leader.commitIndex());
@@ -159,8 +163,8 @@ final class RuleChecker {
     }
 
     /**
-     * Whether the voter holds the entry durably. If the voter has lost its volume since, it counts as holding the
-     * entry, because nobody can tell any more.
+     * Whether the voter holds the log entry durably. A voter whose disk was lost or damaged counts as holding it,
+     * because the checker can no longer see what was on that disk.
      */
     private boolean holds(ReplicaId voter, Position place) {
         if (!world.isHere(voter)) {

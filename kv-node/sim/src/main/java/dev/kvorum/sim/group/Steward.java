@@ -17,9 +17,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Acts as the operator who decides which nodes vote in the Raft group. It replaces lost volumes and moves votes to the
- * nodes that should have them, but never so that the remaining voters have no majority. It sends these changes to a
- * node that believes it is the leader.
+ * Simulates an administrator who changes the members of the Raft group. It replaces replicas that lost their disks, and
+ * makes the wanted nodes voters, but always leaves a majority of working voters. It sends these changes to a node that
+ * believes it is the leader.
  */
 final class Steward {
 
@@ -88,7 +88,7 @@ final class Steward {
         leader.input(new HandOver(leader.requests().add(NOBODY), to));
     }
 
-    /** Whether the right nodes vote in this configuration, so that nothing has to change. */
+    /** Whether this Raft configuration needs no further change of voters or learners that could safely be made. */
     boolean isContent(Configuration configuration) {
         return changes(configuration).isEmpty();
     }
@@ -137,8 +137,8 @@ final class Steward {
     }
 
     /**
-     * Whether the volume of this node may be lost: every configuration that may still be used must keep a majority of
-     * voters.
+     * Whether the simulation may destroy this node's disk. Every Raft configuration that may still be in use must keep
+     * a majority of its voters.
      */
     boolean canSpare(GroupNode node) {
         for (Configuration configuration : world.checker().possible()) {

@@ -37,10 +37,16 @@ public final class Clients {
 
     private static final int BURST_MOST = 12;
 
-    /** Virtual time from which every node has started once. A retry that fails after this time counts as an error. */
+    /**
+     * Virtual time by which every node has finished its first start. In runs in which requests must succeed, only those
+     * sent after this time count as errors when they fail.
+     */
     private static final long WARMED_UP_US = 3_000_000;
 
-    /** One client. It sends a request, waits for the answer and remembers the context that came with it. */
+    /**
+     * One simulated client. It sends a request, waits for the answer, and remembers the key's version for its next
+     * request.
+     */
     private final class Client {
         final Map<Key, Session> sessions = new HashMap<>();
         final int forgetsPerMille = dice.of(0, 300, 1_000);
@@ -242,7 +248,10 @@ public final class Clients {
         }
     }
 
-    /** From now on a retry may fail without being an error, because too many nodes may be down. */
+    /**
+     * Stops treating failed requests as errors of the run. Called before the recovery phase, in which too many nodes
+     * may be down for every request to succeed.
+     */
     public void forgive() {
         forgiving = true;
     }

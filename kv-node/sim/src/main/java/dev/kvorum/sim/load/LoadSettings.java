@@ -35,7 +35,7 @@ public record LoadSettings(
         AT_ONCE,
         /** The client waits half a second and uses another node that answers. The retry must succeed. */
         PATIENTLY,
-        /** The first attempt must succeed. */
+        /** The client never retries. A request that fails is an error of the run. */
         NEVER
     }
 }

@@ -57,10 +57,10 @@ final class Requests {
     }
 
     /**
-     * The next request of a client for this key.
+     * Draws the next request of a client for this key.
      *
-     * @param number of the attempt, from which the value of a put is made
-     * @param session what the client remembers of the key; null if it remembers nothing or leaves the context out
+     * @param number the unique number of the request, from which the value of a put is made
+     * @param session the version of the key that the client saw last; null if it has seen none or does not send it
      */
     ClientRequest next(Key key, long number, @Nullable Session session) {
         if (key.equals(counter)) {
@@ -94,8 +94,8 @@ final class Requests {
     }
 
     /**
-     * The request with the bucket's R and W as this node knows them. The request stays as it is in runs with one
-     * bucket, and if the node does not know the bucket.
+     * Returns the request with the quorums R and W that this node has for the key's bucket. The request stays as it is
+     * in runs with one bucket, and if the node does not know the bucket.
      */
     ClientRequest at(Node node, ClientRequest request) {
         int bucket = request.key().bucket();
@@ -123,8 +123,8 @@ final class Requests {
     }
 
     /**
-     * An empty context or none. An empty context says that the client has seen nothing, so its write replaces nothing.
-     * Without a context, the write replaces the present value.
+     * Draws the version that a client sends if it remembers nothing of the key: an empty one, or null for none. A write
+     * with an empty version replaces no value. A write without a version replaces the present value.
      */
     private @Nullable Version emptyOrNone() {
         return dice.chance(100) ? Version.EMPTY : null;

@@ -3,10 +3,10 @@ package dev.kvorum.sim.load;
 import dev.kvorum.core.version.Version;
 
 /**
- * What a client remembers of a key.
+ * What a client remembers of a key from its last answer.
  *
- * @param context covers the values that the client has seen
- * @param stamp the highest timestamp that was shown with the context
+ * @param context the version that includes all values which the client has seen
+ * @param stamp the highest timestamp in that answer
  * @param digest identifies the object that the client has seen; a conditional write can require that the key still has
  *     it
  */

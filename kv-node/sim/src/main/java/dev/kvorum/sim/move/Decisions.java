@@ -30,9 +30,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The authority (the cluster's Raft group) in a search: its state by the real rules, and all that it has told the
- * nodes. There is one shard on nodes 0, 1 and 2, whose last replica moves to node 3. Equal decisions are the same
- * object, so that states of the search compare quickly.
+ * The cluster's Raft group as the exhaustive search of a shard move sees it. It holds the group's state, computed by
+ * the production rules, and the list of updates that the group has published to the nodes. There is one shard on nodes
+ * 0, 1 and 2, whose last replica moves to node 3. Equal instances are the same object, so that states of the search
+ * compare quickly.
  */
 final class Decisions {
 
@@ -42,7 +43,10 @@ final class Decisions {
                     new RingNode(new NodeId(0, 0, node), "node-" + node, "zone", 1, "host", new Ports(1, 2, 3, 4, 5)))
             .toList();
 
-    /** What a node knows of the shard. */
+    /**
+     * One update about the shard that a node may know: the shard's replicas, and whether all of them have finished
+     * their work under earlier epochs.
+     */
     record View(Row row, boolean isSettled) {}
 
     private record Identity(List<View> views, ShardState shard, RingTarget target, long volumes) {}
@@ -94,7 +98,9 @@ final class Decisions {
         return state.history().running() == null;
     }
 
-    /** Asks for the last replica to be on this node. */
+    /**
+     * The state after a command that places the shard on nodes 0, 1 and the given one. Naming node 2 cancels the move.
+     */
     Decisions movingTo(int node) {
         Weights nodes = Weights.of(List.of(NODES.get(0), NODES.get(1), NODES.get(node)));
         return after(new Command.ChangeRing(
@@ -137,7 +143,10 @@ final class Decisions {
         return of(next, told);
     }
 
-    /** The same without the oldest view, which no node uses any more. */
+    /**
+     * A copy of this state without the oldest published update of the shard. The search drops an update once all nodes
+     * have a newer one, so that states which differ only in the past are equal.
+     */
     Decisions trimmed() {
         if (trimmed == null) {
             trimmed = of(state, List.copyOf(views.subList(1, views.size())));

@@ -11,9 +11,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One state of the search: the authority's decisions, four nodes, and one write with R = W = 2. Stages, barriers and
- * quorums are decided by the product's {@code Rules} and {@link Row}. The nodes are a model: each has adopted some
- * decision, holds the write or not, and talks only to nodes at the same epoch. Sets of nodes are bit masks.
+ * One state in the exhaustive search of a shard move: the cluster's Raft group, four nodes, and one write with R = W =
+ * 2. The production classes {@code Rules} and {@link Row} decide when the move advances and which nodes form a quorum.
+ * The nodes are a simple model: each knows some version of the shard's replica set, holds the write or not, and talks
+ * only to nodes at the same epoch. Sets of nodes are bit masks.
  */
 final class Moment {
 
@@ -28,7 +29,10 @@ final class Moment {
 
     private Decisions decisions;
     private final int[] adopted;
-    /** For each node, the replicas from which it has copied under its present row. */
+    /**
+     * For each node, a bit mask of the replicas from which it has copied the shard. It is cleared when the node learns
+     * of a change to the shard's replicas.
+     */
     private final int[] copied;
 
     private int holders;
@@ -89,7 +93,7 @@ final class Moment {
                 .toList();
     }
 
-    /** The states after each step that the cluster can take by itself. */
+    /** All states that can follow this one by one normal step of a node, without a fault or a cancellation. */
     List<Moment> steps() {
         List<Moment> next = new ArrayList<>();
         for (int node = 0; node < NODES; node++) {
@@ -101,7 +105,10 @@ final class Moment {
         return next;
     }
 
-    /** The states after a cancellation or a lost volume. A write that loses its coordinator was promised to nobody. */
+    /**
+     * All states that can follow this one when the move is cancelled or a node loses its disk. The coordinator of an
+     * unfinished write keeps its disk: that write would never be acknowledged, so there would be nothing to check.
+     */
     List<Moment> surprises() {
         List<Moment> next = new ArrayList<>();
         if (cancelsLeft > 0) {
@@ -193,7 +200,10 @@ final class Moment {
                 })));
     }
 
-    /** Whether every quorum read that could succeed now would show the write, if that was acknowledged. */
+    /**
+     * Whether every quorum read that could succeed in this state would return the search's one write. True as long as
+     * that write is not acknowledged.
+     */
     boolean isSafe() {
         for (int one = 0; write == Write.ACKNOWLEDGED && one < NODES; one++) {
             for (int other = 0; other < one; other++) {
@@ -205,7 +215,10 @@ final class Moment {
         return true;
     }
 
-    /** Whether the change is done, all replicas are complete, W of them hold the write, and no other node does. */
+    /**
+     * Whether the move has ended correctly: all replicas have their data, a write quorum of them holds the search's one
+     * write, and no other node keeps it.
+     */
     boolean isGoodEnd() {
         Row row = decisions.shard().row();
         return decisions.isDone()

@@ -7,13 +7,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of visiting every state of the move of one replica.
+ * The result of an exhaustive search through all states that can occur while one replica of a shard moves to another
+ * node.
  *
- * @param violation the first state in which a read misses an acknowledged write, or the move is stuck; null if none is
+ * @param violation the first state in which a read misses an acknowledged write, or the move is stuck; null if there is
+ *     no such state
  */
 public record MoveSearch(long states, long steps, @Nullable String violation) {
 
-    /** Searches with at most so many lost volumes and cancellations, 0 or 1 of each, at any moment. */
+    /**
+     * Explores every order of the steps of one replica's move. At any moment a node may lose its disk, up to {@code
+     * losses} times, and the move may be cancelled, up to {@code cancels} times. Both limits are 0 or 1.
+     */
     public static MoveSearch run(int losses, int cancels) {
         ArrayDeque<Moment> open = new ArrayDeque<>(List.of(new Moment(losses, cancels)));
         Set<Moment> seen = new HashSet<>(open);

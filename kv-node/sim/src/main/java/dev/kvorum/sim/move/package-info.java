@@ -1,4 +1,7 @@
-/** An exhaustive search of the move of one replica: every order of its steps, beside a write and a lost volume. */
+/**
+ * A model checker for the move of one replica of a shard to another node. It tries every order of the move's steps,
+ * while a client writes and a node may lose its disk.
+ */
 @NullMarked
 package dev.kvorum.sim.move;
 

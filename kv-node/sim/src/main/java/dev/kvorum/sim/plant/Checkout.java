@@ -8,10 +8,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The files of the checkout in which this simulator was built. */
+/**
+ * Finds and reads files in the Git checkout in which this simulator was built. Planting a bug needs the patch and the
+ * sources from there.
+ */
 public final class Checkout {
 
-    /** The simulator runs from {@code target/classes} or from a jar in {@code target}. */
+    /**
+     * The directory of the simulator's module. It is two levels above the code, which runs from {@code target/classes}
+     * or from a jar in {@code target}.
+     */
     private static final Path SIM = locationOf(Checkout.class).resolve("../..").normalize();
 
     public static final Path BUGS = SIM.resolve("bugs");

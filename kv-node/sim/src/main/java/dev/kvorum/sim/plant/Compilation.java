@@ -23,7 +23,7 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
-/** Compiles the files that patches change against the classes of the core, in memory. */
+/** Compiles patched source files in memory, against the unchanged classes of module {@code core}. */
 final class Compilation extends ForwardingJavaFileManager<JavaFileManager> {
 
     private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();

@@ -12,8 +12,8 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * A second copy of Kvorum's classes in this JVM, with patches applied. Only types of the JDK and shared ones can pass
- * between the copy and its caller. For one thread.
+ * A class loader with a second copy of Kvorum's classes, into which patches have planted bugs. Only JDK types and those
+ * named with {@link #sharing} can pass between the copy and its caller. Not thread-safe.
  */
 public final class Mutant extends ClassLoader {
 
@@ -27,7 +27,7 @@ public final class Mutant extends ClassLoader {
     }
 
     /**
-     * A copy with the patches of these names.
+     * Creates a copy of Kvorum's classes with the named bug patches applied.
      *
      * @throws IllegalStateException if a patch does not apply or compile
      */
@@ -35,7 +35,10 @@ public final class Mutant extends ClassLoader {
         return new Mutant(Stream.of(names).map(Patch::named).toList());
     }
 
-    /** Lets the copy use the caller's own class of this public type, so that a call can return it. */
+    /**
+     * Makes the patched code use the caller's class for this public type, and not load a second copy. Otherwise the
+     * caller could not cast a result of this type.
+     */
     public Mutant sharing(Class<?> type) {
         shared.add(type.getName());
         return this;
@@ -47,7 +50,9 @@ public final class Mutant extends ClassLoader {
         return this;
     }
 
-    /** Calls a static method of the copy, which need not be public, and returns its result. */
+    /**
+     * Calls a static method of the patched code by reflection, and returns its result. The method need not be public.
+     */
     public Object call(String type, String name, Object... arguments) {
         try {
             Method method = Stream.of(loadClass(type).getDeclaredMethods())

@@ -7,8 +7,8 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * One bug, as a change to the sources of the core. The bug {@code loop.NAME} is the file {@code bugs/loop/NAME.patch};
- * {@code docs/internals/simulator.md} describes the format.
+ * A deliberate bug for mutation testing, written as a change to the sources of module {@code core}. The bug {@code
+ * loop.NAME} is the file {@code bugs/loop/NAME.patch}; {@code docs/internals/simulator.md} describes the format.
  */
 public record Patch(String name, String text) {
 
@@ -27,7 +27,7 @@ public record Patch(String name, String text) {
                 .toList();
     }
 
-    /** The value of the line {@code key: value}. */
+    /** The value of the patch file's first line of the form {@code key: value}; empty if it has none for this key. */
     public Optional<String> header(String key) {
         return text.lines()
                 .filter(line -> line.startsWith(key + ":"))
@@ -35,7 +35,7 @@ public record Patch(String name, String text) {
                 .findFirst();
     }
 
-    /** Changes the sources in the map. A file that is not in the map yet is read from the checkout. */
+    /** Applies this patch to the source texts in the map. A file that is not in the map yet is first read from disk. */
     void applyTo(SortedMap<Path, String> sources) {
         for (String section : Stream.of(text.split("\n@@ ", -1)).skip(1).toList()) {
             List<String> lines = section.lines().toList();

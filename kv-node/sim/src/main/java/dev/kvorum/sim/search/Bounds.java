@@ -7,20 +7,20 @@ import dev.kvorum.core.consensus.ConsensusConfig.Timing;
 import java.util.List;
 
 /**
- * The limits of a search through all executions.
+ * The limits of an exhaustive search through the executions of a Raft group.
  *
  * @param mostTerm highest Raft term; no election begins a later one
  * @param crashes number of processes that crash; each loses what it had not synced
  * @param proposals number of commands that clients propose
- * @param resends how often a leader sends again what was not answered; lost packets need no limit, because they are
- *     simply never delivered
- * @param mostStates number of states after which the search gives up, incomplete
+ * @param resends how often a leader resends unanswered messages; lost packets need no limit, because they are simply
+ *     never delivered
+ * @param mostStates number of states after which the search gives up
  */
 public record Bounds(int mostTerm, int crashes, int proposals, int resends, long mostStates) {
 
     /**
-     * The limits for {@code ./kvorum sim --exhaustive}: two crashes with one further term, and two further terms
-     * without a crash. Together these searches take a minute.
+     * The limits of the two searches that {@code ./kvorum sim --exhaustive} runs. One allows two crashes and Raft terms
+     * up to 2, the other no crash and terms up to 3. Together they take a minute.
      */
     public static final List<Bounds> STANDARD =
             List.of(new Bounds(2, 2, 1, 0, 60_000_000), new Bounds(3, 0, 1, 0, 60_000_000));

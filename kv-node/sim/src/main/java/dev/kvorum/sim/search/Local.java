@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One state of one node. It is stored as a way to reach it: what the process found on disk at its start, and its inputs
- * since then. Two states with the same fingerprint behave the same, so one way to reach them is enough.
+ * One state of one Raft node in the exhaustive search. It is stored as a way to reach it: the disk content at the start
+ * of the process, and the inputs since then. If several ways lead to states that behave the same, only one is kept.
  */
 final class Local {
 
@@ -23,7 +23,7 @@ final class Local {
     final @Nullable ConsensusInput input;
     final long nowMs;
 
-    /** Empty until the state has been reached for the first time. */
+    /** The role, term and log of the node in this state. A placeholder until the search first reaches the state. */
     View view = View.NONE;
 
     /**
@@ -33,7 +33,7 @@ final class Local {
      * @param pendingOp id of the first store that has not finished; 0 if there is none
      * @param terms the term of each log entry, from index 1 on
      */
-    @SuppressWarnings("ArrayRecordComponent") // not compared
+    @SuppressWarnings("ArrayRecordComponent") // these records are never compared
     record View(Role role, long term, Saved durable, long pendingOp, long commit, long[] terms) {
         static final View NONE = new View(
                 Role.FOLLOWER,

@@ -71,7 +71,7 @@ final class Locals {
         return packet.to().node().low();
     }
 
-    /** The number of the first state of a founding voter, which has got no input yet. */
+    /** The number that identifies the initial state of this voter, with an empty log and no input yet. */
     int start(int node) {
         return numberOf(new Local(node, Saved.nothing(Revived.all())));
     }
@@ -181,10 +181,11 @@ final class Locals {
     }
 
     /**
-     * Whether a packet can no longer have an effect that matters, not even after a crash. That is so if its term is
-     * over, or if it could only tell a later term to a node that does not lead.
+     * Whether a packet in flight can no longer have an effect that matters, not even after a crash, so that the search
+     * may drop it. That is so if its Raft term is over, or if it could only tell a later term to a node that does not
+     * lead.
      *
-     * @param state of the group; it begins with the states of the nodes
+     * @param state the state of the whole group; it begins with the states of the nodes
      */
     boolean isIdle(int[] state, int number) {
         ConsensusPacket packet = packets.get(number);

@@ -29,8 +29,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A node in one of its states, rebuilt from the inputs that led there. It has a consensus state machine, and a disk on
- * which a store ends when the search decides.
+ * A Raft node in one state of the exhaustive search, rebuilt by replaying the inputs that led there. It runs the real
+ * Raft state machine. Its disk writes finish only when the search says so.
  */
 final class Revived {
 
@@ -51,7 +51,7 @@ final class Revived {
     private long nowMs;
 
     Revived(Local local, ConsensusConfig config) {
-        // only timeouts are random, and the search tries them in every order
+        // Raft needs random numbers only for timeouts, and the search itself tries those in every order.
         machine = new Consensus(GROUP, id(local.node), config, () -> 0);
         hardState = local.origin.hardState();
         mark = local.origin.applied();
@@ -133,9 +133,9 @@ final class Revived {
     }
 
     /**
-     * Sends a packet, and checks that a vote or an acknowledgement in it is durable by then. Two kinds of packets are
-     * dropped, because the search does not need them: pre-votes, whose answers it makes up, and heartbeats, because
-     * packets with entries carry the commit index, too.
+     * Sends a packet, and checks that a vote or an acknowledgement in it is durable by then. Pre-votes are dropped,
+     * because the search makes up their answers. Heartbeats are dropped, because packets with entries carry the commit
+     * index too.
      */
     private void send(ConsensusPacket packet) {
         ConsensusMessage message = packet.message();
@@ -169,7 +169,10 @@ final class Revived {
         return new Local.View(machine.role(), machine.term(), crashed, pendingOp, machine.commitIndex(), terms);
     }
 
-    /** Bytes that are equal for two states if the node behaves the same in both. */
+    /**
+     * Serializes everything that determines how the node behaves from now on. The search treats two states with equal
+     * bytes as one.
+     */
     byte[] fingerprint() {
         WireWriter out = new WireWriter();
         machine.describe(out);

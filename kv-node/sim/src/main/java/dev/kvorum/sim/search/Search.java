@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Explores, depth first, all states of a Raft group of three voters that can be reached within the limits, and checks
- * the safety of consensus (I11) at each step. It starts at the moment at which node 0 has won the first term. With
- * another node the result would be the same.
+ * Raft's safety properties at each step. It starts when node 0 has won the first term. By symmetry, another first
+ * leader would give the same result.
  */
 public final class Search {
 
@@ -40,8 +40,8 @@ public final class Search {
     }
 
     /**
-     * A state of the group is an array of numbers: first the states of the three nodes, then the counters and records
-     * at the places below, then the packets in flight in ascending order.
+     * The array index of the number of crashes so far. A state of the group is an int array. It holds the states of the
+     * three nodes, then the fields at this index and the following ones, then the packets in flight in ascending order.
      */
     private static final int CRASHES = Bounds.NODES;
 
@@ -157,8 +157,8 @@ public final class Search {
     }
 
     /**
-     * Ends all stores at once if no process may crash any more. Without crashes, a store that ends late only delays the
-     * packets that wait for it, and the search delays packets anyway.
+     * Finishes all pending disk writes at once if no process may crash any more, which saves states. Without crashes, a
+     * slow write only delays the packets that wait for it, and the search delays packets anyway.
      */
     private int[] stored(int[] state) {
         int[] now = state;
@@ -241,8 +241,8 @@ public final class Search {
     }
 
     /**
-     * Removes packets from the state that can have no effect any more. States that differ only in such packets would
-     * behave the same, and would be explored twice.
+     * Builds the next state of the group, without the delivered packet and with the newly sent ones. Packets that can
+     * have no effect any more are left out. Otherwise states that differ only in such packets would be explored twice.
      */
     private int[] withPackets(int[] head, int[] state, int delivered, int[] sent) {
         TreeSet<Integer> packets = new TreeSet<>();

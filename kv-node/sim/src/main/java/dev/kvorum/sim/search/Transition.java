@@ -10,5 +10,5 @@ import org.jspecify.annotations.Nullable;
  * @param leads the term in which the node becomes the leader by this event; 0 if it does not
  * @param violation an invariant that this event breaks by itself; null if there is none
  */
-@SuppressWarnings("ArrayRecordComponent") // not compared
+@SuppressWarnings("ArrayRecordComponent") // these records are never compared
 record Transition(int to, int[] sent, long leads, @Nullable String violation) {}

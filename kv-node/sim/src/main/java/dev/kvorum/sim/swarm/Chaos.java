@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Injects faults into a simulated cluster at random times, until {@link #stop}. Which kinds of faults there are was
- * drawn from the seed.
+ * Injects faults into a simulated cluster at random times, until {@link #stop}. The seed decides which kinds of faults
+ * a run has.
  */
 public final class Chaos {
 
@@ -47,12 +47,15 @@ public final class Chaos {
         return strikes;
     }
 
-    /** The newest ring and buckets. Some nodes may not have heard of them yet. */
+    /** The newest placement of shards and settings of buckets. Some nodes may not have heard of them yet. */
     public Decided newest() {
         return oracle.newest();
     }
 
-    /** Whether nodes may come back on empty volumes in this run, shards may move, or levels may change. */
+    /**
+     * Whether this run has faults that need the real rules of the cluster's Raft group: nodes come back with empty
+     * disks, shards move, or a bucket's R and W change.
+     */
     public boolean decidesRows() {
         return Stream.of(Fault.NEW_VOLUME, Fault.NEW_RING, Fault.NEW_LEVELS).anyMatch(settings.faults()::contains);
     }
@@ -69,7 +72,7 @@ public final class Chaos {
         oracle.onSettled(node, epoch);
     }
 
-    /** When a node last lost its volume; 0 if none did. */
+    /** The virtual time at which a node's disk was last replaced by an empty one; 0 if that never happened. */
     public long volumeLostUs() {
         return oracle.volumeLostUs();
     }
@@ -79,8 +82,8 @@ public final class Chaos {
     }
 
     /**
-     * Whether every replica has reported that it finished the work that it had begun before the last changes of the
-     * ring.
+     * Whether every replica has reported that it uses its shard's newest replica set, and has finished all work that it
+     * began under earlier ones.
      */
     public boolean isSettled() {
         return oracle.isSettled();
@@ -92,7 +95,7 @@ public final class Chaos {
 
     public void begin() {
         if (settings.load().again() == LoadSettings.Again.NEVER) {
-            // Not from the start: a delayed handshake can leave a link half open, and that would be a fault.
+            // Delay messages only once nodes are connected: a late handshake can break a connection and fail a request.
             blows.after(2_000, world.network()::becomeBusy);
         }
         if (faults.contains(Fault.NEW_RING)) {
@@ -174,8 +177,11 @@ public final class Chaos {
     }
 
     /**
-     * Connections that survive deliver what the node wrote meanwhile as soon as the network heals. Only if they break
-     * do the others have to read it. A change of levels is most likely to do harm now, so it is made more often.
+     * Cuts a node off from the others for a moment, so that another node takes over the coordination of its writes.
+     * Half of the time its connections break too. Otherwise they would deliver the node's writes as soon as the network
+     * heals, and the other nodes would never have to fetch them.
+     *
+     * <p>If the run changes R and W of buckets, such a change is made now, when it is most likely to expose a bug.
      */
     private void isolate(Node node) {
         cuts.isolate(node.index());
@@ -209,8 +215,8 @@ public final class Chaos {
     }
 
     /**
-     * Kills a process and starts it again. Sometimes the host loses power soon after. What the killed process had
-     * written is then lost, if only the kernel held it and the new process has not synced it.
+     * Kills a process and starts it again. Sometimes the host loses power soon after. The last writes of the killed
+     * process are then lost if they were only in the kernel's cache, unless the new process has synced them.
      */
     private void killAndStart(Node node) {
         node.kill();
@@ -221,8 +227,8 @@ public final class Chaos {
     }
 
     /**
-     * Restarts a node and pauses it again and again while it warms up. Quorums can do without one such node, so this is
-     * only done while all nodes answer.
+     * Restarts a node and pauses it again and again, as happens to a JVM that warms up. Quorums can do without only one
+     * such node, so this is done only while all nodes serve.
      */
     private void coldStart(Node node) {
         if (!somebodyIsCold && world.nodes().stream().allMatch(Node::answers)) {
@@ -264,7 +270,7 @@ public final class Chaos {
             blows.after(REST_AFTER_COLD_START_MS, () -> somebodyIsCold = false);
             return;
         }
-        // Where no request may fail twice, pauses outlast its deadline. Shorter ones would only delay it.
+        // If retries must succeed, pause beyond the request timeout. A shorter pause would cause no retry.
         int mostPauseMs = settings.load().again() == LoadSettings.Again.PATIENTLY ? 4_000 : 1_200;
         blows.after(dice.between(20, dice.of(300, 1_500)), () -> {
             node.pause();
@@ -276,8 +282,8 @@ public final class Chaos {
     }
 
     /**
-     * The host of a node loses power, with a random part of the unsynced writes kept. After its restart the node has to
-     * get from other nodes what it may have lost. Sometimes all disks fail their reads meanwhile.
+     * Cuts the power of a node's host, and keeps a random part of the unsynced writes. After its restart the node has
+     * to fetch the writes that it may have lost from other nodes. Sometimes all disks fail their reads meanwhile.
      */
     private void tear(Node node) {
         node.tear();
@@ -322,8 +328,8 @@ public final class Chaos {
     }
 
     /**
-     * Sends the newest ring to all nodes except a random one, which has to learn of it from the messages of the others.
-     * If nothing would tell it, it is sent the ring as well.
+     * Sends the newest placement of shards to all nodes except a random one, which has to learn of it from the messages
+     * of the others. In runs in which no message might tell that node, it gets the placement directly too.
      */
     public void tellRing() {
         oracle.tellAllBut(dice.pick(world.nodes()));

@@ -35,22 +35,26 @@ public final class Draw {
     }
 
     /**
-     * Settings in which two nodes write the same key within a moment, before and after a take-over. That needs few keys
-     * and many clients: a few clients would all be waiting for the silent node by the time that another replaces it.
+     * Draws a run in which one node replaces another as write coordinator, and both write the same key within a moment.
+     * That needs few keys and many clients. A few clients would all be waiting for the silent node by the time that it
+     * is replaced.
      */
     private static RunSettings takeover(WorldSettings.Flaws flaws, Dice dice) {
         int write = dice.of(1, 2);
         var clocks = new WorldSettings.Clocks(0, 0);
         var world = new WorldSettings(4, 3, 3, 4 - write, write, 4, 1, 1, 1 << 10, SOUND, disk(dice), clocks, flaws);
         EnumSet<Fault> faults = faults(Scenario.TAKEOVER, dice);
-        // With more than one bucket, requests ask for the levels that their node knows. The one key is in the first.
+        // Only with several buckets do requests follow changes of R and W. The only key is in the first bucket.
         int buckets = faults.contains(Fault.NEW_LEVELS) ? 2 : 1;
         int timeoutMs = dice.of(2_000, 4_000);
         var load = new LoadSettings(100, 1, 0, 5_000, timeoutMs, 0, 0, LoadSettings.Again.AT_ONCE, buckets, 0);
         return new RunSettings(world, load, faults, 3_000, dice.between(6_000, 14_000));
     }
 
-    /** Settings with one slow client, and often a single replica, so that no other one makes up for a lost write. */
+    /**
+     * Draws a run in which a crash can expose a missing sync. It has one slow client, so that later writes seldom sync
+     * the disk. It often has a single replica, so that no other replica makes up for a lost write.
+     */
     private static RunSettings quiet(WorldSettings.Flaws flaws, Dice dice) {
         int factor = dice.of(1, 1, 3);
         int quorum = factor / 2 + 1;
@@ -61,8 +65,8 @@ public final class Draw {
     }
 
     /**
-     * Settings for scenarios that restart one node at a time. Quorums are majorities, so any single node can be
-     * missing, and a request that is retried must not fail again.
+     * Draws a run in which clients must not be left without service: nodes restart one at a time, or shards move while
+     * nothing fails. Quorums are majorities, so any single node can be missing, and a retried request must succeed.
      */
     private static RunSettings oneAtATime(Scenario scenario, WorldSettings.Flaws flaws, Dice dice) {
         int factor = dice.of(3, 3, 5);
@@ -92,8 +96,8 @@ public final class Draw {
     }
 
     /**
-     * Settings for the scenarios in which replicas lack data. R + W is always above N. Otherwise a read need not see an
-     * acknowledged write, and there is nothing to check.
+     * Draws a run in which replicas lack data, because nodes are away, lose their disks or are given new shards. R + W
+     * is always above N. Otherwise a read need not see an acknowledged write, and there is nothing to check.
      */
     private static RunSettings rows(Scenario scenario, WorldSettings.Flaws flaws, Dice dice) {
         int factor = scenario == Scenario.RING && dice.chance(50) ? 1 : dice.of(2, 3, 3, 3, 3, 3, 4, 5);
@@ -173,8 +177,8 @@ public final class Draw {
     }
 
     /**
-     * The number of lanes, the groups of shards that share a thread. A lane is a group of shards that has a state
-     * machine of its own on each node. Few lanes are drawn most of the time, because each takes time to simulate.
+     * Draws the number of lanes. A lane is a group of shards that has its own replication state machine on each node.
+     * Most runs get few lanes, because each takes time to simulate.
      */
     private static int lanes(Dice dice) {
         return dice.of(1, 1, 1, 2, 2, 4);
@@ -221,8 +225,9 @@ public final class Draw {
     }
 
     /**
-     * The scenario's faults without some random ones. One kind of fault can hide a bug that another kind would show.
-     * The scenario {@link Scenario#SWARM} has the most kinds, so more of them are removed.
+     * Draws the kinds of faults for a run: those of the scenario, with some left out at random. One kind of fault can
+     * hide a bug that another kind would show. More are left out in scenarios with many kinds, such as {@link
+     * Scenario#SWARM}.
      */
     private static EnumSet<Fault> faults(Scenario scenario, Dice dice) {
         EnumSet<Fault> faults = scenario.faults();

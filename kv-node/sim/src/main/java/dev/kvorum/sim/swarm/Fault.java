@@ -46,7 +46,7 @@ public enum Fault {
     CLOCK_JUMP,
     /** The order of a shard's replicas changes. The first one coordinates the writes, so another node does this now. */
     NEW_ENTRY,
-    /** A node loses its volume and comes back on an empty one. Sometimes its old volume is declared lost before. */
+    /** A node loses its disk and comes back with an empty one. Sometimes the old disk is declared lost before that. */
     NEW_VOLUME,
     /** A new bucket is declared. */
     NEW_BUCKET,
@@ -58,7 +58,10 @@ public enum Fault {
      * Not a fault: a process finishes its requests, stops, and is started again. This happens to one node at a time.
      */
     STOP,
-    /** Not a fault: the shards move to other nodes. A change that is running is cancelled or redirected. */
+    /**
+     * Not a fault: shards are moved to other nodes. If shards are still moving from an earlier request, that request is
+     * cancelled or replaced by the new one.
+     */
     NEW_RING,
     /** Not a fault: the number of shards doubles. */
     SPLIT_SHARDS,

@@ -7,7 +7,10 @@ import dev.kvorum.sim.check.Violation;
 import dev.kvorum.sim.world.Node;
 import java.util.List;
 
-/** What must hold from one decision of the authority (the cluster's Raft group) to the next while the ring changes. */
+/**
+ * Checks each change of the cluster's state while shards move or split. A shard that is split off inherits its parent's
+ * record of which replicas have all data. A node must not give up a moving shard too early.
+ */
 final class MoveLaws {
 
     private MoveLaws() {}
@@ -26,7 +29,10 @@ final class MoveLaws {
         }
     }
 
-    /** The source may leave only when the target has the data, and no replica reads from the source any more. */
+    /**
+     * Checks a move at the moment when its source node is told to delete the shard. The target node must have all data,
+     * and no replica may still read from the source.
+     */
     private static void requireSwitched(Row row, Move move, List<Node> nodes) {
         if (!row.isComplete(move.target())) {
             throw new Violation("ring: the source leaves before the target is complete: " + row);

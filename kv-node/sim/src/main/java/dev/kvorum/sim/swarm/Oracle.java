@@ -3,27 +3,41 @@ package dev.kvorum.sim.swarm;
 import dev.kvorum.sim.world.Decided;
 import dev.kvorum.sim.world.Node;
 
-/** Decides in place of the authority, the replicated state machine that decides which nodes hold which shard. */
+/**
+ * Replaces the cluster's Raft group in simulations with client data. It decides which nodes hold which shard, and tells
+ * the nodes.
+ */
 interface Oracle {
 
     Decided newest();
 
-    /** Makes the decision that belongs to this fault, such as another order of replicas. */
+    /**
+     * Changes the cluster's configuration as this fault requires, for example by reordering the replicas of a shard.
+     */
     void strike(Fault fault, Node node);
 
-    /** Makes all decisions that are still missing at the end of the faults, such as registering new volumes. */
+    /**
+     * Called when the faults end. Makes the decisions that the cluster still needs to recover, such as registering the
+     * new disks of nodes.
+     */
     void finish();
 
     /**
-     * Sends the newest ring to all nodes except this one, which has to learn of it from the messages of the others. If
-     * nothing would tell it, it is sent the ring as well.
+     * Sends the newest placement of shards to all nodes except the given one, which has to learn of it from the
+     * messages of the others. If no message might tell that node, it gets the placement directly too.
      */
     void tellAllBut(Node one);
 
-    /** Called when a node reports that it uses the ring of this epoch and has finished all work begun before. */
+    /**
+     * Called when a node reports that it uses the shard placement of this epoch, and has finished all work that it
+     * began under earlier epochs.
+     */
     void onSettled(Node node, long epoch);
 
-    /** Called when a node has copied all data of a shard that it lacked, under the shard's entry of this epoch. */
+    /**
+     * Called when a node has copied a shard whose data it lacked, or deleted a shard that has moved away. {@code epoch}
+     * is the shard's epoch under which the node did so.
+     */
     void onRebuilt(Node node, int shard, long epoch);
 
     /**
@@ -32,12 +46,12 @@ interface Oracle {
      */
     long excusedUntilUs(int shard);
 
-    /** When a node last lost its volume; 0 if none did. */
+    /** The virtual time at which a node's disk was last replaced by an empty one; 0 if that never happened. */
     long volumeLostUs();
 
     /**
-     * Whether every replica has reported that it finished the work that it had begun before the last changes of the
-     * ring.
+     * Whether every replica has reported that it uses its shard's newest replica set, and has finished all work that it
+     * began under earlier ones.
      */
     boolean isSettled();
 }

@@ -14,7 +14,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Makes up what people ask of the ring: other nodes or weights, a cancellation, other limits for the moves. */
+/**
+ * Draws an administrator's random requests to move shards: to spread them over other nodes or by other weights, or to
+ * cancel a running change. Each request also sets new limits for the number and speed of moves.
+ */
 final class RingWishes {
 
     private RingWishes() {}
@@ -43,7 +46,10 @@ final class RingWishes {
                 RingPlan.of(state, nodes).command(running == null ? "" : running.id(), 0));
     }
 
-    /** Some writes ask for all zones, so the list begins with one node of each. */
+    /**
+     * Reorders the nodes so that the list begins with one node of each zone. The first nodes get the shards, and some
+     * writes ask for a replica in every zone.
+     */
     private static void spread(List<RingNode> nodes) {
         TreeSet<String> zones = new TreeSet<>();
         for (int at = 0; at < nodes.size(); at++) {

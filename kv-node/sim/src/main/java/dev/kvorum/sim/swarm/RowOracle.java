@@ -32,9 +32,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Decides by the real rules of the authority, but without a Raft group: each command takes effect at once. It replaces
- * lost volumes, declares and changes buckets, accepts data losses, and collects the reports of nodes that have finished
- * a change. Nodes hear of a decision at different times, some only from other nodes.
+ * Replaces the cluster's Raft group by its real state machine without a log, so each command takes effect at once. It
+ * replaces lost disks, declares and changes buckets, accepts data losses, and collects the reports of nodes that have
+ * finished a change. Nodes hear of a decision at different times, some only from other nodes.
  */
 final class RowOracle implements Oracle {
 
@@ -51,7 +51,10 @@ final class RowOracle implements Oracle {
     private int volumesToLose;
     private boolean finishing;
     private long volumeLostUs;
-    /** Once the ring changes, nodes follow the decisions within this time, as they follow the log; 0 before. */
+    /**
+     * Longest delay until a decision reaches a node, as if the node followed the Raft log. It is 0 until shards first
+     * move; until then a node may miss decisions and hear of them only from other nodes.
+     */
     private long mostLagUs;
 
     RowOracle(World world, Dice dice) {
@@ -117,7 +120,10 @@ final class RowOracle implements Oracle {
         tell();
     }
 
-    /** The authority splits no shards during a change, so the request is repeated until that has ended. */
+    /**
+     * Doubles the number of shards. The cluster refuses that while shards are moving, so this method tries again until
+     * the moves have ended.
+     */
     private void split() {
         int shards = state.shards().size();
         if (changesRing() && !finishing) {
@@ -128,7 +134,11 @@ final class RowOracle implements Oracle {
         }
     }
 
-    /** Stages are short, so half of the losses wait for one, and hit its source or its target. */
+    /**
+     * Destroys a node's disk. In runs in which shards move, half of the calls wait until a move is in a randomly chosen
+     * stage, and then hit its source or target node. The stages are so short that a loss at a random time would seldom
+     * hit one.
+     */
     private void loseVolumeOrWait(Node node) {
         if (mostLagUs > 0 && dice.chance(500)) {
             ambush(dice.pick(List.of(Move.Stage.values())));
@@ -151,8 +161,8 @@ final class RowOracle implements Oracle {
     }
 
     /**
-     * Takes a node's volume away. This is not done if a shard would have no complete replica then, because there would
-     * be no data left to check.
+     * Replaces a node's disk by an empty one. Does nothing if some shard would be left without a replica that has all
+     * its data, because then there would be nothing to check.
      */
     private void loseVolume(Node node) {
         if (volumesToLose == 0 || waiting.contains(node) || !othersAreComplete(node.id())) {
@@ -272,7 +282,10 @@ final class RowOracle implements Oracle {
         }
     }
 
-    /** Brings the newest decision to a node that is behind, and tries again until the node has it. */
+    /**
+     * Sends the newest placement of shards and settings of buckets to a node that has older ones. Tries again until the
+     * node has them.
+     */
     private void follow(Node node) {
         if (node.decided().number() < newest.number() && following.add(node.index())) {
             long mostUs = finishing || !node.answers() ? 20_000 : mostLagUs;

@@ -6,22 +6,22 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Named sets of faults; with {@link #SWARM} each seed draws its own. {@link #ROWS} changes the replicas of shards by
- * the authority's rules. In {@link #MOVES} nothing fails, but nodes restart in an orderly way, so that others take over
- * the coordination of writes.
+ * Named sets of faults for a simulated run; with {@link #SWARM} each seed draws its own set. In {@link #ROWS} nodes
+ * lose their disks and buckets change. In {@link #MOVES} nothing fails, but nodes restart in an orderly way, so that
+ * others take over the coordination of writes.
  *
  * <p>{@link #HINTS} and {@link #REPAIR} have nodes outside the replica sets, and clients that delete much. In the
- * first, nodes are away for a while. The second has lost volumes together with all other faults. Every fourth seed of
+ * first, nodes are away for a while. The second has lost disks together with all other faults, and every fourth seed of
  * {@link #SWARM} runs it.
  *
  * <p>In {@link #RING} shards move between nodes and are split, under all faults. In {@link #SCALE} they do so while
  * nothing fails, and every request must succeed.
  *
  * <p>In {@link #TAKEOVER} write coordinators are replaced for a moment and come back, under many clients. In {@link
- * #QUIET} there are so few writes that what a crash left unsynced is not synced by chance.
+ * #QUIET} there are so few writes that none of them syncs by chance the data that a crash left unsynced.
  *
- * <p>The last three have faults of their own and simulate no cluster with client data: {@link #CONSENSUS} and {@link
- * #ADVERSARY} simulate one Raft group, {@link #AUTHORITY} the authority of a cluster.
+ * <p>The last three have faults of their own and no client data. {@link #CONSENSUS} and {@link #ADVERSARY} simulate a
+ * bare Raft group, and {@link #AUTHORITY} the Raft group that manages a cluster.
  */
 public enum Scenario {
     CALM,
@@ -70,7 +70,11 @@ public enum Scenario {
         };
     }
 
-    /** Leaves out the faults that do not go together with the authority's rules, and orderly stops. */
+    /**
+     * All faults up to {@code last}, except orderly stops and two faults that bypass the cluster's Raft group: wiping a
+     * disk and reordering replicas. The scenarios that use this method apply the group's real rules, which would not
+     * know of these changes.
+     */
     private static EnumSet<Fault> allUpTo(Fault last) {
         EnumSet<Fault> faults = EnumSet.range(Fault.KILL, last);
         faults.removeAll(EnumSet.of(Fault.WIPE, Fault.NEW_ENTRY, Fault.STOP));
@@ -91,7 +95,10 @@ public enum Scenario {
         return faults;
     }
 
-    /** The scenarios with client data, except those with settings of their own. */
+    /**
+     * The general scenarios with client data, in which planted bugs are looked for by default. Scenarios that are
+     * tailored to one feature, or that simulate only a Raft group, are left out.
+     */
     public static List<Scenario> ofData() {
         List<Scenario> all = new ArrayList<>(List.of(values()));
         all.removeAll(

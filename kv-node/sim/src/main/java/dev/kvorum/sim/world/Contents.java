@@ -9,13 +9,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The objects that can be read from a simulated disk, and their hash tree. */
+/** The objects that can be read from a simulated disk, and the Merkle tree over them that anti-entropy compares. */
 public final class Contents {
 
     final TreeMap<Key, byte[]> objects = new TreeMap<>(Key.STORE_ORDER);
     private HashTree tree = new HashTree();
 
-    /** Whether a write has failed. The hash change of a later write may then assume an object that was never stored. */
+    /**
+     * Whether a write to this disk has ever failed. Updates of the Merkle tree are not checked after that, because a
+     * later write may compute its update from an object that was never stored.
+     */
     private boolean hasGaps;
 
     private int wrongChanges;
@@ -26,12 +29,15 @@ public final class Contents {
         return tree;
     }
 
-    /** How many writes changed the tree in another way than the objects, although none had failed. */
+    /**
+     * How many writes came with an update of the Merkle tree that did not match the old and new object. Writes after a
+     * failed write are not counted.
+     */
     public int wrongChanges() {
         return wrongChanges;
     }
 
-    /** Makes the hash of a slot wrong. */
+    /** Corrupts the Merkle tree's leaf for this hash slot, to test that anti-entropy corrects it. */
     public void spoil(int slot) {
         tree.apply(slot, 1);
     }
@@ -61,7 +67,10 @@ public final class Contents {
         objects.forEach((key, object) -> tree.apply(key.slot(), hash(key, object)));
     }
 
-    /** Computes the hashes of these slots from their objects, and returns how many bytes those have. */
+    /**
+     * Recomputes the Merkle tree's leaves for these hash slots from the stored objects. Returns the total size of these
+     * objects in bytes.
+     */
     long rehash(SlotRange slots) {
         for (int slot = slots.first(); slot < slots.end(); slot++) {
             tree.apply(slot, tree.leaf(slot));

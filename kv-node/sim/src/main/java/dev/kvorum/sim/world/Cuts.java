@@ -37,8 +37,8 @@ public final class Cuts {
     }
 
     /**
-     * Cuts one node off for up to four seconds. Half of the time it still reaches one other node, which passes gossip
-     * on, so that nobody is suspected.
+     * Cuts one node off for up to four seconds. Half of the time it still reaches one other node. That node relays
+     * membership gossip, so the failure detector suspects no node.
      */
     public void isolate(int node) {
         boolean[] side = new boolean[nodes];

@@ -11,17 +11,17 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The decisions of the authority (the cluster's Raft group) that nodes need for reads and writes: ring, buckets, and
- * which replicas lack data.
+ * The configuration that nodes get from the cluster's Raft group for reads and writes: the placement of shards, the
+ * buckets, and which replicas lack data.
  *
- * @param number grows with each decision, also if the ring and its epoch stay the same
- * @param rows of all shards, by number
+ * @param number grows with each decision of the group, also if the placement and its epoch stay the same
+ * @param rows for each shard, by number, its replicas and which of them have all data
  * @param unsettled shards of which some replica may still be working under an earlier epoch
  */
 public record Decided(
         long number, Ring ring, List<BucketSettings> buckets, List<Row> rows, SortedSet<Integer> unsettled) {
 
-    /** A decision by which all replicas are complete. */
+    /** A cluster configuration with this placement of shards and these buckets, in which no replica lacks data. */
     public static Decided whole(long number, Ring ring, List<BucketSettings> buckets) {
         return new Decided(
                 number, ring, buckets, ring.entries().stream().map(Row::whole).toList(), new TreeSet<>());
@@ -68,8 +68,8 @@ public record Decided(
     }
 
     /**
-     * Whether some bucket has a lower W than in the former decision, so that new acknowledged writes may be on fewer
-     * replicas.
+     * Whether some bucket has a lower write quorum W than in the former configuration, so that new acknowledged writes
+     * may be on fewer replicas.
      */
     boolean hasWeakerWrites(Decided former) {
         for (int bucket = 0; bucket < former.buckets.size(); bucket++) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Disk {
 
-    /** Is told how a write to the disk ended. */
+    /** A callback that learns whether a write to the disk succeeded or failed. */
     interface Committed {
         void onStored(long storeId);
 
@@ -70,12 +70,15 @@ public final class Disk {
         return Collections.unmodifiableSequencedMap(visible.objects);
     }
 
-    /** Whether a hint with this object was ever durable here. */
+    /** Whether this disk has ever durably held this object as a hint, a write kept for an absent replica. */
     public boolean hasHadHint(KvObject object) {
         return notes.hasHad(object.encode());
     }
 
-    /** For each shard, the highest cut-off time (horizon) of tombstone removal that was ever submitted to this disk. */
+    /**
+     * For each shard, the highest cut-off time of tombstone removal that the node has ever tried to write to this disk.
+     * Keys that were deleted or expired before that time may have been removed.
+     */
     public Horizons horizons() {
         return notes.highest;
     }
@@ -101,13 +104,15 @@ public final class Disk {
         return newest == null ? KvObject.ABSENT : KvObject.decode(newest);
     }
 
-    /** Whether the object would survive a power failure, or a newer one that covers it. */
+    /**
+     * Whether this version of the key, or a later one that includes it, is synced and would survive a power failure.
+     */
     public boolean isDurable(Key key, KvObject object) {
         byte[] stored = durable.get(key);
         return stored != null && KvObject.decode(stored).version().covers(object.version());
     }
 
-    /** The next keys of these slots after {@code after}, as many as fit on one page of a scan. */
+    /** One page of a scan: the next keys after {@code after} whose hash slot is in the given range. */
     List<Key> page(int firstSlot, int lastSlot, @Nullable Key after) {
         List<Key> page = new ArrayList<>();
         for (Key key : (after == null ? visible.objects : visible.objects.tailMap(after, false)).keySet()) {
@@ -193,7 +198,10 @@ public final class Disk {
         }
     }
 
-    /** Deletes the objects of some slots. That is durable with the next sync, and fails now and then. */
+    /**
+     * Deletes all objects in a range of hash slots, as a node does when a shard has moved away. The deletion is durable
+     * with the next sync. It fails at random now and then.
+     */
     void drop(ReplicationEffect.Drop drop, Consumer<OfNotes> out) {
         if (ailments.broken || dice.chance(20)) {
             node.later(50, () -> out.accept(new NotesFailed(drop.id())));
@@ -274,8 +282,8 @@ public final class Disk {
     }
 
     /**
-     * Loses a random part of the writes whose sync failed, because nobody knows what reached the disk. Earlier writes
-     * stay in the kernel's cache.
+     * Simulates a failed sync, after which any part of the batch may be on the disk: a random half of its writes is
+     * lost. Earlier writes stay in the kernel's cache.
      */
     private void keepSome(List<Write> batch) {
         List<Write> lost = batch.stream().filter(write -> dice.chance(500)).toList();
@@ -283,7 +291,10 @@ public final class Disk {
         showAllBut(batch);
     }
 
-    /** RocksDB shows a write only after its log was synced. So writes whose sync failed appear only after a restart. */
+    /**
+     * Makes all writes readable except the given ones, whose sync has failed. This mimics RocksDB, which shows a write
+     * only after its log was synced, so such writes appear only after a restart.
+     */
     private void showAllBut(List<Write> hidden) {
         TreeMap<Key, byte[]> kept = new TreeMap<>(durable);
         unsynced.stream()
@@ -293,9 +304,9 @@ public final class Disk {
     }
 
     /**
-     * Called when a new process opens the disk. It syncs what it finds in the kernel's cache before anybody can read
-     * it. Otherwise a power failure could take back what a client has read. If a sync had failed before, the disk can
-     * be written to again.
+     * Called when a new process opens the disk. The process first syncs the writes that its predecessor left in the
+     * kernel's cache. Otherwise a power failure could undo a write that a client has read. If a sync had failed before,
+     * the disk accepts writes again.
      */
     void onOpened() {
         if (ailments.broken) {

@@ -5,13 +5,16 @@ import dev.kvorum.core.ring.Feature;
 import java.util.EnumSet;
 
 /**
- * What makes replicas equal in a run, besides reads. Hints and anti-entropy also run alone, because each hides mistakes
- * of the other.
+ * The mechanisms that repair replicas in a run, besides read repair. Some runs have only hinted handoff or only
+ * anti-entropy, because each would hide bugs of the other.
  *
- * @param sloppy whether hints count towards W in the first bucket
+ * @param sloppy whether the first bucket uses sloppy quorums, in which hints count towards W
  */
 public record Healing(EnumSet<Feature> features, RepairLimits limits, boolean sloppy) {
-    /** The least repair, as in a cluster that was just updated: only the coordinator of a write keeps hints. */
+    /**
+     * The least repair that a cluster can have: only the coordinator of a write keeps hints for absent replicas. A
+     * cluster runs like this after an upgrade, until the newer protocols are switched on.
+     */
     public static final Healing LEAST = new Healing(EnumSet.noneOf(Feature.class), RepairLimits.STANDARD, false);
 
     public static Healing any(Dice dice) {
@@ -31,8 +34,8 @@ public record Healing(EnumSet<Feature> features, RepairLimits limits, boolean sl
     }
 
     /**
-     * All repair mechanisms, with limits so low that hints are dropped, and tombstones removed while their writes are
-     * in flight.
+     * Switches on all repair mechanisms, and draws limits that provoke rare cases. Nodes may have so little room that
+     * they drop hints. Tombstones may be removed so early that older writes of their key are still in flight.
      */
     public static Healing all(Dice dice) {
         return new Healing(

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
 /**
- * The processes that run one after another at one address. Actions that an ended process had scheduled never run.
- * Inputs for a paused process wait until it resumes.
+ * The life cycle of a simulated node's process, which is started, paused, killed and started again. Actions that an
+ * ended process had scheduled never run. Inputs for a paused process wait until it resumes.
  *
  * @param <I> the inputs of the process
  */

@@ -26,8 +26,8 @@ import java.util.function.IntFunction;
 
 /**
  * One event loop of a simulated node. It passes inputs to the replication state machines of its {@link LaneLoop}, and
- * carries out their effects: messages, writes to disk, reads. All messages to the same node that result from one input
- * leave as one frame.
+ * sends the messages and does the disk reads and writes that they ask for. All messages to the same node that result
+ * from one input leave as one frame.
  */
 public final class Loop implements Disk.Committed, LaneLoop.Shell {
 
@@ -120,7 +120,8 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     }
 
     /**
-     * Sends the answer to a client. The checkers know the answer already from the event loop on which it was computed.
+     * Sends the answer to a client. The checkers are not told here, because the event loop that computed the answer has
+     * told them already.
      */
     @Override
     public void answer(long requestId, ClientReply reply) {
@@ -128,8 +129,8 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     }
 
     /**
-     * Records for the checkers that other nodes may have coordinated writes of this loop's shards until now. So this
-     * node must read what they acknowledged before it overwrites anything.
+     * Records that another node may have coordinated writes of this event loop's shards until now, for example while
+     * this node was paused. The checkers then require this node to read those writes before it overwrites a key.
      */
     void becomeHomeAnew() {
         Arrays.fill(homeSinceUs, world.schedule().nowUs());

@@ -68,7 +68,7 @@ public final class Network {
                 : delayUs();
     }
 
-    /** From now on nothing is lost, but messages are delayed as on a busy machine. */
+    /** From now on the network loses no messages, but delays some by up to 100 ms, as on a busy host. */
     public void becomeBusy() {
         settings = new NetworkSettings(50, 2_000, 30, 100, 0, 0);
     }

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One simulated node: its disk and clock, which stay when its process ends, and the process that runs now, if any. What
- * an ended process had scheduled, or was sent, is dropped.
+ * One simulated node: its disk and clock, which outlast a process, and the process that runs now, if any. When a
+ * process ends, its timers and the messages on their way to it are dropped.
  */
 public final class Node implements Victim {
 
@@ -94,7 +94,7 @@ public final class Node implements Victim {
         return rows;
     }
 
-    /** The ring and buckets that this node uses now. Other nodes may have newer ones. */
+    /** The placement of shards and settings of buckets that this node uses now. Other nodes may have newer ones. */
     public Decided decided() {
         return rows.current();
     }
@@ -130,7 +130,7 @@ public final class Node implements Victim {
         return wiped;
     }
 
-    /** Whether the node lost power and has not yet got from other nodes what it may have lost. */
+    /** Whether the node lost power, and has not yet fetched the writes that it may have lost from other replicas. */
     public boolean isTorn() {
         return torn;
     }
@@ -272,13 +272,13 @@ public final class Node implements Victim {
         shell.take(input);
     }
 
-    /** Stores on disk that the node has got back what it may have lost. Its next start need not do it again. */
+    /** Records that the node has refetched the writes lost in a power failure, so a restart need not do it again. */
     void keepMerge() {
         torn = false;
         later(0, () -> take(new NodeInput.MergeKept()));
     }
 
-    /** The process leaves the membership and coordinates nothing new. The caller ends the process later. */
+    /** Begins an orderly shutdown: the node says it leaves and takes no new work. The caller kills it later. */
     public void drain() {
         if (shell.standing() == Standing.VOTING && !life.isPaused() && gossiper != null) {
             take(new NodeInput.Draining());
@@ -334,7 +334,7 @@ public final class Node implements Victim {
         disk.wipe();
     }
 
-    /** Replaces the volume by an empty one. The node stays down until {@link #begin}. */
+    /** Kills the process and replaces the disk by an empty one. The node stays down until {@link #begin}. */
     public void loseVolume() {
         kill();
         torn = false;
@@ -344,7 +344,7 @@ public final class Node implements Victim {
         world.tell(this, () -> "has an empty volume");
     }
 
-    /** Starts a process on the new volume, with the decision by which the cluster registered the volume. */
+    /** Restarts the node after a disk loss, under the cluster configuration that registered its new, empty disk. */
     public void begin(Decided registered) {
         nameless = false;
         rows.begin(registered);

@@ -1,8 +1,8 @@
 package dev.kvorum.sim.world;
 
 /**
- * The ring and buckets that one node uses: the newest decision of the authority (the cluster's Raft group) that has
- * reached the node. They survive a restart, but not the loss of the node's volume.
+ * The placement of shards and settings of buckets that one node uses: the newest ones that have reached it from the
+ * cluster's Raft group. They survive a restart, but not the loss of the node's disk.
  */
 public final class Rows {
 
@@ -27,7 +27,8 @@ public final class Rows {
     }
 
     /**
-     * Called when a decision of the authority reaches this node. The decision is ignored if the node has a newer one.
+     * Called when a configuration from the cluster's Raft group reaches this node. The node ignores it if it has a
+     * newer one.
      */
     public void adopt(Decided newer) {
         if (node.isServing()) {
@@ -45,8 +46,9 @@ public final class Rows {
     }
 
     /**
-     * Called when the node starts on a new volume, with the decision by which the authority registered the volume. In
-     * older decisions the node's replicas would still count as complete, although their data are gone.
+     * Called when the node starts on a new, empty disk, with the cluster configuration in which that disk is
+     * registered. An older configuration would say that the node holds all data of its shards, although these data are
+     * gone.
      */
     void begin(Decided registered) {
         if (!node.has(ShellFlaw.NEW_VOLUME_UNDER_OLD_ROWS)) {

@@ -1,12 +1,12 @@
 package dev.kvorum.sim.world;
 
 /**
- * Known bugs in the code around the replication state machines: disk, restarts, news of the ring. The simulator plants
- * them one at a time to prove that its checkers find them.
+ * Known bugs in the code around the replication state machines, which handles disks, restarts and changes of shard
+ * placement. The simulator switches them on one at a time to prove that its checkers find them.
  */
 public enum ShellFlaw {
     /**
-     * A restarted process writes under the id of its predecessor, and so gives the same identity (dot) to two writes.
+     * A restarted process reuses the writer id of the process before it, so two different writes get the same write id.
      */
     ACTOR_SURVIVES_RESTART,
     /** The disk reports a write as durable before it is. */
@@ -15,15 +15,22 @@ public enum ShellFlaw {
     OPENED_WITHOUT_SYNC,
     /** Writes reach the disk in another order than that in which they were submitted. */
     STORES_OUT_OF_ORDER,
-    /** A node whose disk was wiped serves and votes as if nothing had happened. */
+    /** A node whose disk was wiped serves clients and counts towards read quorums as if it still had its data. */
     AMNESIAC_VOTES,
-    /** After a power failure, a node votes in reads before it has got back from other nodes what it may have lost. */
+    /**
+     * After a power failure, a node counts towards read quorums before it has fetched the writes that it may have lost.
+     */
     TORN_TAIL_VOTES,
-    /** A node that learns from another node's message that there is a newer ring does not fetch the ring. */
+    /** A node learns from another node's message that there is a newer placement of shards, but does not fetch it. */
     RING_BEHIND_IGNORED,
-    /** A restarted node uses the first ring, that of the bootstrap document, and not the one that it had before. */
+    /**
+     * A restarted node goes back to the cluster's initial placement of shards, and forgets the one that it had before.
+     */
     STALE_RING_AFTER_RESTART,
-    /** A node on a new, empty volume starts with its old ring, in which its replicas still count as complete. */
+    /**
+     * A node with a new, empty disk starts with its old cluster configuration, which says that it holds all data of its
+     * shards.
+     */
     NEW_VOLUME_UNDER_OLD_ROWS,
     /** A failed read of the disk is treated as if the key did not exist. */
     FAILED_READ_IS_ABSENT,

@@ -7,8 +7,8 @@ import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.NodeMachine;
 
 /**
- * Runs the state machine that decides whether this node may serve clients, vote in reads and coordinate writes, and
- * carries out its decisions.
+ * Runs the state machine that decides whether this node may serve clients, count towards read quorums and coordinate
+ * writes. Passes its decisions on to the simulated node.
  */
 final class StandingShell {
 

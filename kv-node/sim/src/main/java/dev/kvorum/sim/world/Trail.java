@@ -20,12 +20,12 @@ public final class Trail {
         this.mostLines = mostLines;
     }
 
-    /** A record with the hash only. */
+    /** Creates a record of a run that keeps no log lines, only the hash over all events. */
     public static Trail silent() {
         return new Trail(0);
     }
 
-    /** A record with the hash and the last lines of the log. */
+    /** Creates a record of a run that keeps the last {@code mostLines} log lines, besides the hash over all events. */
     public static Trail telling(int mostLines) {
         return new Trail(mostLines);
     }

@@ -1,8 +1,8 @@
 package dev.kvorum.sim.world;
 
 /**
- * A simulated process and its host, as the code sees them that injects faults. A call that makes no sense in the
- * present state does nothing, such as killing a process that does not run.
+ * A simulated process and its host, into which faults can be injected. A call that makes no sense in the present state
+ * does nothing, such as killing a process that does not run.
  */
 public interface Victim {
 
@@ -14,7 +14,7 @@ public interface Victim {
     /** The host loses power, and with it all writes that were not synced. */
     void losePower();
 
-    /** Stops the process until it is resumed. What is sent to it waits. */
+    /** Freezes the process until it is resumed. Messages to it wait until then. */
     void pause();
 
     void resume();

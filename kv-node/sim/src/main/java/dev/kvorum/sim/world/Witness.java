@@ -6,8 +6,8 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 
 /**
- * Is told everything that the nodes of a simulated cluster do. The checkers need this complete view, which no client
- * and no single node has.
+ * An observer of everything that the nodes of a simulated cluster do. The checkers need this complete view, which no
+ * client and no single node has.
  */
 public interface Witness {
 
@@ -15,8 +15,8 @@ public interface Witness {
      * Called when a replication state machine stores an object. Also called for an object that a later write replaced
      * before it was stored.
      *
-     * @param homeSinceUs since when this node could have been the home of the shard without interruption, which
-     *     coordinates its writes; a write without a context must replace everything that was acknowledged before
+     * @param homeSinceUs the virtual time since which no other node can have coordinated the shard's writes. A write
+     *     that names no version to replace must replace everything that was acknowledged before this time
      */
     void onStore(Node node, Key key, KvObject object, long homeSinceUs);
 
@@ -26,10 +26,16 @@ public interface Witness {
     /** Called when a replication state machine answers a request. */
     void onReply(Node node, ClientReply reply);
 
-    /** Called when a node reports that it uses the ring of this epoch and has finished all work begun before. */
+    /**
+     * Called when a node reports that it uses the shard placement of this epoch, and has finished all work that it
+     * began under earlier epochs.
+     */
     void onSettled(Node node, long epoch);
 
-    /** Called when a node has copied all data of a shard that it lacked, under the shard's entry of this epoch. */
+    /**
+     * Called when a node has copied a shard whose data it lacked, or deleted a shard that has moved away. {@code epoch}
+     * is the shard's epoch under which the node did so.
+     */
     void onRebuilt(Node node, int shard, long epoch);
 
     /** Called when a message has reached a replication state machine, before the machine handles the message. */

@@ -106,7 +106,7 @@ public final class World {
         return nodes;
     }
 
-    /** The first ring of the cluster, at epoch 1. */
+    /** The cluster's initial placement of shards on nodes, at epoch 1. */
     public Ring founding() {
         return founding;
     }
@@ -121,7 +121,8 @@ public final class World {
     }
 
     /**
-     * Whether a crash may have come between a write and its hints, so that hints alone need not make replicas equal.
+     * Whether a replica may have missed a write for which no node has a hint, because of a crash, a disk fault or a
+     * dropped hint. Hinted handoff alone then need not make the replicas equal.
      */
     public boolean mayLackHints() {
         return mayLackHints || count(Event.HINT_DROPPED) > 0 || count(Event.ACTOR_RENEWED) > 0;
@@ -142,13 +143,14 @@ public final class World {
         return witness;
     }
 
-    /** The bootstrap document from which the cluster was founded. */
+    /** The initial configuration with which the cluster was created: its nodes, shards and buckets. */
     public Bootstrap document() {
         return document;
     }
 
     /**
-     * The ring and buckets of the bootstrap document. Every node uses them until the first later decision reaches it.
+     * The cluster's initial placement of shards and settings of buckets. Every node uses them until a change reaches
+     * it.
      */
     public Decided founded() {
         return Decided.whole(0, founding, document.buckets());

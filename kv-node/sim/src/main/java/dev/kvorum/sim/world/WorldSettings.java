@@ -8,10 +8,11 @@ import org.jspecify.annotations.Nullable;
  * @param factor number of replicas of each shard (N)
  * @param read number of replicas that a read waits for (R)
  * @param write number of replicas that a write waits for (W)
- * @param lanes groups of shards; every node runs one replication state machine for each
+ * @param lanes number of groups into which the shards are divided; every node runs one replication state machine for
+ *     each group
  * @param mostLoops each node has between one and this many event loops
- * @param rememberedKeys for how many keys a node remembers that it need not read them again before it overwrites them;
- *     few, so that it forgets some
+ * @param rememberedKeys size of a coordinator's cache of keys that it may overwrite without first reading other
+ *     replicas; small, so that keys are evicted
  */
 public record WorldSettings(
         int nodes,
@@ -36,7 +37,10 @@ public record WorldSettings(
      */
     public record Clocks(long mostOffsetMs, int mostDriftPerMillion) {}
 
-    /** The part of a node that has a planted bug. A run exercises that part, and leaves out others that hide it. */
+    /**
+     * The part of a node into which a bug was planted to test the checkers. The run exercises that part, and switches
+     * off repair mechanisms that would hide the bug.
+     */
     public enum Area {
         NONE,
         GATE,
@@ -47,9 +51,10 @@ public record WorldSettings(
     }
 
     /**
-     * What a run knows of the bug that is planted into it.
+     * Describes the deliberate bug of a run that tests the checkers, so that the run can choose settings which expose
+     * it.
      *
-     * @param shell null unless the bug is in the simulator's own code around the core
+     * @param shell the bug to switch on in the simulated disks and restarts; null if the bug is elsewhere
      */
     public record Flaws(Area area, @Nullable ShellFlaw shell) {
 

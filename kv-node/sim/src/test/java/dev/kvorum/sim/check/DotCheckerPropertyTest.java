@@ -18,7 +18,9 @@ class DotCheckerPropertyTest {
     private static final int LEGAL = 10_000;
     private static final int SPOILT = 1_250;
 
-    /** What goes wrong at the end of a legal history. */
+    /**
+     * The violations that the test appends to a correct history, each with the invariant that the checker must report.
+     */
     enum Spoiler {
         ACKNOWLEDGED_WRITE_IS_LOST("I1") {
             @Override
@@ -98,7 +100,7 @@ class DotCheckerPropertyTest {
 
         abstract void spoil(Story story);
 
-        /** An acknowledged write that replaces nothing. */
+        /** Adds an acknowledged write to the history. Its client has seen no value, so the write replaces none. */
         private static Sibling writeBlindly(Story story) {
             Attempt put = story.askToPut(Version.EMPTY);
             Sibling fresh = story.fresh(put);

@@ -22,7 +22,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Three replicas, R = W = 2; each test tells the checker one short history of one key. */
+/**
+ * Tests the checker of reads and writes. Each test gives it one short history of one key, on three replicas with R = W
+ * = 2.
+ */
 class DotCheckerTest {
 
     private static final Key KEY = new Key(0, "key".getBytes(StandardCharsets.UTF_8));
@@ -54,7 +57,7 @@ class DotCheckerTest {
         return new Attempt(number, new ClientRequest(KEY, new Operation.Add(1), levels, null, 0, 1_000), 0);
     }
 
-    /** The sibling that this increment stores. */
+    /** The counter value that this increment stores, under the write id made of {@code actor} and {@code sequence}. */
     private static Sibling count(Attempt attempt, String count, long actor, long sequence) {
         byte[] digits = count.getBytes(StandardCharsets.UTF_8);
         return new Sibling(new Dot(actor, sequence), Kind.BYTES, "", 0, 100 + attempt.number(), new byte[0], digits);
@@ -72,7 +75,10 @@ class DotCheckerTest {
         return new Achieved(2, 1, Durability.FSYNC, 1, Achieved.Repair.NONE_NEEDED);
     }
 
-    /** A client asks, the home (write coordinator) stores the object, the client is told so. */
+    /**
+     * Tells the checker of a whole successful write: the client sends it, the coordinator stores the object, and the
+     * client gets the acknowledgement.
+     */
     private void written(Attempt attempt, KvObject object, Version context, long atUs) {
         checker.onAsked(attempt);
         checker.onStored(KEY, object, 0, 2);
@@ -95,7 +101,7 @@ class DotCheckerTest {
         return KvObject.ABSENT.overwriteAll(sibling);
     }
 
-    /** Value 1 of actor (writer id) A, acknowledged at 10 µs. */
+    /** Tells the checker of a first write by writer A, which is acknowledged at 10 µs. Returns the stored object. */
     private KvObject first() {
         KvObject object = alone(value(1, A, 1));
         written(put(1, null, 0), object, object.version(), 10);

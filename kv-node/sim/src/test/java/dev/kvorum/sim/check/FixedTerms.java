@@ -3,7 +3,10 @@ package dev.kvorum.sim.check;
 import dev.kvorum.core.ring.Key;
 import java.util.function.LongUnaryOperator;
 
-/** The checker's view of a cluster in which W is always 2 and no loss is ever accepted. */
+/**
+ * Describes a simple cluster to the checker under test: the write quorum W is always 2, no disk is lost, and no data
+ * loss is accepted.
+ */
 record FixedTerms(LongUnaryOperator lost) implements DotChecker.Terms {
 
     @Override

@@ -72,7 +72,10 @@ class WitnessCheckerTest {
 
     // ---- many histories
 
-    /** An operation of a history that really happened in the order of revisions. */
+    /**
+     * One read or write in a generated linearizable history. Its {@code revision} is the number of writes that had been
+     * applied when it took effect.
+     */
     private static final class Op {
         long id;
         int key;

@@ -1,4 +1,4 @@
-/** Tests of the checkers: what they must accept, and what they must find. */
+/** Tests of the simulator's checkers, which must accept correct histories and report incorrect ones. */
 @NullMarked
 package dev.kvorum.sim.check;
 

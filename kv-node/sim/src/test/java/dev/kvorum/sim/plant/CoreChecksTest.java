@@ -8,13 +8,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the seeded tests of {@code core}, which the build has compiled before this module, on patched code. */
+/**
+ * Checks that the randomized tests of module {@code core} find deliberately planted bugs. It runs these tests, which
+ * the build has compiled before this module, on patched copies of the code.
+ */
 @Tag("patched")
 class CoreChecksTest {
 
     /**
-     * Bugs of the authority's state machine. All its other bugs are in the rules. The authority is the Raft group that
-     * decides nodes, shards and buckets.
+     * The planted bugs in the code with which a node stores, answers and reports the decisions of the cluster's Raft
+     * group. {@code AuthoritySimTest} must find these. The other bugs of that group are in the rules for applying a
+     * command, and {@code RulesPropertyTest} must find those.
      */
     private static final List<String> OF_THE_MACHINE = List.of(
             "authority.ADOPTED_BEFORE_STORED",

@@ -1,4 +1,7 @@
-/** Tests of the patches, and of the checks in the core's tests that must notice them. */
+/**
+ * Tests of the patches that plant deliberate bugs: each must apply and compile, and the tests of {@code core} must find
+ * those that are meant for them.
+ */
 @NullMarked
 package dev.kvorum.sim.plant;
 

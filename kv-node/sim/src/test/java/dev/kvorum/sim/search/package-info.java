@@ -1,4 +1,4 @@
-/** Tests of the exhaustive search. */
+/** Tests of the model checker that explores every execution of a small Raft group. */
 @NullMarked
 package dev.kvorum.sim.search;
 
