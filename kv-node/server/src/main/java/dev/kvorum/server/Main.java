@@ -24,8 +24,8 @@ public final class Main {
     private static final int STOPPED = 0;
 
     /**
-     * An orderly stop waits twice for at most {@code stopGraceMs}: for clients, and for requests in flight. Everything
-     * else that it does takes less than this.
+     * The time allowed for the last steps of an orderly stop, such as closing the store. Before these, the stop waits
+     * up to {@code stopGraceMs} for clients, and as long again for requests in flight.
      */
     private static final int STOP_REST_MS = 10_000;
 
@@ -74,7 +74,10 @@ public final class Main {
         }
     }
 
-    /** Stops in an orderly way, then ends the process itself: after a signal the JVM would exit with an error code. */
+    /**
+     * Stops the node in an orderly way, then halts the JVM with the right exit code. Left to itself, a JVM that got a
+     * signal would exit with an error code even after a clean stop.
+     */
     private static void stop(NodeServer server, long limitMs) {
         CountDownLatch stopped = new CountDownLatch(1);
         server.stop().onComplete(done -> stopped.countDown());

@@ -1,9 +1,10 @@
 /**
- * The process of a node: {@link dev.kvorum.server.Main} reads the configuration, opens the doors (network APIs) and
+ * The server process of a node: {@link dev.kvorum.server.Main} reads the configuration, opens the network ports and
  * runs until it is told to stop.
  *
- * <p>The server gives the state machines of {@code core} real clocks, sockets and a disk. It decides nothing about a
- * protocol. {@code docs/internals/server.md} shows the threads and packages. Imports all packages of the server.
+ * <p>The distributed protocols are state machines in module {@code core}, which do no I/O. The server runs them with
+ * real clocks, sockets and a disk, and contains no protocol logic itself. {@code docs/internals/server.md} shows the
+ * threads and packages. Imports all packages of the server.
  */
 @NullMarked
 package dev.kvorum.server;

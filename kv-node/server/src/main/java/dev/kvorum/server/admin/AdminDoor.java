@@ -15,8 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The admin door of a node. A node has one, on the control context, and opens it before the store. All methods are
- * called on that context's thread.
+ * The HTTP server for health checks, metrics and administration. A node starts it before opening its store, so that a
+ * node that is stuck while starting can report why. All methods are called on the node's control event loop, which
+ * serves no client requests.
  */
 public final class AdminDoor {
 
@@ -26,9 +27,9 @@ public final class AdminDoor {
     private long lookTimer;
 
     /**
-     * The node behind the door.
+     * The interfaces through which the admin API reads the node's state and gives it commands.
      *
-     * @param view asked again for each request, because ids and ring are unknown at first
+     * @param view queried anew for each request, because the node's ids and the ring are unknown while it starts
      */
     public record Node(NodeView view, ClusterControl control, AuthorityControl authority) {
 
@@ -55,9 +56,9 @@ public final class AdminDoor {
     }
 
     /**
-     * Opens the door.
+     * Starts to listen for admin requests.
      *
-     * @param port 0 for any that is free
+     * @param port 0 to choose any free port
      * @return the port, or the failure to listen, such as an address in use
      */
     public Future<Integer> listen(String host, int port) {

@@ -25,7 +25,11 @@ final class AdminToken {
     private @Nullable FileTime readAt;
     private byte @Nullable [] digest;
 
-    /** @param file null if everybody may administer this node */
+    /**
+     * Creates the check for the token in this file.
+     *
+     * @param file null to let everybody administer this node without a token
+     */
     AdminToken(@Nullable Path file) {
         this.file = file;
     }

@@ -29,7 +29,10 @@ final class AuthorityAnswers {
         }
     }
 
-    /** Answers that this node cannot ask the authority, because it has not joined a cluster yet or is ending. */
+    /**
+     * Answers 503 when this node cannot submit commands to the cluster's Raft group, because it has not joined a
+     * cluster yet or is shutting down.
+     */
     static void failed(HttpServerRequest request, Throwable failure) {
         Answers.problem(
                 request,
@@ -41,7 +44,10 @@ final class AuthorityAnswers {
                         RETRY_MS));
     }
 
-    /** Returns the decision if the command was carried out, and else throws {@link Refused}. */
+    /**
+     * Returns the Raft group's answer if the command was carried out. Throws {@link Refused} if the command was
+     * rejected or got no answer.
+     */
     static Decision.Answered accepted(Decision decision) {
         return switch (decision) {
             case Decision.Answered(var _, Answer.Refused(RefusalCode code, String detail)) ->
@@ -73,8 +79,8 @@ final class AuthorityAnswers {
     }
 
     /**
-     * The HTTP status of a refusal by the authority: 409, unless the refusal has nothing to do with the authority's
-     * present state.
+     * The HTTP status for a command that the cluster's Raft group has rejected. Most rejections are conflicts with the
+     * cluster's present state, and get 409.
      */
     private static int statusOf(RefusalCode code) {
         if (code == RefusalCode.BAD_REQUEST) {

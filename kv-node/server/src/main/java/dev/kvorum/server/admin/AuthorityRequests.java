@@ -18,12 +18,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The admin requests that the authority (the cluster's Raft group) decides. Any node accepts them, and passes them to
- * the node that leads the authority.
+ * Handles the admin requests that need consensus: they declare or alter buckets, open operator sessions, or confirm
+ * that data are lost. Any node accepts them, and forwards them to the leader of the cluster's Raft group.
  */
 final class AuthorityRequests {
 
-    /** The header in which an operator sends the number of its session; a person sends none. */
+    /**
+     * The header in which the Kubernetes operator sends its session number, a fencing token that locks out earlier
+     * instances of the operator. Human administrators omit it.
+     */
     static final String SESSION = "Kvorum-Operator-Session";
 
     private static final int BODY_MOST_BYTES = 65_536;
@@ -39,8 +42,8 @@ final class AuthorityRequests {
     }
 
     /**
-     * Answers a request, or throws {@link Refused} before any answer has begun. Returns false if the path is none of
-     * these.
+     * Answers a request, or throws {@link Refused} before any answer has begun. Returns false if this class does not
+     * serve the path.
      */
     boolean handle(HttpServerRequest request, String path) {
         switch (path) {

@@ -9,7 +9,10 @@ import dev.kvorum.core.ring.RingChange;
 import dev.kvorum.core.ring.Weights;
 import dev.kvorum.server.json.JsonText;
 
-/** The running ring change and the former ones as JSON. */
+/**
+ * Writes the JSON that describes ring changes, which redistribute the shards among nodes: the running change and the
+ * past ones.
+ */
 record ChangeDocuments(AuthorityState state) {
 
     byte[] history() {
@@ -64,7 +67,10 @@ record ChangeDocuments(AuthorityState state) {
         return json.field("moves", change.moves());
     }
 
-    /** A node that was retired long ago may have no entry any more, and so no name. */
+    /**
+     * Appends the nodes with their weights. Name and zone are null for a node that was removed so long ago that the
+     * cluster keeps no record of it.
+     */
     private void nodes(Weights nodes, JsonText json) {
         json.beginArray();
         nodes.byNode().forEach((id, weight) -> {

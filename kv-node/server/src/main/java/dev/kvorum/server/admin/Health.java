@@ -7,29 +7,34 @@ import io.vertx.core.http.HttpServerRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The three health checks for Kubernetes. A node that waits or is fenced still counts as alive, because a restart would
- * not help it.
+ * The startup, liveness and readiness probes for Kubernetes. A node that is waiting for something, or has fenced itself
+ * because its data are in doubt, still passes the liveness probe: a restart would not help it.
  */
 final class Health {
 
     private Health() {}
 
     /**
-     * Succeeds when the store is open, or when the node can say what it waits for. Kubernetes restarts a pod for which
-     * this does not succeed in time, and a restart would bring back neither a disk nor a majority of the authority. The
-     * authority is the Raft group that decides nodes, shards and buckets.
+     * The startup probe: succeeds when the store is open, or when the node can say what it waits for. A failing probe
+     * makes Kubernetes restart the pod, which would not help a node that waits for its disk or for a Raft majority.
      */
     static void started(HttpServerRequest request, NodeStanding standing) {
         boolean opens = standing.state() == NodeStanding.State.STARTING && standing.reason() == null;
         answer(request, opens ? reason(standing) : null);
     }
 
-    /** Succeeds while all event loops run. If one hangs, a new process is better than a node that works in parts. */
+    /**
+     * The liveness probe: fails if an event loop has not run for {@code mostMs}. Kubernetes then restarts the node,
+     * which is better than leaving that loop's clients and shards unserved.
+     */
     static void live(HttpServerRequest request, long stillForMs, long mostMs) {
         answer(request, stillForMs < mostMs ? null : "an event loop has stood still for " + stillForMs + " ms");
     }
 
-    /** Succeeds when the node has joined its cluster and has nothing left to catch up with. */
+    /**
+     * The readiness probe: succeeds when the node has joined its cluster, and has no lost data left to fetch from other
+     * replicas.
+     */
     static void ready(HttpServerRequest request, NodeStanding standing) {
         answer(request, standing.state() == NodeStanding.State.READY ? null : reason(standing));
     }

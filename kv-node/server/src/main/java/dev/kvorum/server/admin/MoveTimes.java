@@ -11,14 +11,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Estimates how many seconds a ring change takes. */
+/** Estimates how many seconds it takes to move shards between nodes when the ring changes. */
 final class MoveTimes {
-    /** About how long the move of an empty shard takes, for its rounds through the authority's log. */
+    /**
+     * The approximate fixed cost of moving one shard, however small: each stage of the move must be committed to the
+     * cluster's Raft log.
+     */
     private static final int ROUNDS_MS = 200;
 
     private MoveTimes() {}
 
-    /** The time that the busiest node needs at the full rate that the settings allow. */
+    /**
+     * Estimates the seconds that a planned ring change takes. The node that sends and receives the most shards
+     * determines the time; it is assumed to copy at the configured rate limit.
+     */
     static long planned(AuthorityState state, RingTarget target, long shardBytes) {
         Map<NodeId, Long> moves = new HashMap<>();
         for (Row row : state.rows()) {
@@ -33,7 +39,10 @@ final class MoveTimes {
                 copyMs + most * ROUNDS_MS / state.setting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE), 1_000);
     }
 
-    /** The time that the running change still needs, by its pace so far once a move is done. */
+    /**
+     * Estimates the seconds that the running ring change still needs, by extrapolating from the shard moves that are
+     * done. Until the first move is done, returns the estimate of {@link #planned}.
+     */
     static long left(AuthorityState state, RingChange running, int movesLeft, long shardBytes) {
         long done = (long) running.moves() - movesLeft;
         long elapsedMs = System.currentTimeMillis() - running.askedAtMs();

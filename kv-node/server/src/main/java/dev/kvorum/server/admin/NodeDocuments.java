@@ -81,7 +81,10 @@ final class NodeDocuments {
         json.endObject();
     }
 
-    /** The newest buckets that the authority (the cluster's Raft group) has decided, as far as this node knows. */
+    /**
+     * The bucket settings from this node's copy of the Raft-replicated cluster state. They may be newer than those with
+     * which the node serves requests.
+     */
     private List<BucketSettings> buckets(@Nullable Founded founded) {
         if (founded == null) {
             return List.of();
@@ -101,7 +104,10 @@ final class NodeDocuments {
         json.endObject();
     }
 
-    /** The ring that this node uses, and what the authority has decided about its shards since. */
+    /**
+     * The JSON of {@code GET /admin/v1/ring}: the ring that this node routes by, and the latest status of each shard
+     * from the cluster's Raft group.
+     */
     byte[] ring(Ring ring) {
         return RingDocument.of(ring, authority.authority());
     }

@@ -6,10 +6,16 @@ import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.Weights;
 import dev.kvorum.server.json.JsonText;
 
-/** What a ring change would move, as JSON. All shards are taken to be equally large. */
+/**
+ * The JSON answer to a dry run of a ring change: which shard replicas would move between which nodes. Its estimates of
+ * bytes and time assume that all shards are equally large.
+ */
 record PlanDocument(TargetNodes target, RingPlan plan, long shardBytes) {
 
-    /** Plans the change, which may take a second. */
+    /**
+     * Computes which shards would move, and returns that plan as JSON. May take a second, so do not call it on an event
+     * loop.
+     */
     static byte[] of(TargetNodes target, long shardBytes) {
         return new PlanDocument(target, RingPlan.of(target.state(), target.weights()), shardBytes).toBytes();
     }

@@ -10,7 +10,10 @@ import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.web.Answers;
 import io.vertx.core.http.HttpServerRequest;
 
-/** Shows how far a node is with copying and comparing its shards, and starts a full check. */
+/**
+ * Handles the admin requests that show a node's progress with anti-entropy and with copying shards. Also starts a full
+ * check, in which the node recomputes its hash tree from all stored objects.
+ */
 final class RepairRequests {
 
     private final ClusterControl control;

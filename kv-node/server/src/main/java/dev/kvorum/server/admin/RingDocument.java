@@ -15,8 +15,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ring that a node uses, with what its copy of the authority's state says about each shard. The authority is the
- * Raft group that decides nodes, shards and buckets.
+ * Writes the JSON of {@code GET /admin/v1/ring}: the replicas of each shard in the ring that this node uses. Adds each
+ * shard's status from the cluster's Raft group, such as replicas that lack data or a move in progress.
  */
 final class RingDocument {
 
@@ -60,7 +60,10 @@ final class RingDocument {
         json.field("loss", loss.name().toLowerCase(Locale.ROOT)).endObject();
     }
 
-    /** The replicas that have lost data. The target of a move has lost nothing. */
+    /**
+     * The replicas of a shard that have lost their data. A node to which the shard is just being moved also lacks data,
+     * but has lost nothing and is left out.
+     */
     static List<NodeId> lacking(ShardState shard) {
         return shard.incomplete().stream()
                 .filter(node -> !shard.row().isArrivingAt(node))

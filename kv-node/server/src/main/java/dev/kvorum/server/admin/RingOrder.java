@@ -31,14 +31,18 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * Takes one request that changes the ring through the authority (the cluster's Raft group). The futures give the JSON
- * of the answer, or fail with {@link Refused}, or with {@link IllegalArgumentException} for a bad target.
+ * Carries out one admin request that changes the ring, by submitting commands to the cluster's Raft group. Each
+ * returned future gives the JSON of the answer. It fails with {@link Refused}, or with {@link IllegalArgumentException}
+ * if the request's list of nodes is invalid.
  */
 record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
     private static final int LOOK_MS = 10;
     private static final int MOST_LOOKS = 300;
 
-    /** Changes nothing. Once this node has applied it, the node knows all that was decided before the request. */
+    /**
+     * A no-op Raft command that serves as a read barrier. Once this node has applied it, its copy of the cluster state
+     * includes everything that was committed before the admin request arrived.
+     */
     private static final Command NOTHING = new Command.RaiseFeatureLevel(0);
 
     Future<byte[]> change(RingChangeJson.Target target) {
@@ -75,7 +79,10 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
                 .map(RingOrder::done);
     }
 
-    /** Checks all settings first, so that a wrong one changes none. */
+    /**
+     * Changes cluster settings, with one Raft command for each. All commands are validated first, so that one invalid
+     * value does not leave the request half applied.
+     */
     Future<byte[]> set(List<Command> settings) {
         Future<AuthorityView> last = decide(NOTHING).compose(now -> rehearse(now, settings));
         for (Command setting : settings) {
@@ -91,8 +98,8 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
                     VolumeId known = entry == null || entry.registered() == null
                             ? Seat.FOUNDING
                             : entry.registered().volume();
-                    // The answer does not wait for this node's state: if it retires itself, it may never apply the
-                    // entry.
+                    // Do not wait until this node has applied the command: a node that retires itself leaves the Raft
+                    // group, and may never receive it.
                     return submit(new Command.Retire(node, volume.orElse(known)));
                 })
                 .map(answered -> AuthorityAnswers.document(answered.index(), answered.answer()));
@@ -110,7 +117,9 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
     }
 
     /**
-     * Raising the feature level ends the time in which an update can be rolled back, so a bad request must not do it.
+     * Submits a command, after raising the cluster's feature level if it does not allow ring changes yet. Once the
+     * level is raised, the nodes cannot be rolled back to an older release. So the command is validated first: an
+     * invalid request must not raise the level.
      */
     private Future<AuthorityView> raiseAndDecide(AuthorityView now, Command command) {
         if (now.state().features().contains(Feature.RING_CHANGES)) {
@@ -121,7 +130,10 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
                 .compose(raised -> decide(command));
     }
 
-    /** Fails if the authority would refuse one of these commands in this state. */
+    /**
+     * Tries the commands on this node's copy of the cluster state, without committing them. Fails if the cluster's Raft
+     * group would reject one of them.
+     */
     private Future<AuthorityView> rehearse(AuthorityView now, List<Command> commands) {
         return onWorker(() -> {
             for (Command command : commands) {
@@ -143,7 +155,10 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
         return authority.decide(session, command).map(AuthorityAnswers::accepted);
     }
 
-    /** Completes when this node has applied the command, so that its next answers show the result. */
+    /**
+     * Submits a command to the cluster's Raft group. Completes only when this node has applied it too, so that the
+     * administrator's next read from this node shows the result.
+     */
     private Future<AuthorityView> decide(Command command) {
         return submit(command).compose(answered -> applied(answered.index(), MOST_LOOKS));
     }
@@ -168,7 +183,10 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
         return new Refused(Problem.of(409, RefusalCode.STALE.word(), why + "; ask for a new change instead"));
     }
 
-    /** Names the latest change to these nodes, which an earlier request may have begun. */
+    /**
+     * Builds the JSON answer to a request for a ring change. It holds the id of the latest change that leads to these
+     * nodes, which an earlier request may have started; without such a change, {@code otherwise}.
+     */
     private static byte[] changed(AuthorityView now, Weights nodes, String otherwise) {
         String id = now.state().history().changes().reversed().stream()
                 .filter(change -> change.to().equals(nodes))

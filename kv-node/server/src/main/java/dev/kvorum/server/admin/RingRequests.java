@@ -30,7 +30,7 @@ record RingRequests(Vertx vertx, AuthorityControl authority) {
     private static final Pattern RETIRE = Pattern.compile("/admin/v1/nodes/([^/]*)/retire");
     private static final String NO_MEMBER = "it is no member of a cluster";
 
-    /** Answers a request, or throws {@link Refused}. Returns false if the path is none of these. */
+    /** Answers a request, or throws {@link Refused}. Returns false if this class does not serve the path. */
     boolean handle(HttpServerRequest request, String path) {
         switch (path) {
             case "/admin/v1/invitation" -> answer(Methods.gotten(request), invitation());

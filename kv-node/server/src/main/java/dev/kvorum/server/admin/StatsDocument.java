@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The current activity of a node as JSON: first the figures that people look for, then all others. */
+/**
+ * Writes the JSON of {@code GET /admin/v1/stats}. A summary of request rates, latencies, queues and disk use comes
+ * first, followed by all other metrics of the node.
+ */
 final class StatsDocument {
 
     private final NodeView node;
@@ -25,8 +28,10 @@ final class StatsDocument {
     private final long startedNs = System.nanoTime();
 
     /**
-     * @param figures of the node's storage, queues and replication; those of the doors (network APIs) come from
-     *     {@code metrics}
+     * Creates the document, and starts to measure request rates.
+     *
+     * @param figures supplies the metrics of the node's storage, queues and replication
+     * @param metrics supplies the counters of client requests
      */
     StatsDocument(NodeView node, Supplier<List<Reading>> figures, Metrics metrics) {
         this.node = node;

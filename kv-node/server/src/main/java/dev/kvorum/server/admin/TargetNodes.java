@@ -16,14 +16,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The nodes that a request names, looked up in the state of the authority (the cluster's Raft group).
+ * The nodes that shall hold the shards after a ring change, resolved from an admin request against the cluster state.
+ * For a dry run, the request may also name nodes that have not joined yet.
  *
- * @param state with made-up entries for the nodes that have not joined
- * @param imagined the ids of those entries
+ * @param state the cluster state, with placeholders added for the nodes that have not joined
+ * @param imagined the ids of those placeholders
  */
 record TargetNodes(AuthorityState state, Weights weights, Set<NodeId> imagined) {
 
-    /** @throws IllegalArgumentException if a node is unknown, is named twice, or has a weight out of range */
+    /**
+     * Looks up each node of the request by its id or name. An unknown node that is given with name and zone gets a
+     * placeholder.
+     *
+     * @throws IllegalArgumentException if any other node is unknown, or if a node is named twice, or has a wrong zone
+     *     or a weight out of range
+     */
     static TargetNodes of(AuthorityState state, RingChangeJson.Target target) {
         TreeMap<NodeId, NodeEntry> nodes = new TreeMap<>(state.nodes());
         TreeMap<NodeId, Integer> weights = new TreeMap<>();
@@ -46,7 +53,10 @@ record TargetNodes(AuthorityState state, Weights weights, Set<NodeId> imagined) 
         return new TargetNodes(with(state, nodes), new Weights(weights), imagined);
     }
 
-    /** The weights, for a change that is really made. */
+    /**
+     * The weights of the requested nodes, for a real ring change. Throws if one of the nodes has not joined the
+     * cluster, which only a dry run allows.
+     */
     Weights ofMembers() {
         if (!imagined.isEmpty()) {
             throw unknown(node(imagined.iterator().next()).name());

@@ -1,10 +1,10 @@
 /**
- * The admin API: health, metrics, the state of the node and of the cluster, founding, draining and commands to the
- * authority (the cluster's Raft group).
+ * The admin API: health checks, metrics, and the state of the node and the cluster. Through it administrators also
+ * bootstrap a cluster, drain a node, and submit commands to the cluster's Raft group.
  *
- * <p>It opens before the store does, so that a node that cannot start can say why. Health and metrics are open to
- * everybody; everything else needs the bearer token if one is configured. Imports {@code server.web},
- * {@code server.door}, {@code server.json}, {@code server.config}, {@code server.metrics} and {@code core} values.
+ * <p>Its port opens before the store does, so that a node that cannot start can say why. Health and metrics are open to
+ * everybody; everything else needs the bearer token if one is configured. Imports {@code server.web}, {@code
+ * server.door}, {@code server.json}, {@code server.config}, {@code server.metrics} and {@code core} values.
  */
 @NullMarked
 package dev.kvorum.server.admin;

@@ -5,8 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The present {@link DoorConfig} of a node. Some of its settings, such as timeouts, can change while the node runs; the
- * HTTP and RESP servers ask for them anew each time. May be used from any thread.
+ * Holds a node's current timeouts and limits for client requests, as a {@link DoorConfig}. An administrator can change
+ * some of them while the node runs, so the HTTP and RESP servers read them here each time. May be used from any thread.
  */
 public final class DoorSettings {
 
@@ -23,8 +23,8 @@ public final class DoorSettings {
     }
 
     /**
-     * The settings that can change while the node runs, each with the value that was given for it as it was written.
-     * The value is null where the default applies.
+     * The settings that can change while the node runs, each with its configured value as unparsed text. The value is
+     * null where the default applies.
      */
     public Map<String, @Nullable String> live() {
         return given.live();

@@ -92,7 +92,10 @@ final class Given {
         }
     }
 
-    /** Derives the name and the advertised host from the host's name, unless they were given. */
+    /**
+     * Fills in the settings {@code name} and {@code advertiseHost} if they were not given. Both default to the host
+     * name, except that a node bound to a single address advertises that address.
+     */
     void addHostName(Map<String, String> environment) {
         String bindHost = text("bindHost");
         boolean everywhere = bindHost.equals("0.0.0.0") || bindHost.equals("::");
@@ -147,7 +150,7 @@ final class Given {
                 return number;
             }
         } catch (NumberFormatException notANumber) {
-            // Handled below, together with numbers that are out of range.
+            // Text that is not a number gets the same error below as a number that is out of range.
         }
         String unit = setting.unit().isEmpty() ? "" : " (" + setting.unit() + ")";
         throw new InvalidConfiguration(entry.key() + " is \"" + text + "\" in " + place + "; use a whole number from "
@@ -172,7 +175,10 @@ final class Given {
         }
     }
 
-    /** Kubernetes adds variables for each Service of the namespace to every pod, and a Service may be named kvorum. */
+    /**
+     * Whether Kubernetes has set this variable to describe a Service. A Service named kvorum gives every pod variables
+     * such as {@code KVORUM_PORT}, which must not be rejected as unknown settings.
+     */
     private static boolean isServiceLink(String name, String value) {
         boolean url = value.startsWith("tcp://") || value.startsWith("udp://");
         return SERVICE_LINK.matcher(name).matches()

@@ -8,7 +8,8 @@ import java.lang.management.ManagementFactory;
  * The memory that this process may use.
  *
  * @param allBytes the limit of its container; without one, the memory of the host
- * @param outsideHeapBytes from {@code -XX:MaxDirectMemorySize}; without it, as much as the heap
+ * @param outsideHeapBytes the JVM's limit for direct memory: {@code -XX:MaxDirectMemorySize}, by default the size of
+ *     the heap
  */
 public record Memory(long allBytes, long outsideHeapBytes) {
 
@@ -26,10 +27,10 @@ public record Memory(long allBytes, long outsideHeapBytes) {
     }
 
     /**
-     * Replaces sizes that are configured as 0 by computed ones. A cache that does not fit is refused here; otherwise
-     * the node would fail only once the cache is full.
+     * Computes the sizes of the caches that are configured as 0, and checks that the object cache fits into direct
+     * memory. Without this check at startup, the node would fail only later, when the cache fills up.
      *
-     * @throws InvalidConfiguration when the cache does not fit
+     * @throws InvalidConfiguration when the object cache does not fit
      */
     StoreConfig shareOut(StoreConfig asked) {
         StoreConfig store = asked.in(this);

@@ -29,12 +29,12 @@ public record ServerConfig(
             RepairConfig.class);
 
     /**
-     * Reads the file, then lets {@code KVORUM_*} variables override it. Blocks; called once.
+     * Reads the configuration file, then lets {@code KVORUM_*} environment variables override it. Blocks; called once.
      *
      * @param file the {@code kv-node.yaml}, or null for the defaults
-     * @param environment the variables of the process; those that do not start with {@code KVORUM_} do not matter, nor
-     *     do {@code KVORUM_CONFIG} and the service links that Kubernetes makes for a Service of such a name
-     * @throws InvalidConfiguration naming key, value, what is allowed, and the file or variable
+     * @param environment the variables of the process. {@code KVORUM_CONFIG} is no setting, nor are the variables that
+     *     Kubernetes adds for a Service whose name begins with kvorum
+     * @throws InvalidConfiguration naming the key, its value, the allowed values, and the file or variable that set it
      */
     public static ServerConfig load(@Nullable Path file, Map<String, String> environment) {
         SettingTable table = SettingTable.of(COMPONENTS);

@@ -15,7 +15,7 @@ public @interface Setting {
     /** The default, as it would be written in the file; empty for none. */
     String byDefault() default "";
 
-    /** The default in words, if it is computed at the start. */
+    /** Describes the default in words, for a setting whose default is computed at startup and so has no fixed value. */
     String otherwise() default "";
 
     /** The unit of a number: {@code bytes}, {@code ms}, … */

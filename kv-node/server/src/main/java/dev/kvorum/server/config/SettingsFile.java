@@ -26,7 +26,7 @@ final class SettingsFile {
 
     private static final LoadSettings AS_WRITTEN = LoadSettings.builder()
             .setSchema(new FailsafeSchema())
-            // The library asks for this when a file is empty, and the schema has none.
+            // The YAML library needs a constructor for null when a file is empty, and the failsafe schema has none.
             .setTagConstructors(Map.of(Tag.NULL, nothing -> ""))
             .build();
 

@@ -37,7 +37,7 @@ public record StoreConfig(
         }
     }
 
-    /** These sizes with the formulas worked out. */
+    /** A copy in which each cache size of 0 is replaced by a default that is computed from the available memory. */
     StoreConfig in(Memory memory) {
         return new StoreConfig(
                 objectCacheBytes > 0

@@ -9,32 +9,42 @@ import io.vertx.core.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Access to the authority (the cluster's Raft group) for the admin door (network API). Called on the door's thread;
- * answers on any thread.
+ * The admin API's access to the authority, the Raft group that decides the cluster's nodes, shards and buckets. Called
+ * on the admin API's thread; futures may complete on any thread.
  */
 public interface AuthorityControl {
 
     /**
-     * Submits a command to the authority, whichever node leads it. The answer comes within some seconds.
+     * Submits a command to the leader of the cluster's Raft group, which may be another node. The answer comes within
+     * some seconds.
      *
-     * @param session of the operator that asks; 0 for a person
+     * @param session the fencing token of the Kubernetes operator that sends the command; 0 for a human administrator
      */
     Future<Decision> decide(long session, Command command);
 
-    /** What this node knows of the authority at present. */
+    /** This node's current view of the cluster's Raft group: leader, voters, log positions and the replicated state. */
     AuthorityView authority();
 
-    /** What another node needs to join this cluster; null while this node is no registered member. */
+    /**
+     * The document that an empty node needs to join this cluster. Null while this node itself is not a registered
+     * member.
+     */
     @Nullable
     Invitation invitation();
 
-    /** Keeps the invitation, and begins to register with the authority. Fails if the store cannot keep it now. */
+    /**
+     * Makes this node join a running cluster: stores the invitation on disk, and begins to register with the cluster's
+     * Raft group. Fails if the store cannot be written now.
+     */
     Future<Joining> join(Invitation invitation);
 
-    /** The estimated bytes of one replica of an average shard; 0 if this node has held none to judge by. */
+    /**
+     * Estimates the bytes of one replica of an average shard, by sampling this node's shards. 0 if this node has never
+     * had a shard to sample.
+     */
     Future<Long> shardBytes();
 
-    /** The answer to an invitation. */
+    /** A node's answer when it is invited to join a cluster. */
     sealed interface Joining {
         /** The node belongs to the invitation's cluster. */
         record Accepted() implements Joining {}
@@ -43,10 +53,10 @@ public interface AuthorityControl {
         record Conflict(String detail) implements Joining {}
     }
 
-    /** What became of a command. */
+    /** The result of submitting a command to the cluster's Raft group. */
     sealed interface Decision {
 
-        /** The authority has decided; the answer may be a refusal. */
+        /** The cluster's Raft group has processed the command, and has either carried it out or rejected it. */
         record Answered(long index, Answer answer) implements Decision {}
 
         /** No answer came in time. The outcome says whether the command may still have been applied. */

@@ -7,14 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The authority as one node sees it.
+ * One node's view of the authority, the Raft group that decides the cluster's nodes, shards and buckets.
  *
- * @param state the decided state, as far as it is durable on this node
+ * @param state the replicated state, as far as this node has applied it and written it to disk
  * @param leader null if this node knows of none
- * @param role of this node in the authority's Raft log
+ * @param role this node's Raft role
  * @param applied index of the last log entry that {@code state} contains
  * @param committed index of the last log entry that this node knows to be committed
- * @param voters the nodes that vote in the log at present
+ * @param voters the current voting members of the group
  */
 public record AuthorityView(
         AuthorityState state,

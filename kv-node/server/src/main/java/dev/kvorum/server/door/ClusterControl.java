@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
 public interface ClusterControl {
 
     /**
-     * Accepts the bootstrap document if the node has none yet. The document is synced before the answer. Sending the
-     * same document again changes nothing.
+     * Makes this node a founder of the cluster that the bootstrap document describes, unless it has accepted a document
+     * before. The document is synced to disk before the answer. Sending the same document again changes nothing.
      */
     Future<Founding> found(Bootstrap document);
 
     /**
-     * Lets other nodes become the homes (write coordinators) of this node's shards, and forwards the requests that
-     * still arrive to them. Completes when no request is in flight, or after {@code stopGraceMs}. Only a restart undoes
-     * it.
+     * Prepares this node for a stop: other replicas take over coordinating writes to its shards, and it forwards
+     * further requests to them. Completes when no request is in flight, or after {@code stopGraceMs}. Only a restart
+     * undoes it.
      */
     Future<Void> drain();
 
@@ -33,22 +33,23 @@ public interface ClusterControl {
     void change(Map<String, @Nullable String> settings);
 
     /**
-     * Founds a new Raft group for the authority on the state that this node has applied, because most voters of the
-     * present group are lost for good. All nodes that hear of the new group switch to it. The answer comes when the new
-     * group is synced to disk; then this process ends, and the next one leads the group.
+     * Recovers a cluster whose Raft group has lost most of its voters for good, by founding a new group on the state
+     * that this node has applied. All nodes that hear of the new group switch to it. The answer comes when the new
+     * group is synced to disk; then this process exits, and the restarted node leads the group.
      *
-     * @param generation one above the present one, so that a repeated request does not recover twice
+     * @param generation the number of the new group. It must be one above the present one, so that a repeated request
+     *     does not recover twice
      */
     Future<Recovery> recover(String clusterId, long generation);
 
-    /** The answer to a recovery. */
+    /** The answer to a request to replace a Raft group that has lost its majority. */
     sealed interface Recovery {
 
         /**
-         * The recovery begins.
+         * The forced recovery has begun: this node has stored a new Raft group for the cluster.
          *
-         * @param applied index of the last entry of the authority's log that is kept. Later ones that only lost nodes
-         *     held are gone
+         * @param applied index of the last Raft log entry that survives. Later entries, which only the lost nodes held,
+         *     are gone
          */
         record Begun(long generation, long applied) implements Recovery {}
 
@@ -56,7 +57,7 @@ public interface ClusterControl {
         record Refused(String detail) implements Recovery {}
     }
 
-    /** The answer to a bootstrap document. */
+    /** A node's answer to the bootstrap document, which describes a new cluster and its first nodes. */
     sealed interface Founding {
 
         /** The document is accepted now, or equals the one that was accepted before. */

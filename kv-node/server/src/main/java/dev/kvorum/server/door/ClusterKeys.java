@@ -17,9 +17,10 @@ public interface ClusterKeys {
     sealed interface Listing {}
 
     /**
-     * The keys up to a position, in the order of the store.
+     * One page of a scan of the whole cluster: the keys up to the position {@code reached}, in the order of the store.
      *
-     * @param disputed those of the keys that only some replicas have listed; a read must tell whether they are live
+     * @param disputed those of the keys that only some replicas have listed. The caller must read each to find out
+     *     whether it still has a value
      */
     record Found(List<Key> keys, List<Key> disputed, ScanPosition reached) implements Listing {}
 

@@ -13,8 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ring and the buckets that a node uses once it belongs to a cluster. Immutable; replaced as a whole when the
- * authority (the cluster's Raft group) has decided something new.
+ * The ring and the buckets by which a node serves requests once it belongs to a cluster. Immutable; replaced as a whole
+ * when the cluster's Raft group has committed a change.
  */
 public final class Founded {
 
@@ -25,10 +25,10 @@ public final class Founded {
     private final Durability durability;
 
     /**
-     * A bucket with what the HTTP and RESP APIs need for a request to it.
+     * A bucket, which is a named key space, with the defaults that the HTTP and RESP APIs apply to its requests.
      *
      * @param number identifies the bucket in a {@link dev.kvorum.core.ring.Key}: its position among all buckets
-     * @param levels how many replicas a request waits for, and how durably, unless it says so itself
+     * @param levels the read and write quorums and the durability for requests that do not choose their own
      */
     public record Bucket(int number, BucketSettings settings, Levels levels) {
 
@@ -57,7 +57,7 @@ public final class Founded {
         this.defaultBucket = found;
     }
 
-    /** The state that the authority has decided, as far as it is durable on this node. */
+    /** The cluster's Raft-replicated state, as far as this node has written it to disk. */
     public AuthorityState state() {
         return state;
     }
@@ -85,7 +85,10 @@ public final class Founded {
         return byName.get(name);
     }
 
-    /** The bucket {@code default}, which the RESP door and the plain HTTP API use. */
+    /**
+     * The bucket {@code default}, which holds the keys of all requests that name no bucket: those over RESP and to
+     * {@code /api/v1}.
+     */
     public Bucket defaultBucket() {
         return defaultBucket;
     }

@@ -6,10 +6,11 @@ import dev.kvorum.core.overload.GateConfig;
 import dev.kvorum.core.request.ClientRequest;
 
 /**
- * Passes on the requests that the gate of an event loop admits, and refuses the others. Each request counts as one
- * client. The RESP API asks the gate itself, because it admits a command on several keys as a whole.
+ * Applies admission control to the client requests of one event loop: passes on those that the {@link Gate} admits, and
+ * refuses the others as overload. Each request counts as one waiting client. The RESP server asks the gate directly
+ * instead, because it admits a multi-key command as a whole.
  *
- * @param admitted takes the requests that have passed the gate
+ * @param admitted carries out the admitted requests
  */
 public record GatedRequests(Gate gate, Requests admitted) implements Requests {
 
@@ -17,7 +18,10 @@ public record GatedRequests(Gate gate, Requests admitted) implements Requests {
         this(new Gate(config, nowMs()), admitted);
     }
 
-    /** The time on the gate's clock, which is {@link System#nanoTime} in milliseconds. */
+    /**
+     * The current time to pass to a {@link Gate}, the admission control of an event loop: {@link System#nanoTime} in
+     * milliseconds.
+     */
     public static long nowMs() {
         return System.nanoTime() / 1_000_000;
     }

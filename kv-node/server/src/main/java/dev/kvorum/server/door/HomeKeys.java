@@ -6,9 +6,9 @@ import io.vertx.core.Future;
 import java.util.List;
 
 /**
- * The live keys of the slots whose writes this node coordinates (as their home), read from its own store. Called on the
- * event loop of a door (network API); answers later, on the same loop. Other requests do not wait for it, because
- * another thread reads the keys.
+ * Lists and counts the keys of the hash slots whose writes this node coordinates, for commands such as {@code SCAN} and
+ * {@code DBSIZE}. Deleted and expired keys are left out. Called on an event loop, on which the futures also complete.
+ * Another thread reads the local store, so other requests are not delayed.
  */
 public interface HomeKeys {
 
@@ -21,10 +21,12 @@ public interface HomeKeys {
     long CURSOR_MOST = (1L << 48) - 1;
 
     /**
-     * One page of a scan. From {@link #START} to the end, each key that is live all the time is returned exactly once,
-     * whichever connections ask for the pages. A key that is added or deleted meanwhile is returned at most once.
+     * Reads one page of a scan. In a scan from {@link #START} to the end, a key that exists all the time is returned
+     * exactly once, even if different connections ask for the pages. A key that is added or deleted meanwhile is
+     * returned at most once.
      *
-     * @param most about how many keys; more if a slot is returned whole
+     * @param most the wanted number of keys. A page may have more, because it usually includes all keys of its last
+     *     hash slot
      */
     Future<Answer> page(int bucket, long cursor, int most, Wanted wanted);
 

@@ -3,8 +3,9 @@ package dev.kvorum.server.door;
 import dev.kvorum.core.ring.NodeId;
 
 /**
- * Who this node is, as written in its data directory.
+ * The ids of this node, as written in its data directory.
  *
- * @param volumeId 32 hex digits; new whenever the store begins empty
+ * @param volumeId identifies the content of the data directory: 32 hex digits, chosen anew whenever the node starts
+ *     with an empty store
  */
 public record Identity(NodeId id, String volumeId) {}

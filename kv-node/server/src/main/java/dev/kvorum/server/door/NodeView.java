@@ -6,14 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the doors (network APIs) can learn about the node. May be called from any thread, never blocks, and may return
- * slightly old values.
+ * Read-only access to the node's state for the HTTP, RESP and admin APIs. May be called from any thread, never blocks,
+ * and may return slightly old values.
  */
 public interface NodeView {
 
     NodeStanding standing();
 
-    /** The ids of this node and its volume; null until the store is open. */
+    /** The ids of this node and of its data directory; null until the store is open. */
     @Nullable
     Identity identity();
 
@@ -22,27 +22,31 @@ public interface NodeView {
     Founded founded();
 
     /**
-     * The node that coordinates {@code shard}, as this node sees it: the first live, complete replica that runs without
-     * long pauses; else the first live, complete one; else the first of the replica set. Called only when {@link
-     * #founded} is not null.
+     * The node that coordinates writes to {@code shard}, as this node sees it. Among the reachable replicas that hold
+     * all the shard's data, that is the first without a recent long pause, or else simply the first. If there is no
+     * such replica, it is the first of the replica set. Called only when {@link #founded} is not null.
      */
     NodeId home(int shard);
 
     /**
-     * Whether the node has recently run without long pauses. Only then do others prefer it as the home of its shards.
+     * Whether the node has run for a while without long pauses. Until it has, the cluster prefers other replicas as the
+     * write coordinators of its shards.
      */
     boolean isSteady();
 
     /**
-     * How many complete replicas of {@code shard} are live, as this node sees it, itself included. None in the moment
-     * after a pause in which the node refuses requests.
+     * How many replicas of {@code shard} are reachable and hold all its data, this node included. Returns 0 for a
+     * moment after this process was paused, because the node then refuses requests.
      */
     int liveReplicas(int shard);
 
-    /** The keys of the slots whose home this node is. Called only when {@link #founded} is not null. */
+    /** Lists and counts the keys whose writes this node coordinates. Called only when {@link #founded} is not null. */
     HomeKeys homeKeys();
 
-    /** The keys of all nodes. Called only when {@link #founded} is not null. */
+    /**
+     * Lists the keys of the whole cluster. Called only when the node has joined a cluster, so that {@link #founded} is
+     * not null.
+     */
     ClusterKeys clusterKeys();
 
     /** All members including this node, in a stable order. */
@@ -51,6 +55,9 @@ public interface NodeView {
     /** For how many milliseconds the most delayed event loop has not run. */
     long stillForMs();
 
-    /** Figures of storage, queues, replication and links (connection between nodes). The doors add their own. */
+    /**
+     * The metrics of storage, queues, replication and the connections to other nodes. Client requests are not included:
+     * the HTTP and RESP servers count those.
+     */
     List<Reading> readings();
 }

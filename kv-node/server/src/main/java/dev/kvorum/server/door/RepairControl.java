@@ -3,7 +3,10 @@ package dev.kvorum.server.door;
 import dev.kvorum.core.repair.RepairProgress;
 import io.vertx.core.Future;
 
-/** How the admin API sees and starts the repair work of a node. For any thread. */
+/**
+ * Lets the admin API watch a node's anti-entropy and shard copying, and start a check of its hash tree. May be used
+ * from any thread.
+ */
 public interface RepairControl {
 
     RepairProgress progress();
@@ -11,6 +14,9 @@ public interface RepairControl {
     /** How many keys anti-entropy has repaired on this node since the process started. */
     long repairedKeys();
 
-    /** Begins to compute the hash tree anew from the objects. Completes when {@link #progress} shows that. */
+    /**
+     * Starts to recompute this node's anti-entropy hash tree from all stored objects. Completes as soon as {@link
+     * #progress} shows that the work has begun, not when it is done.
+     */
     Future<Void> check();
 }

@@ -3,8 +3,8 @@ package dev.kvorum.server.door;
 import dev.kvorum.core.request.ClientRequest;
 
 /**
- * Takes the requests for keys that the doors (network APIs) of one event loop have read, and carries them out. Used by
- * that loop's thread only.
+ * Carries out the reads and writes of keys that the HTTP and RESP servers of one event loop have parsed. Used by that
+ * loop's thread only.
  */
 public interface Requests {
 

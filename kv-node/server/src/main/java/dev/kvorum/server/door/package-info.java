@@ -1,10 +1,10 @@
 /**
- * The interfaces between the doors and the node behind them.
+ * The interfaces between a node's network APIs and the rest of the node.
  *
- * <p>A door is a port for clients or administrators: packages {@code http}, {@code resp} and {@code admin}. It
- * translates a protocol and decides nothing about replication; package {@code node} implements these interfaces. A
- * request for a key is submitted, answered and written on the thread of the event loop that read it. Imports {@code
- * core} values only.
+ * <p>The code calls each API a door; they are in the packages {@code http}, {@code resp} and {@code admin}. A door only
+ * translates its protocol into calls of these interfaces, which package {@code node} implements, and decides nothing
+ * about replication. A door submits a request and gets its answer on the event loop that read the request. Imports
+ * {@code core} values only.
  */
 @NullMarked
 package dev.kvorum.server.door;

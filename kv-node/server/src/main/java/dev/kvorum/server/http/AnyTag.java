@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * Carries out a write whose {@code If-Match} names several versions. The key's home (write coordinator) can compare
- * with only one of them. If it answers that the key has another version, and the header names that one too, the write
- * is sent again for that version. A version never returns once it is replaced, so each is tried at most once.
+ * Carries out a conditional write whose {@code If-Match} header lists several ETags, although the node that coordinates
+ * the write can check only one. The write is first sent with the first ETag. If the condition fails and the key's
+ * current ETag is also in the list, the write is sent again with that one. A replaced version never comes back, so each
+ * ETag is tried at most once.
  */
 final class AnyTag implements ReplySink {
 
@@ -21,7 +22,9 @@ final class AnyTag implements ReplySink {
     private final ReplySink answer;
 
     /**
-     * @param operation has the first of the tags as its condition
+     * Prepares the retries of a write that the caller submits for the first time.
+     *
+     * @param operation the write, with the first of the ETags in {@code tags} as its condition
      */
     AnyTag(List<Long> tags, Operation operation, BiConsumer<Operation, ReplySink> submit, ReplySink answer) {
         this.left = new ArrayList<>(tags.subList(1, tags.size()));

@@ -9,16 +9,19 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 
 /**
- * The HTTP door of one event loop. Every loop opens one on the same port, and Vert.x gives each new connection to the
- * next of them. Runs on the loop's thread; only {@link #leave} and {@link #close} may be called from others.
+ * The HTTP server for clients on one event loop. Every loop runs one on the same port, and Vert.x distributes new
+ * connections among them in turn. Runs on the loop's thread; only {@link #leave} and {@link #close} may be called from
+ * others.
  */
 public final class HttpDoor {
 
     private final WebServer server;
 
     /**
-     * @param requests takes the requests for keys to this loop's replication machines
-     * @param meter used by this loop only
+     * Creates the server of one event loop, without listening yet.
+     *
+     * @param requests carries out the reads and writes that this server has parsed
+     * @param meter counts the requests; must not be shared with another loop
      */
     public HttpDoor(Vertx vertx, DoorSettings config, Requests requests, NodeView node, RequestMeter meter) {
         HttpRequests handler = new HttpRequests(requests, node, meter, config);
@@ -26,9 +29,9 @@ public final class HttpDoor {
     }
 
     /**
-     * Opens the door. Must be called on the context of the loop.
+     * Starts to listen for HTTP clients. Must be called on the event loop that is to serve them.
      *
-     * @param port 0 for any that is free
+     * @param port 0 to choose any free port
      * @return the port, or the failure to listen, such as an address in use
      */
     public Future<Integer> listen(String host, int port) {
@@ -36,8 +39,8 @@ public final class HttpDoor {
     }
 
     /**
-     * Makes clients connect again, and so reach other nodes: from now on HTTP/1.1 answers carry {@code Connection:
-     * close}.
+     * Adds {@code Connection: close} to all further HTTP/1.1 answers, so that clients reconnect and reach other nodes
+     * before this one stops.
      */
     public void leave() {
         server.leave();

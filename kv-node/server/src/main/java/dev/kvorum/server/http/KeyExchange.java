@@ -20,7 +20,10 @@ import io.vertx.core.http.HttpServerResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One request for a key, until it is answered. Turns the reply of the replication machines into an HTTP answer. */
+/**
+ * One HTTP request for a key that waits for its result. Turns the result of the read or write into the HTTP status,
+ * headers and body.
+ */
 final class KeyExchange implements ReplySink {
 
     private static final CharSequence ETAG = HttpHeaders.createOptimized("ETag");
@@ -44,7 +47,7 @@ final class KeyExchange implements ReplySink {
      *
      * @param key 1 to 1,024 bytes
      */
-    @SuppressWarnings("ArrayRecordComponent") // nobody compares these records
+    @SuppressWarnings("ArrayRecordComponent") // these records are never compared
     record Target(Founded.Bucket bucket, byte[] key) {}
 
     KeyExchange(

@@ -15,10 +15,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The headers of a request for a key.
+ * The parsed headers of an HTTP request for a key.
  *
- * @param context null if none was sent
- * @param tags all versions that {@code If-Match} names; the condition contains the first
+ * @param context the causal context from {@code Kvorum-Context}, which the client got with an earlier answer; null if
+ *     none was sent
+ * @param tags all ETags that {@code If-Match} lists; {@code condition} contains only the first
  * @param ifNoneMatch the {@code If-None-Match} of a read; null if none was sent
  */
 record KeyHeaders(
@@ -31,7 +32,10 @@ record KeyHeaders(
     private static final String OCTETS = "application/octet-stream";
     private static final String LATER = " is not supported in this release";
 
-    /** Reads and checks the headers. A context is refused if it was made for another key than {@code key}. */
+    /**
+     * Parses and validates the headers. The causal context in {@code Kvorum-Context} is refused if it was issued for
+     * another key than {@code key}.
+     */
     static KeyHeaders of(HttpServerRequest request, Founded.Bucket bucket, byte[] key) {
         MultiMap headers = request.headers();
         String context = null;

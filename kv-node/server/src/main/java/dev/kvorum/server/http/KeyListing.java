@@ -81,7 +81,10 @@ record KeyListing(HttpServerRequest request, Founded.Bucket bucket, Requests req
         }
     }
 
-    /** Reads the keys on which the replicas disagree, some at a time, and then answers. */
+    /**
+     * Reads the keys that only some replicas have listed, a batch at a time, and drops those that turn out to have no
+     * value. Then sends the page to the client.
+     */
     private void readDisputed(ClusterKeys.Found found, int from, Set<Key> live) {
         if (from >= found.disputed().size()) {
             Answers.json(request, document(live, found.reached()));

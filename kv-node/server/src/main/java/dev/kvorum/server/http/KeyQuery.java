@@ -9,8 +9,8 @@ import dev.kvorum.server.web.Refused;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The query parameters of a request for a key. What the client leaves out comes from the settings of the bucket and the
- * door (network API).
+ * The query parameters of a request for a key: consistency levels and timeout. Omitted levels default to those of the
+ * bucket, and an omitted timeout to the node's {@code requestTimeoutMs}.
  */
 record KeyQuery(Levels levels, int timeoutMs) {
 
@@ -45,7 +45,7 @@ record KeyQuery(Levels levels, int timeoutMs) {
                 return level;
             }
         } catch (IllegalArgumentException unknownWord) {
-            // Handled below, together with numbers that are too high.
+            // An unknown word gets the same error below as a number that is too high.
         }
         throw Refused.badRequest(
                 "parameter " + name + " is \"" + text + "\"; use one, quorum, all or a number from 1 to " + factor);

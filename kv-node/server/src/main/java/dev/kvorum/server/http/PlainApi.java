@@ -30,14 +30,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The plain API on the bucket {@code default}: JSON in, JSON out, no contexts. A write replaces all values that the
- * key's home (write coordinator) knows. Of concurrent values, the newest is returned.
+ * The simple JSON API under {@code /api/v1}, for clients that do not track versions. It uses the bucket {@code
+ * default}. A write replaces all values of the key that the coordinating node knows. If a key has concurrent values, a
+ * read returns the newest.
  */
 final class PlainApi {
 
     /**
-     * The limit is six times that of key and value, because JSON may write every byte of them as an escape of six
-     * characters.
+     * The largest request body. It is six times the limit for key and value, because JSON may write each of their bytes
+     * as a six-character escape.
      */
     private static final int BODY_MOST_BYTES = 6 * Limits.ENTRY_MOST_BYTES + 1_024;
 

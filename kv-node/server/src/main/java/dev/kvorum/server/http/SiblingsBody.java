@@ -9,7 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 
 /** The body of an answer with several concurrent values, the newest first. */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares these records
+@SuppressWarnings("ArrayRecordComponent") // these records are never compared
 record SiblingsBody(String contentType, byte[] bytes) {
 
     private static final Comparator<Sibling> NEWEST_FIRST =
@@ -26,7 +26,7 @@ record SiblingsBody(String contentType, byte[] bytes) {
         return new SiblingsBody("application/json", json.endArray().toBytes());
     }
 
-    /** A part for each value, with its own content type. */
+    /** A {@code multipart/mixed} body with one part for each concurrent value, each with its own content type. */
     static SiblingsBody multipart(List<Sibling> siblings, long digest) {
         String boundary = boundary(siblings, digest);
         ByteArrayOutputStream out = new ByteArrayOutputStream();

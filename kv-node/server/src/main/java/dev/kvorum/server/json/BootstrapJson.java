@@ -11,7 +11,10 @@ import dev.kvorum.core.ring.RingNode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The bootstrap document as JSON. Every field is required, exactly once, and no other is allowed. */
+/**
+ * Reads and writes the JSON of the bootstrap document, which describes a new cluster: its nodes, shards and buckets.
+ * Every field is required, exactly once, and no other is allowed.
+ */
 public final class BootstrapJson {
 
     private BootstrapJson() {}
@@ -106,7 +109,10 @@ public final class BootstrapJson {
         return json.endObject().toBytes();
     }
 
-    /** Reads an invitation; throws {@link InvalidJson} as {@link #read} does. */
+    /**
+     * Reads an invitation, the document with which an empty node joins a running cluster. Throws {@link InvalidJson} as
+     * {@link #read} does.
+     */
     public static Invitation readInvitation(byte[] json) {
         return CommandJson.read(
                 json,

@@ -24,7 +24,10 @@ public final class CommandJson {
 
     private CommandJson() {}
 
-    /** Reads {@code {"operator":"…"}}: the operator of this name asks for a session. */
+    /**
+     * Reads {@code {"operator":"…"}}, with which an instance of the Kubernetes operator asks for the right to change
+     * the cluster. Its new session locks out earlier instances.
+     */
     public static OpenSession openSession(byte[] json) {
         return read(json, fields -> new OpenSession(name(fields)));
     }
@@ -58,23 +61,29 @@ public final class CommandJson {
         return new AlterBucket(bucket);
     }
 
-    /** Reads {@code {"epoch":12}}: the epoch of the shard when the person saw that writes may be lost. */
+    /**
+     * Reads {@code {"epoch":12}}, with which an administrator accepts that a shard may have lost acknowledged writes.
+     * The epoch is the version of the shard's placement that the administrator saw, so the consent does not cover a
+     * later loss.
+     */
     public static AcceptLoss acceptLoss(int shard, byte[] json) {
         return read(json, fields -> new AcceptLoss(shard, fields.number("epoch")));
     }
 
-    /** Reads {@code {"volumeId":"…"}}: the volume of the node that is gone for good. */
+    /** Reads {@code {"volumeId":"…"}}, which declares that the node's data directory with this id is lost for good. */
     public static DeclareLost declareLost(NodeId node, Cause cause, byte[] json) {
         return read(json, fields -> new DeclareLost(node, fields.parsed("volumeId", VolumeId::parse), cause));
     }
 
     /**
-     * The request of {@code POST /admin/v1/recover}, which rebuilds the authority after most of its voters were lost.
+     * The body of {@code POST /admin/v1/recover}, which replaces the cluster's Raft group by a new one after most of
+     * its voters were lost.
      */
     public record Recover(String clusterId, long generation) {}
 
     /**
-     * Reads {@code {"clusterId":"…","generation":2}}: the cluster, and the generation with which its authority goes on.
+     * Reads {@code {"clusterId":"…","generation":2}}, the request to replace a Raft group that has lost its majority.
+     * The generation is the number of the new group, one above that of the old.
      */
     public static Recover recover(byte[] json) {
         return read(json, fields -> new Recover(fields.text("clusterId"), fields.number("generation")));

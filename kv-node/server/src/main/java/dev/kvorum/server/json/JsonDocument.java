@@ -73,8 +73,8 @@ public final class JsonDocument {
     }
 
     /**
-     * The fields of an object. Each value keeps exactly the characters that were sent, so that numbers of any length
-     * survive.
+     * Splits a JSON object into its fields, without parsing their values. Each value keeps exactly the characters that
+     * were sent, so that numbers of any length survive.
      */
     public static Map<String, byte[]> slices(byte[] document) {
         byte[] json = utf8(document);

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of one JSON object. Each is taken by name; {@link #end} refuses those that are left. */
+/**
+ * Strict access to the fields of one JSON object. The caller takes each field that it knows by name; {@link #end} then
+ * rejects any remaining field as unknown.
+ */
 final class JsonFields {
 
     private final String path;
@@ -64,7 +67,7 @@ final class JsonFields {
         throw new InvalidJson(path + name + " must be true or false");
     }
 
-    /** A string or a number that the parser understands. */
+    /** Takes a field that is a string or a whole number, and converts its text with the given parser. */
     <T> T parsed(String name, Function<String, T> parser) {
         Object value = take(name);
         if (value instanceof String || value instanceof Long) {
@@ -103,7 +106,10 @@ final class JsonFields {
         return read;
     }
 
-    /** All fields, each as the text of a string or a number; null for null. */
+    /**
+     * Takes all remaining fields, and returns each value as text, or null for a JSON null. Rejects values other than
+     * strings, whole numbers and null.
+     */
     Map<String, @Nullable String> scalars() {
         Map<String, @Nullable String> read = new LinkedHashMap<>();
         left.forEach((name, value) -> {

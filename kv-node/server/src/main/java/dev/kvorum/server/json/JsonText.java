@@ -16,7 +16,8 @@ public final class JsonText {
 
     private static final JsonFactory FACTORY = new JsonFactory();
 
-    // Jackson's generator for bytes would write an emoji as two escapes; the one for characters leaves it readable.
+    // Collects the document as characters. If Jackson wrote bytes, it would turn an emoji into two escape sequences,
+    // and not leave it readable.
     private final StringWriter text = new StringWriter();
     private final JsonGenerator out;
 

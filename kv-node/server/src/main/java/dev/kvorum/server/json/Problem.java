@@ -5,10 +5,11 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Outcome;
 
 /**
- * An error as HTTP clients see it: {@code application/problem+json} (RFC 9457) with a stable code and the outcome.
+ * An error as HTTP clients see it: {@code application/problem+json} (RFC 9457).
  *
- * @param code for programs
+ * @param code a stable identifier of the error, for programs
  * @param detail for people: what happened, to what, and what to do next
+ * @param outcome whether the request may have been applied despite the error
  * @param retryAfterMs 0 if waiting does not help
  */
 public record Problem(int status, String code, String detail, Outcome outcome, int retryAfterMs) {
@@ -16,7 +17,7 @@ public record Problem(int status, String code, String detail, Outcome outcome, i
     /** The content type of {@link #toBytes}. */
     public static final String CONTENT_TYPE = "application/problem+json";
 
-    /** An error after which nothing was applied. */
+    /** An error that tells the client that its request has changed nothing. */
     public static Problem of(int status, String code, String detail) {
         return new Problem(status, code, detail, Outcome.NOT_APPLIED, 0);
     }
@@ -25,7 +26,7 @@ public record Problem(int status, String code, String detail, Outcome outcome, i
         return of(400, ErrorCode.BAD_REQUEST.word(), detail);
     }
 
-    /** A failure that the replication machines have reported. */
+    /** The HTTP error for a read or write that failed, for example for lack of a quorum. */
     public static Problem of(ClientReply.Failed failed) {
         return new Problem(
                 statusOf(failed.code()),

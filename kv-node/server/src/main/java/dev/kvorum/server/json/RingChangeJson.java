@@ -16,17 +16,17 @@ public final class RingChangeJson {
     private RingChangeJson() {}
 
     /**
-     * The nodes that shall hold the shards.
+     * The body of a request for a ring change: the nodes among which the shards are to be distributed.
      *
-     * @param supersedes the id of the running change that is to be replaced, or empty
+     * @param supersedes the id of a running ring change that this one replaces, or empty
      */
     public record Target(List<Node> nodes, String supersedes) {}
 
     /**
-     * A node, named by its id, its name or both.
+     * A node in a request for a ring change, named by its id, its name or both.
      *
-     * @param zone lets a plan include a node that has not joined yet
-     * @param weight null to keep the present one
+     * @param zone needed only if a dry run is to include a node that has not joined yet
+     * @param weight the node's relative share of the shards; null to keep the present one
      */
     public record Node(
             @Nullable NodeId id,
@@ -78,7 +78,10 @@ public final class RingChangeJson {
                                 : Optional.empty());
     }
 
-    /** Reads any of the cluster's settings, as one command for each. */
+    /**
+     * Reads a JSON object with new values for some cluster-wide settings, and returns one Raft command for each of
+     * them.
+     */
     public static List<Command> settings(byte[] json) {
         return CommandJson.read(json, fields -> {
             List<Command> commands = new ArrayList<>();

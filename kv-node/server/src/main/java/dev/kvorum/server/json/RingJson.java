@@ -31,7 +31,10 @@ public final class RingJson {
         return json.endArray().endObject().toBytes();
     }
 
-    /** Appends the number of a shard. After a split it no longer tells the slots, so the first slot is added. */
+    /**
+     * Appends the number of a shard. Once the cluster has split its shards, clients can no longer compute a shard's
+     * hash slots from its number, so its first slot is appended too.
+     */
     public static void shard(Ring ring, int shard, JsonText json) {
         json.field("shard", shard);
         if (ring.layout().splits() > 0) {

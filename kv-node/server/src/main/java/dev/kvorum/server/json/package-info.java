@@ -1,8 +1,9 @@
 /**
- * The JSON documents that more than one door (network API) reads or writes: errors, the ring, the bootstrap document.
+ * The JSON documents of the HTTP client API and the admin API: errors, the ring, the bootstrap document and admin
+ * commands.
  *
- * <p>Reading is strict: unknown, missing and repeated fields are refused by name. Imports {@code core} values and
- * Jackson's streaming parser and generator.
+ * <p>Reading is strict: an unknown, missing or repeated field gets an error that names it. Imports {@code core} values
+ * and Jackson's streaming parser and generator.
  */
 @NullMarked
 package dev.kvorum.server.json;

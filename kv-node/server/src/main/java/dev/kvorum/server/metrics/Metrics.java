@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * All metrics of a process. Created once, before the doors (network APIs), which get a meter for each loop and protocol
- * at the start. The JVM's metrics are registered here; {@link #registry} also takes those of Vert.x and other
- * libraries.
+ * All metrics of a process. Created once at startup; the HTTP and RESP servers of each event loop then get a request
+ * meter of their own from it. The JVM's metrics are registered here, and Vert.x and other libraries add theirs to
+ * {@link #registry}.
  */
 public final class Metrics implements AutoCloseable {
 
@@ -60,7 +60,7 @@ public final class Metrics implements AutoCloseable {
         return meter;
     }
 
-    /** Rates and latencies of the last minute; starts now. */
+    /** Creates a tracker for the request rates and latencies of the last minute. It counts from now. */
     public Recent recent() {
         return new Recent(this, System.nanoTime());
     }
@@ -81,7 +81,10 @@ public final class Metrics implements AutoCloseable {
         return own.of(List.copyOf(meters), readings) + registry.scrape();
     }
 
-    /** The counts of the doors since the start, as readings for {@code GET /admin/v1/stats}. */
+    /**
+     * The request counts and p99 latencies of the HTTP and RESP servers since the start, for {@code GET
+     * /admin/v1/stats}.
+     */
     public List<Reading> requestReadings() {
         return RequestSummary.of(List.copyOf(meters));
     }

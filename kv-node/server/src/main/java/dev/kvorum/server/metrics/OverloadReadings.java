@@ -18,7 +18,7 @@ public final class OverloadReadings {
     private final List<Gate> gates = new CopyOnWriteArrayList<>();
     private final List<LongSupplier> inputs = new CopyOnWriteArrayList<>();
 
-    /** Adds an event loop. */
+    /** Includes one event loop in the sums: its admission control, and the RESP input that it has buffered. */
     public void watch(Gate gate, LongSupplier respInputBytes) {
         gates.add(gate);
         inputs.add(respInputBytes);

@@ -111,7 +111,10 @@ final class PrometheusText implements AutoCloseable {
         }
     }
 
-    /** The client takes the name of a counter without {@code _total}, and appends that itself. */
+    /**
+     * Returns the builder for a metric, created on first use. The name is sanitized because the Prometheus client wants
+     * a counter's name without {@code _total}, and appends that itself.
+     */
     private MetricSnapshot.Builder<?> metric(String name, String help, MetricSnapshot.Builder<?> empty) {
         return metrics.computeIfAbsent(
                 name,

@@ -27,7 +27,7 @@ public final class Recent {
     /** A shard and its rate of requests. */
     public record ShardRate(int shard, long tenthsPerSecond) {}
 
-    @SuppressWarnings("ArrayRecordComponent") // nobody compares these records
+    @SuppressWarnings("ArrayRecordComponent") // these records are never compared
     private record ShardTotals(long atNs, ShardLayout layout, long[] requests) {}
 
     private final Metrics metrics;
@@ -41,16 +41,16 @@ public final class Recent {
     }
 
     /**
-     * Takes a snapshot.
+     * Takes a snapshot of the request counters, from which rates are computed later.
      *
-     * @param shards of the ring; null without a ring
+     * @param shards how the hash slots are divided into shards; null while the node belongs to no cluster
      */
     public void look(long nowNs, @Nullable ShardLayout shards) {
         if (shards != null && shardLooks.removeIf(look -> !look.layout().equals(shards))) {
-            // After a split the former totals are those of other shards.
+            // The shards were split, so the old snapshots by shard were dropped. Take a new one in this call.
             looked = 0;
         } else if (shards != null && shardLooks.isEmpty()) {
-            // The first snapshot has no requests for any shard, because there was no ring before.
+            // The node has just joined a cluster, so the baseline is zero requests for every shard.
             shardLooks.add(new ShardTotals(looks.getLast().atNs(), shards, new long[shards.shards()]));
         }
         looks.add(metrics.totals(nowNs));
@@ -65,14 +65,17 @@ public final class Recent {
         }
     }
 
-    /** Requests per second, in tenths, over the last {@code seconds}, or since the start if that is shorter. */
+    /**
+     * Ten times the requests per second over the last {@code seconds}, or since the start if that is shorter. The
+     * factor keeps one decimal place in an integer.
+     */
     public long tenthsPerSecond(Verb verb, int seconds, long nowNs) {
         Totals now = metrics.totals(nowNs);
         Totals before = before(seconds, nowNs);
         return tenths(now.requestsSince(before, verb), nowNs - before.atNs());
     }
 
-    /** A latency in microseconds that {@code perMille} of 1,000 requests of the last 60 seconds did not exceed. */
+    /** A latency percentile of the last 60 seconds, in microseconds. A {@code perMille} of 990 gives the p99. */
     public long perMilleUs(Verb verb, int perMille, long nowNs) {
         return metrics.totals(nowNs).perMilleUs(before(60, nowNs), verb, perMille);
     }
@@ -111,7 +114,8 @@ public final class Recent {
     private Totals before(int seconds, long nowNs) {
         Totals before = looks.getFirst();
         for (Totals look : looks) {
-            // A snapshot may be half a second younger, because the timer is always a little late.
+            // Accept a snapshot that is up to half a second too young, because the timer that takes them is always a
+            // little late.
             if (nowNs - look.atNs() < (seconds * 2L - 1) * SECOND_NS / 2) {
                 return before;
             }

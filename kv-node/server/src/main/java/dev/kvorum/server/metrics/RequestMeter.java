@@ -117,13 +117,21 @@ public final class RequestMeter {
     private final AtomicLongArray counts = new AtomicLongArray(4);
     private final List<RequestMeter> all;
 
-    /** @param all meters of the process, including this one once it is registered */
+    /**
+     * Creates a meter with all counts at zero.
+     *
+     * @param all the shared list of all meters of the process, for sums over all event loops. The caller adds this
+     *     meter to it
+     */
     RequestMeter(String protocol, List<RequestMeter> all) {
         this.protocol = protocol;
         this.all = all;
     }
 
-    /** A meter that appears in no metric, for doors whose requests are not counted. */
+    /**
+     * A meter whose counts appear in no metric. The admin API uses it, so that its requests are not counted as client
+     * traffic.
+     */
     public static RequestMeter unseen() {
         return new RequestMeter("", List.of());
     }
@@ -145,7 +153,10 @@ public final class RequestMeter {
         }
     }
 
-    /** Counts a request that the door refused because it was malformed, too large or unknown. */
+    /**
+     * Counts a request that the HTTP or RESP server rejected without carrying it out, because it was malformed, too
+     * large or unknown.
+     */
     public void refused() {
         add(refusals, 0, 1);
     }
@@ -183,7 +194,7 @@ public final class RequestMeter {
         return counts.getOpaque(HITS);
     }
 
-    /** Reads that found none. */
+    /** Reads of a key that had no value. */
     public long misses() {
         return counts.getOpaque(MISSES);
     }

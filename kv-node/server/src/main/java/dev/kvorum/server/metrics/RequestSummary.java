@@ -6,7 +6,9 @@ import dev.kvorum.server.metrics.RequestMeter.Verb;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The figures that people look for first: numbers of requests, and the latency of the 99th percentile. */
+/**
+ * Summarises the request meters for the admin API: counts by operation and outcome, and each operation's p99 latency.
+ */
 final class RequestSummary {
 
     private RequestSummary() {}

@@ -59,8 +59,8 @@ final class Totals {
     }
 
     /**
-     * A latency in microseconds that {@code perMille} of 1,000 requests since {@code before} did not exceed: the upper
-     * bound of a bucket of the histogram. 0 without requests.
+     * A latency percentile of the requests since the snapshot {@code before}, in microseconds; a {@code perMille} of
+     * 990 gives the p99. It is rounded up to the bound of a histogram bucket, and is 0 without requests.
      */
     long perMilleUs(Totals before, Verb verb, int perMille) {
         int row = verb.row() * BUCKETS;

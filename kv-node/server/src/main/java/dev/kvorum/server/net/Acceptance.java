@@ -12,17 +12,17 @@ import io.netty.channel.epoll.EpollSocketChannel;
 public final class Acceptance {
 
     /**
-     * A busy host accepts connections late. So a connection that waited for less than this is served, even if requests
-     * may take only some milliseconds.
+     * The shortest wait in the kernel's accept queue after which a connection may be dropped as stale. Without this
+     * minimum, a busy host with a request timeout of a few milliseconds would drop healthy clients.
      */
     private static final int LEAST_MS = 1_000;
 
     private Acceptance() {}
 
     /**
-     * Whether nothing has arrived on a new connection for {@code mostMs}, or for one second if that is longer. Then the
-     * client has given up, and its requests must not be carried out any more. Only valid when the connection has just
-     * been opened. Without epoll the time is unknown, and the connection is served.
+     * Whether a connection waited so long to be accepted that its client has given up, so that its requests must not be
+     * carried out. That is assumed if the kernel has received no data on it for {@code mostMs}, and for at least a
+     * second. Call it right after accepting the connection. Without epoll the time is unknown, and the result is false.
      */
     public static boolean isTooLate(Channel opened, int mostMs) {
         try {

@@ -61,14 +61,14 @@ final class KeptInEpoll implements IoHandler {
     private record Kept(IoRegistration registration) implements IoRegistration {
 
         @Override
-        @SuppressWarnings("TypeParameterUnusedInFormals") // as Netty declares it
+        @SuppressWarnings("TypeParameterUnusedInFormals") // Netty's interface dictates this signature
         public <T> T attachment() {
             return registration.attachment();
         }
 
         /**
-         * Edge-triggered mode without any event keeps the socket registered; epoll then reports only a broken
-         * connection, once.
+         * Replaces an empty set of epoll events by the edge-triggered flag alone, so that Netty does not remove the
+         * socket from epoll. With that flag, epoll reports only a broken connection, and only once.
          */
         @Override
         public long submit(IoOps ops) {

@@ -14,7 +14,10 @@ import java.util.function.Consumer;
  */
 public final class NewConnections extends ChannelInitializer<Channel> {
 
-    /** The servers of all event loops share one listening socket, so only the thread tells whose connection it is. */
+    /**
+     * The callbacks for new connections, by port. They are kept per thread because the servers of all event loops share
+     * one listening socket: only the current thread shows which server got a connection.
+     */
     private static final ThreadLocal<Map<Integer, Consumer<Channel>>> BY_PORT = ThreadLocal.withInitial(HashMap::new);
 
     private final ChannelHandler vertx;

@@ -74,7 +74,7 @@ public final class Sockets implements Transport, io.vertx.core.transport.Transpo
     }
 
     @Override
-    @SuppressWarnings("deprecation") // as Vert.x declares it
+    @SuppressWarnings("deprecation") // Vert.x's interface dictates this signature
     public DatagramChannel datagramChannel(InternetProtocolFamily family) {
         return plain.datagramChannel(family);
     }

@@ -1,4 +1,7 @@
-/** How the event loops wait for their sockets, and workarounds for what Netty does there. */
+/**
+ * The network transport of the event loops (epoll or Java NIO), hooks for newly accepted connections, and a workaround
+ * for Netty's handling of half-closed sockets.
+ */
 @NullMarked
 package dev.kvorum.server.net;
 

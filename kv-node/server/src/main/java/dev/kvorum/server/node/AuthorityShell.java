@@ -39,43 +39,62 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives the authority's machine on this node: hands it ticks, packets and completed writes, and carries out its
- * effects. Everything runs on the thread of the control context; only {@link #view()} and {@link #decide} may be called
- * from others.
+ * Runs this node's member of the authority, the Raft group that decides the cluster's nodes, shards and buckets. The
+ * Raft logic is a state machine without I/O. This class feeds it timer ticks, packets and completed disk writes, and
+ * performs the sends and writes that it asks for. Runs on the control event loop; only {@link #view()} and {@link
+ * #decide} may be called from other threads.
  */
 final class AuthorityShell implements CommitListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(AuthorityShell.class);
     private static final long NOBODY_WAITS = -1;
 
-    /** The rest of the node, which is told what the authority decides about it. */
+    /**
+     * Callbacks through which the rest of the node learns what the cluster's Raft group has decided, and of failures in
+     * this node's Raft member.
+     */
     interface Node {
-        /** The authority has decided this ring and state. The node uses them from now on. */
+        /** The cluster's Raft group has committed this new ring and cluster state. The node uses them from now on. */
         void adopt(Ring ring, AuthorityState state);
 
-        /** This node has become the leader of the authority's Raft log. */
+        /** This node has become the leader of the cluster's Raft group. */
         void onLeads();
 
-        /** The authority has registered this process as the node that the answer names. */
+        /**
+         * The cluster's Raft group has accepted the registration that each process sends at startup. The answer says
+         * under which node id.
+         */
         void onRegistered(Answer.Registered answer);
 
-        /** The authority does not register this process, and asking again does not help. */
+        /**
+         * The cluster's Raft group has rejected this process's request to register as a member. Asking again would not
+         * help.
+         */
         void onRefused(RefusalCode code, String detail);
 
-        /** This volume has lost a vote, log entries or other records of the authority that it had promised to keep. */
+        /**
+         * This node's disk has lost a Raft vote, log entries or other Raft records that the node had acknowledged as
+         * stored.
+         */
         void onForgotten(String what);
 
-        /** The authority does not register this process yet. */
+        /**
+         * The cluster's Raft group cannot register this process as a member yet, for example because another process
+         * uses the same node id.
+         */
         void onWaits(RefusalCode code, String reason);
 
         /**
-         * The authority's machine reached a state that its code rules out, or a write failed. Nothing in this process
-         * can be trusted any more, so it must end.
+         * This node's Raft state machine has hit a bug, or a write of its records has failed. Its state can no longer
+         * be trusted, so the process must exit.
          */
         void onBug();
     }
 
-    /** The authority's machine, its records in the store, and what these contained when the process started. */
+    /**
+     * Everything needed to run this node's member of the cluster's Raft group: the state machine, access to its records
+     * on disk, and their content at startup.
+     */
     record Parts(AuthorityGroup group, GroupRecords records, GroupWrites.Found found, VolumeFormat format) {}
 
     private final Vertx vertx;
@@ -107,7 +126,7 @@ final class AuthorityShell implements CommitListener {
         this.view = look();
     }
 
-    /** Starts the authority's machine with the log and state that an earlier process stored. */
+    /** Starts this node's Raft state machine with the log and state that were on disk at startup. */
     void begin(GroupWrites.Found found) {
         if (!thread.isThis()) {
             return;
@@ -121,7 +140,8 @@ final class AuthorityShell implements CommitListener {
     }
 
     /**
-     * The authority's state as it is on this node's disk, so as a restart would find it. Called on the control context.
+     * The Raft-replicated cluster state as far as it is on this node's disk, which is what a restart would find. Called
+     * on the control event loop.
      */
     StateForm.Snapshot durable() {
         return group.authority().durable();
@@ -132,14 +152,15 @@ final class AuthorityShell implements CommitListener {
     }
 
     /**
-     * How often this node has heard of another leader of the authority, or that there is none, since the process
-     * started.
+     * How often this node has seen the leader of the cluster's Raft group change or vanish since the process started.
      */
     long leaderChanges() {
         return leaderChanges;
     }
 
-    /** Submits a command to the authority, from any thread. The future completes on the control context. */
+    /**
+     * Submits a command to the cluster's Raft group, from any thread. The future completes on the control event loop.
+     */
     Future<Decision> decide(long session, Command command) {
         Promise<Decision> decision = Promise.promise();
         context.runOnContext(here -> {
@@ -158,7 +179,10 @@ final class AuthorityShell implements CommitListener {
         step(new AuthorityGroupInput.MembersChanged(new AuthorityInput.MembersChanged(alive)));
     }
 
-    /** Stops the authority's machine. Commands that still wait for an answer are answered with an unknown outcome. */
+    /**
+     * Stops this node's Raft state machine. Commands that still wait for an answer are answered with an unknown
+     * outcome.
+     */
     void end() {
         ended = true;
         waiting.values()
@@ -169,7 +193,10 @@ final class AuthorityShell implements CommitListener {
 
     // ---- the machine
 
-    /** If an effect of a step leads to another input, the input waits in a queue until the step is over. */
+    /**
+     * Passes one input to the Raft state machine, and performs the actions that it asks for. The state machine is not
+     * reentrant, so an input that such an action causes is queued until the current one is handled.
+     */
     void step(AuthorityGroupInput input) {
         if (ended || !thread.isThis()) {
             return;
@@ -225,8 +252,8 @@ final class AuthorityShell implements CommitListener {
     }
 
     /**
-     * The store refuses a write only when it closes or has failed, and then the process is about to end. Until it does,
-     * the machine gets no more inputs, and to other nodes this one seems to have crashed.
+     * Stops this node's Raft member if the store has refused one of its writes. That happens only when the store is
+     * closing or has failed, so the process is about to exit. To other nodes, the member seems to have crashed already.
      */
     private void require(Submitted submitted) {
         if (submitted != Submitted.ACCEPTED) {

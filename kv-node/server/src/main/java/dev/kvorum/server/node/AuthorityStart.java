@@ -39,10 +39,11 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Builds this node's part of the authority from the configuration, the volume and the bootstrap document.
+ * Builds this node's member of the cluster's Raft group from the configuration, the stored data and the document that
+ * bootstrapped the cluster.
  *
- * @param generation of the authority's Raft group: from the bootstrap document, or a later one to which the cluster was
- *     recovered
+ * @param generation which Raft group to take part in. The number grows each time an administrator replaces a group that
+ *     has lost its majority
  */
 record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.Kept kept, long generation) {
 
@@ -51,7 +52,8 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
     private static final String GENERATION = "generation";
 
     /**
-     * Prepares the start with the latest generation of the authority that this volume has stored. Blocks on the disk.
+     * Reads from the store which Raft group this node takes part in: the one it first joined, or a later one from a
+     * forced recovery. Blocks on the disk.
      *
      * @throws IOException when the store cannot be read
      */
@@ -67,8 +69,8 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
     }
 
     /**
-     * Records that this node takes part in the authority's Raft group of this generation from its next start on. Blocks
-     * until the record is synced.
+     * Records that this node switches at its next start to the Raft group with this generation number, which a forced
+     * recovery has created. Blocks until the record is synced.
      */
     static void keepGeneration(NodeStorage store, long generation) throws IOException {
         store.putMeta(GENERATION, new WireWriter().putVar(generation).toBytes());
@@ -83,8 +85,9 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
     }
 
     /**
-     * The ids by which other nodes recognise this start of the volume, and the number of its last synced batch of
-     * writes.
+     * Identifies this process to other nodes: the id of its data directory, how often that was opened, and a random
+     * nonce. Includes the number of the last synced write batch, by which they can detect an outdated copy of the
+     * directory.
      */
     VolumeStart volume() {
         VolumeStarted started = store.start();
@@ -96,16 +99,17 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
     }
 
     /**
-     * Whether the volume still holds the data that this node stored; false if it is new and replaces one that was lost.
+     * Whether the data directory still holds everything that this node has stored. False if the directory is new, for
+     * example because it replaces a lost one.
      */
     boolean keepsContent() {
         return arrival() instanceof Arrival.Kept;
     }
 
     /**
-     * How this process registers with the authority. After the loss of a volume it offers no proof that it is the same
-     * node: the count of starts would prove nothing, because any copy of the lost volume shows it too. Instead, the
-     * authority's leader asks back at the address where the node is registered.
+     * The registration that this process sends to the cluster's Raft group, which says whether the node still has its
+     * data. A node that has lost its data offers no proof of its identity, because any copy of the lost directory could
+     * offer the same. The Raft leader verifies it instead by calling back at the node's registered address.
      */
     Arrival arrival() {
         VolumeStarted started = store.start();
@@ -121,7 +125,10 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
         };
     }
 
-    /** Whether the bootstrap document names this node, but under a node id that was lost with an earlier volume. */
+    /**
+     * Whether the cluster's bootstrap document lists this node's name, but not its id. That happens when a founding
+     * node has lost its data directory, and its id with it.
+     */
     private boolean isNamedUnderAnotherId() {
         String name = store.identity().name();
         Bootstrap document = kept.document();
@@ -130,7 +137,10 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
                 && document.nodes().stream().anyMatch(node -> node.name().equals(name));
     }
 
-    /** The id under which this node takes part in the authority's Raft log. */
+    /**
+     * This node's id in the cluster's Raft group. It depends on the data directory, so a node that has lost its disk,
+     * and with it its votes, counts as a new member.
+     */
     ReplicaId replica() {
         return AuthorityGroup.replica(new Seat(id(), kept.founder() ? Seat.FOUNDING : volumeId()));
     }
@@ -153,7 +163,7 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
     }
 
     /**
-     * Reads the authority's log and state that an earlier process stored, and creates the authority's machine. Blocks.
+     * Reads the Raft log and the replicated state from the store, and creates this node's Raft state machine. Blocks.
      *
      * @throws IOException when the store cannot be read
      */
@@ -175,10 +185,10 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
     }
 
     /**
-     * Stores a new Raft group of the authority with this node as its only member, to recover a cluster that has lost
-     * most of its voters. The node takes part in the group from its next start on.
+     * Stores a new Raft group with this node as its only member, to recover a cluster that has lost most of its voters.
+     * The node takes part in the new group after its next restart.
      *
-     * @param durable the authority's state with which the group begins: all that this node has applied
+     * @param durable the initial state of the new group: everything that this node has applied from the old one
      */
     CompletableFuture<Void> beginGeneration(long next, StateForm.Snapshot durable) {
         Mark mark = new Mark(new Position(durable.index(), durable.term()), Configuration.ofVoters(List.of(replica())));

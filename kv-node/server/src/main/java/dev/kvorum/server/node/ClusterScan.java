@@ -33,9 +33,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the keys of the whole cluster, shard by shard in the order of the slots. Like a read, it needs R replicas of
- * each shard, because any single one may have missed a write. No node remembers anything between pages. Runs on the
- * control context.
+ * Lists the keys of the whole cluster, shard by shard in the order of the hash slots. It asks a read quorum of each
+ * shard's replicas, because any single one may have missed a write. No node keeps state between pages. Runs on the
+ * control event loop.
  */
 final class ClusterScan implements ClusterKeys {
     private static final int PAGES_MOST = 32;
@@ -54,7 +54,7 @@ final class ClusterScan implements ClusterKeys {
     private long lastId = new SecureRandom().nextLong();
     private int pages;
 
-    /** One question to the replicas of a shard. */
+    /** A request for keys that was sent to the replicas of one shard, with the answers received so far. */
     private record Round(Set<NodeId> awaited, int needed, List<Listed> answers, Promise<List<Listed>> enough) {}
 
     ClusterScan(Context context, NodeView node, ControlLinks links, ReplicaKeys own) {
@@ -127,7 +127,7 @@ final class ClusterScan implements ClusterKeys {
         if (row.loss() == Loss.POSSIBLE) {
             return Failed.notApplied(ErrorCode.POSSIBLE_LOSS, "shard " + row.shard() + " may have lost writes");
         }
-        // An older build would close the connection, which also carries the authority's log.
+        // A node of a release without scans would close the connection, which also carries Raft traffic.
         boolean allKnowScans = founded.state().nodes().values().stream()
                 .allMatch(each -> !each.isCurrent() || each.featureLevel() >= Feature.RING_CHANGES.level());
         return allKnowScans
@@ -175,7 +175,11 @@ final class ClusterScan implements ClusterKeys {
             done.complete(new Unavailable(failed));
         }
 
-        /** Takes the keys only as far as all these replicas have looked. */
+        /**
+         * Adds the keys that a shard's replicas have listed to the page, but only up to the position that all of them
+         * have reached. A key that only some of them listed is marked as disputed, so that the caller checks it with a
+         * read.
+         */
         private void merge(List<Listed> answers) {
             reached = Collections.min(answers.stream().map(Listed::reached).toList());
             TreeMap<Key, Integer> votes = new TreeMap<>(Key.STORE_ORDER);

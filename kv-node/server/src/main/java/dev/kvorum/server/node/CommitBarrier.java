@@ -19,8 +19,8 @@ import java.util.concurrent.CountDownLatch;
 final class CommitBarrier implements CommitListener {
 
     /**
-     * The barrier is an operation in the committer's queue: it deletes a key that never exists. The committer keeps the
-     * order of operations, so when this one is done, all earlier ones are.
+     * A key that never exists. To wait for earlier writes, this class queues a deletion of the key. The store commits
+     * operations in order, so when the deletion is done, all earlier writes are too.
      */
     private static final byte[] NOTHING = "server-barrier".getBytes(StandardCharsets.US_ASCII);
 
@@ -29,8 +29,8 @@ final class CommitBarrier implements CommitListener {
     private CommitBarrier() {}
 
     /**
-     * Blocks until the committer has written what was queued, also when the queue or the disk is full. Returns at once
-     * if the store is closing or broken.
+     * Blocks until the store has committed all writes that were queued before this call, even if its queue or the disk
+     * is full. Returns at once if the store is closing or broken.
      *
      * @throws IOException when the thread is interrupted
      */

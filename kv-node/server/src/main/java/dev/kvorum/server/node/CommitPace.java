@@ -3,8 +3,8 @@ package dev.kvorum.server.node;
 import dev.kvorum.storage.commit.CommitStats;
 
 /**
- * How long synced writes to the disk take at present. Each call of {@link #look} compares the committer's counters with
- * their values at the previous call.
+ * Measures how long synced writes to the disk take at present. Each call of {@link #look} compares the store's commit
+ * counters with their values at the previous call.
  */
 final class CommitPace {
 
@@ -14,7 +14,10 @@ final class CommitPace {
     private long stuckSinceMs = -1;
     private long averageMs;
 
-    /** Reads the committer's counters; called about once a second. */
+    /**
+     * Samples the store's commit counters, to update the average sync time and to notice a stalled disk. Called about
+     * once a second.
+     */
     void look(CommitStats stats, long queuedBytes, long nowMs) {
         long more = stats.syncs() - syncs;
         averageMs = more == 0 ? 0 : (stats.syncNanosSum() - syncNanos) / more / 1_000_000;
@@ -26,8 +29,8 @@ final class CommitPace {
     }
 
     /**
-     * How long a sync took on average between the last two looks. If writes have waited for longer without any commit,
-     * that time instead.
+     * The current disk latency: the average time of a sync between the last two calls of {@link #look}. If queued
+     * writes have waited longer than that without any commit, returns that waiting time instead.
      */
     long ms(long nowMs) {
         return Math.max(averageMs, stuckSinceMs < 0 ? 0 : nowMs - stuckSinceMs);

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 /**
  * The Vert.x contexts of a node. Each has an event loop thread of its own.
  *
- * @param data one per data loop, in order
- * @param control for membership and the authority (the cluster's Raft group)
- * @param sockets the transport of their event loops
+ * @param data the event loops that serve clients and replicate data, in order
+ * @param control the event loop for gossip membership, the cluster's Raft group and the admin API
+ * @param sockets the network transport of all these event loops
  */
 public record Contexts(List<Context> data, Context control, Sockets sockets) {
 
@@ -23,13 +23,19 @@ public record Contexts(List<Context> data, Context control, Sockets sockets) {
         data = List.copyOf(data);
     }
 
-    /** Takes one event loop for each data loop, and one more for the control context. */
+    /**
+     * Creates {@code loops} Vert.x contexts for client requests and replication, and one more for membership, Raft and
+     * the admin API.
+     */
     static Contexts create(Vertx vertx, Sockets sockets, int loops) {
         List<Context> data = Stream.generate(() -> next(vertx)).limit(loops).toList();
         return new Contexts(data, next(vertx), sockets);
     }
 
-    /** Vert.x gives each thread that it does not know a new context, on the next of its event loops. */
+    /**
+     * Creates a context on the next of Vert.x's event loops. It asks from a new thread, because Vert.x makes a new
+     * context only for a thread that it has not seen before.
+     */
     private static Context next(Vertx vertx) {
         return CompletableFuture.supplyAsync(vertx::getOrCreateContext, Thread.ofPlatform()::start)
                 .join();

@@ -8,8 +8,8 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 
 /**
- * An open connection between two nodes that have greeted each other. It carries the messages of the authority (the
- * cluster's Raft group), and is used on the control context.
+ * An open connection between two nodes that have completed their handshake. It carries the messages of the cluster's
+ * Raft group, and is used on the control event loop only.
  */
 final class ControlLink {
 
@@ -22,7 +22,9 @@ final class ControlLink {
     private boolean trusted;
 
     /**
-     * @param greeting received from the other side
+     * Wraps a socket on which the handshake is complete.
+     *
+     * @param greeting the handshake message in which the other node has identified itself
      */
     ControlLink(Greeting greeting, NetSocket socket) {
         this.greeting = greeting;
@@ -34,8 +36,8 @@ final class ControlLink {
     }
 
     /**
-     * Whether Raft packets from the other node are accepted. Its commands always are, because the authority checks each
-     * one.
+     * Whether the other node has passed the identity check, so that its Raft packets are accepted. Commands, such as a
+     * request to register, are accepted regardless, because each is validated when it is applied.
      */
     boolean isTrusted() {
         return trusted;

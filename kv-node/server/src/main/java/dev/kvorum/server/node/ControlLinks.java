@@ -31,20 +31,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connections between nodes for messages of the authority (the cluster's Raft group), on the membership port. A
- * connection is opened when there is something to send, and closed when nothing has arrived on it for 4 s. A message
- * that cannot be sent is dropped; the authority's machines repeat what matters. Everything runs on the thread of the
- * control context.
+ * The TCP connections between nodes for the cluster's Raft group, on the membership port. A connection is opened when
+ * there is something to send, and closed when nothing has arrived on it for 4 s. A message that cannot be sent is
+ * dropped, because the senders retry. Everything runs on the control event loop.
  *
- * <p>Each side begins with a greeting. A node of another cluster is disconnected. A node whose greeting is rejected for
- * another reason may still send commands, because registering is a command, and the authority checks each one. Its Raft
- * packets are ignored.
+ * <p>Each side first sends a greeting that identifies its cluster, node and data directory. A node of another cluster
+ * is disconnected. If a greeting is rejected for another reason, that node's Raft packets are ignored. It may still
+ * submit commands, because it needs one to register, and each command is validated.
  */
 final class ControlLinks {
 
     /**
-     * The first four bytes of a connection for the authority. Membership packets, which arrive on the same port, begin
-     * with their length, and no packet is as long as this number.
+     * The first four bytes of a connection for Raft traffic. They distinguish it from gossip connections on the same
+     * port, which begin with a packet length that is never this large.
      */
     static final int MAGIC = 0x4B56434C;
 
@@ -56,21 +55,24 @@ final class ControlLinks {
     private static final int REDIAL_PAUSE_MS = 200;
     private static final int MOST_WAITING = 64;
 
-    /** Supplies greetings and addresses for the connections, and takes the messages that arrive on them. */
+    /**
+     * Supplies handshake messages and node addresses for the Raft connections, and receives the messages that arrive on
+     * them.
+     */
     interface Listener {
         /**
-         * The greeting that this node sends to another.
+         * Builds the handshake message in which this node identifies itself to another.
          *
          * @param other the other node; null when its id is not known yet
-         * @param shown the greeting that the other node has sent; null when this node speaks first
+         * @param shown the handshake message that the other node has sent; null when this node speaks first
          */
         Greeting greeting(@Nullable NodeId other, @Nullable Greeting shown);
 
         GreetingVerdict judge(Greeting other);
 
         /**
-         * Judges the other side of an open connection again, after this node has adopted a newer state of the
-         * authority.
+         * Checks the handshake of a connected node again, because the cluster state has changed and may no longer
+         * accept that node.
          */
         GreetingVerdict judgeAgain(Greeting other);
 
@@ -78,11 +80,17 @@ final class ControlLinks {
         @Nullable
         RingNode place(NodeId node);
 
-        /** What to tell the other node besides the greeting; null if there is nothing. */
+        /**
+         * An extra message for the node that sent this handshake: that it was removed from the cluster, or the
+         * addresses of the present nodes. Null if it needs neither.
+         */
         @Nullable
         ControlMessage newsFor(Greeting other);
 
-        /** An accepted node reports that the authority has retired this node. */
+        /**
+         * A trusted peer reports that the node with this id, normally the receiver itself, has been removed from the
+         * cluster for good.
+         */
         void onRetired(NodeId node);
 
         void onNeighbours(List<RingNode> nodes);
@@ -109,7 +117,7 @@ final class ControlLinks {
     private final Map<NodeId, ControlLink> links = new HashMap<>();
     private final Map<Place, Dial> dials = new HashMap<>();
 
-    /** How many greetings were rejected, by reason. */
+    /** How many handshakes of other nodes this node has rejected, by reason. */
     private final Map<RefusalCode, Long> refused = new EnumMap<>(RefusalCode.class);
 
     /** The last reason for which a node was rejected, so that the same reason is logged only once. */
@@ -118,8 +126,8 @@ final class ControlLinks {
     ControlLinks(Vertx vertx, Listener listener) {
         this.addresses = new Addresses(vertx);
         this.listener = listener;
-        // The idle timeout closes the connection to a vanished node. A call of close() would first wait until unsent
-        // data are written, which such a node never allows.
+        // The read timeout closes the connection to a node that has vanished. Calling close() would not do: it waits
+        // until unsent data are written, and such a node never reads them.
         this.client = vertx.createNetClient(new NetClientOptions()
                 .setConnectTimeout(CONNECT_TIMEOUT_MS)
                 .setTcpNoDelay(true)
@@ -139,14 +147,14 @@ final class ControlLinks {
         }
     }
 
-    /** Sends to an address, whichever node answers there. */
+    /** Sends a message to a host and port, without checking which node answers there. */
     void call(String host, int membershipPort, ControlMessage message) {
         dial(new Place(host, membershipPort, null), message);
     }
 
     /**
-     * Judges all connected nodes again, because this node has adopted a newer state of the authority since they
-     * greeted.
+     * Checks the handshakes of all connected nodes again, because the cluster state has changed and may no longer
+     * accept some of them.
      */
     void judgeAgain() {
         for (ControlLink link : List.copyOf(links.values())) {
@@ -154,7 +162,7 @@ final class ControlLinks {
         }
     }
 
-    /** How many greetings were rejected for this reason. */
+    /** How many handshakes of other nodes this node has rejected for this reason. */
     long refused(RefusalCode code) {
         return refused.getOrDefault(code, 0L);
     }
@@ -222,7 +230,10 @@ final class ControlLinks {
         socket.write(Buffer.buffer(Frames.frame(message::write)));
     }
 
-    /** Notes whether the other node's Raft packets are accepted. Returns false if the connection was closed. */
+    /**
+     * Acts on the result of checking a peer's handshake: marks whether its Raft packets are accepted, and disconnects a
+     * node of another cluster. Returns false if the connection was closed.
+     */
     private boolean judge(ControlLink link, GreetingVerdict verdict) {
         if (listener.newsFor(link.greeting) instanceof ControlMessage.Retired retired) {
             link.trust(false);
@@ -247,7 +258,7 @@ final class ControlLinks {
         return true;
     }
 
-    /** One connection, from its first byte to its end. */
+    /** Reads one connection: first the other node's handshake, then its messages, which are passed to the listener. */
     private final class Conversation {
         private final NetSocket socket;
         private final @Nullable Place dialled;

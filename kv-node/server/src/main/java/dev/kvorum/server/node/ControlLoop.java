@@ -42,8 +42,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The control loop of a node: drives the membership machine and owns the membership port, UDP and TCP. Everything runs
- * on the thread of the control context; only {@link #view()} and {@link #begunMs()} may be called from others.
+ * Runs the gossip protocol that detects failed nodes, and owns the membership port, UDP and TCP. Everything runs on the
+ * node's control event loop; only {@link #view()} and {@link #begunMs()} may be called from other threads.
  */
 final class ControlLoop {
 
@@ -69,7 +69,9 @@ final class ControlLoop {
     private Map<NodeId, NodeEntry> nodes = Map.of();
 
     /**
-     * @param out passes an input to the replication machines of all loops
+     * Prepares the gossip protocol, without opening its port yet.
+     *
+     * @param out passes news, such as which nodes are alive, to the replication logic on all event loops
      * @param onBug ends the process
      */
     ControlLoop(Vertx vertx, Addresses addresses, Consumer<ReplicationInput> out, Consumer<Throwable> onBug) {
@@ -83,7 +85,8 @@ final class ControlLoop {
     }
 
     /**
-     * Must be called on the control context, because Vert.x runs the handlers of a socket where the socket was made.
+     * Opens the membership port for UDP and TCP. Must be called on the control event loop, because Vert.x runs a
+     * socket's handlers on the loop that created the socket.
      */
     Future<Void> listen(String host, int port) {
         DatagramSocket made = vertx.createDatagramSocket();
@@ -111,7 +114,7 @@ final class ControlLoop {
         onTick();
     }
 
-    /** Tells membership which nodes have joined or were retired. */
+    /** Tells the gossip protocol which nodes have joined the cluster or were removed from it, if that has changed. */
     void adopt(Founded next) {
         if (!nodes.equals(next.state().nodes())) {
             nodes = next.state().nodes();
@@ -125,14 +128,14 @@ final class ControlLoop {
         return founded.ring().nodes().stream().map(Seed::of).toList();
     }
 
-    /** Stops probing and answering, because this node is retired. */
+    /** Stops sending and answering gossip probes, because this node has been removed from the cluster for good. */
     void fallSilent() {
         machine = null;
     }
 
     /**
-     * From now on the authority (the cluster's Raft group) hears of membership changes, and gets the connections to the
-     * membership port that are for it.
+     * Attaches this node's Raft member. From now on it is told which nodes are alive, and gets the Raft connections
+     * that arrive on the membership port.
      */
     void enrol(EnrolmentShell begun) {
         enrolment = begun;
@@ -142,7 +145,7 @@ final class ControlLoop {
         return view;
     }
 
-    /** When the membership machine started, in milliseconds of {@link Clock#nowMs}; 0 before. */
+    /** When this node began to gossip, in milliseconds of {@link Clock#nowMs}; 0 before that. */
     long begunMs() {
         return begunMs;
     }
@@ -270,8 +273,8 @@ final class ControlLoop {
     }
 
     /**
-     * Passes a connection that began with {@link ControlLinks#MAGIC} to the authority. A node that belongs to no
-     * cluster yet has no authority, and closes the connection.
+     * Hands a connection that began with {@link ControlLinks#MAGIC} to this node's Raft member. A node that belongs to
+     * no cluster yet runs no Raft, and closes the connection.
      */
     private void hand(NetSocket socket, Buffer rest) {
         EnrolmentShell begun = enrolment;
@@ -292,7 +295,7 @@ final class ControlLoop {
         }
         NodeEntry sender = nodes.get(packet.from());
         if (sender != null && sender.state() == NodeState.RETIRED && enrolment != null) {
-            // It still probes, so it was cut off when it was retired.
+            // A removed node that still sends probes has missed its removal, so tell it.
             enrolment
                     .links()
                     .call(

@@ -15,15 +15,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives back the disk space of shards that have moved away. It goes by the ring alone, so a restart forgets no shard.
- * Blocks; used by one worker at a time.
+ * Frees the disk space of shards that have moved to other nodes. It finds them in the current ring and keeps no list of
+ * its own, so a restart cannot make it miss one. Blocks; used by one worker thread at a time.
  */
 final class DroppedShards {
     private static final Logger LOG = LoggerFactory.getLogger(DroppedShards.class);
     private static final long LOOK_MS = 1_000;
     private static final long AFTER_FAILURE_MS = 30_000;
 
-    /** While a change runs, shards are gathered for so long, because many of them lie in the same tables. */
+    /**
+     * While shards are being moved away, their space is freed at most this often. Many shards share the same RocksDB
+     * table files, so it is cheaper to compact them together.
+     */
     private static final long GATHER_MS = 60_000;
 
     private final NodeStorage store;
@@ -36,7 +39,10 @@ final class DroppedShards {
         this.node = node;
     }
 
-    /** Returns the milliseconds until the next call. */
+    /**
+     * Frees the disk space of shards that have moved away, if that is due. Returns the milliseconds to wait before the
+     * next call.
+     */
     long look() {
         Founded founded = node.founded();
         if (founded == null
@@ -61,7 +67,7 @@ final class DroppedShards {
         return LOOK_MS;
     }
 
-    /** The slots of other nodes' shards, with neighbours joined. */
+    /** The ranges of hash slots whose data this node does not hold. Adjacent ranges are merged. */
     private List<SlotRange> foreign(Founded founded) {
         NodeId self = store.identity().nodeId();
         List<SlotRange> ranges = new ArrayList<>();

@@ -37,14 +37,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives the {@link Enrolment} machine, which decides what this process may be in its cluster: hands it what the
- * authority and other nodes say, and carries out its decisions. Runs on the control context.
+ * Runs the {@link Enrolment} state machine, which decides whether this process may serve as a cluster member, must
+ * wait, or must restart. This class feeds it the answers of the cluster's Raft group and the handshakes of other nodes,
+ * and carries out its decisions. Runs on the control event loop.
  */
 final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node {
 
     private static final Logger LOG = LoggerFactory.getLogger(EnrolmentShell.class);
 
-    /** The reasons for which a greeting can be rejected. */
+    /** The reasons for which this node can reject another node's handshake. Each has a counter in the metrics. */
     private static final List<RefusalCode> REFUSALS = List.of(
             RefusalCode.FOREIGN_CLUSTER,
             RefusalCode.FOREIGN_GENERATION,
@@ -53,18 +54,30 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
             RefusalCode.OLD_COPY,
             RefusalCode.VOLUME_LOST);
 
-    /** The rest of the node, which carries out what the enrolment machine decides. */
+    /**
+     * Callbacks that make the rest of the node join its cluster, switch to a new ring, change its state, or leave the
+     * cluster.
+     */
     interface Node extends NodeView {
-        /** The node may serve: it starts its membership and replication machines with this ring and state. */
+        /**
+         * The node may now serve as a cluster member: it starts gossip and replication with this ring and cluster
+         * state.
+         */
         void join(Greetings greetings, Founded founded);
 
         /** The node uses this ring and state from now on. */
         void adopt(Founded founded);
 
-        /** Passes an input to the machine that decides the node's state, for example that the node has to wait. */
+        /**
+         * Reports an event that may change the state which the node shows, for example that it has to wait for its
+         * registration.
+         */
         void take(NodeInput input);
 
-        /** The node is retired: it finishes the requests in flight, and stops talking to other nodes. */
+        /**
+         * The node has been removed from the cluster for good: it finishes the requests in flight, and stops talking to
+         * other nodes.
+         */
         void retire();
     }
 
@@ -107,7 +120,10 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
         }
     }
 
-    /** Null unless this node is a member. May be called on any thread. */
+    /**
+     * The document that an empty node needs to join this cluster; null unless this node is itself a registered member.
+     * May be called on any thread.
+     */
     @Nullable
     Invitation invitation() {
         AuthorityState state = shell.view().state();
@@ -174,7 +190,11 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
         }
     }
 
-    /** A process that was started on a retired volume is meant to be a new node, so it makes way for one. */
+    /**
+     * Called when the cluster rejects this process for good. A node that is removed while it runs records that, and
+     * keeps running. If it had been removed before this process registered, somebody has started it to get a new node,
+     * so it exits to restart as one. Any other rejection needs an administrator.
+     */
     private void stayOut() {
         if (!retired) {
             LOG.error("this node stays out of the cluster until a person helps");
@@ -216,8 +236,8 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
     }
 
     /**
-     * Rebuilds the authority with this node as its only voter, after most of the voters were lost. May be called on any
-     * thread. Completes when the new Raft group is stored, just before this process ends.
+     * Replaces the cluster's Raft group by a new one with this node as its only voter, after most of the voters were
+     * lost. May be called on any thread. Completes when the new group is stored, just before this process exits.
      */
     Future<ClusterControl.Recovery> recover(String clusterId, long generation) {
         Promise<ClusterControl.Recovery> answer = Promise.promise();

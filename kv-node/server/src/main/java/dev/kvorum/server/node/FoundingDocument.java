@@ -26,8 +26,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bootstrap document of this node, kept in the store. A node accepts one document for good, and says so only after
- * the document is synced. All methods block, so they are called on a worker thread.
+ * Stores the bootstrap document, which describes the cluster's first nodes and settings and so ties this node to one
+ * cluster. A node accepts only one such document, and confirms it only after syncing it to disk. All methods block, so
+ * they are called on a worker thread.
  */
 final class FoundingDocument {
 
@@ -37,7 +38,8 @@ final class FoundingDocument {
     private static final int FORM = 1;
 
     /**
-     * The same content as {@link #FORM}. The first release ignores the format of a volume, but stops at this number.
+     * A format number for the stored document, with the same layout as {@link #FORM}. Writing it prevents a downgrade:
+     * the first release does not check the data directory's format version, but refuses a document with this number.
      */
     private static final int LATER_FORM = 2;
 
@@ -46,11 +48,12 @@ final class FoundingDocument {
     private @Nullable Kept kept;
 
     /**
-     * An accepted bootstrap document.
+     * The bootstrap document that this node has accepted, which describes the cluster's first nodes and settings.
      *
-     * @param founder whether the document was written for this very volume. The Raft log of a founder begins with the
-     *     voters that the document names; a volume that replaces a lost one joins the log as a new member
-     * @param invitation with which the document came; null if it came alone
+     * @param founder whether the document lists this node, and the node still has its original data directory. A
+     *     founder's Raft log begins with the document's voters; any other node joins the Raft group as a new member
+     * @param invitation the invitation to a running cluster that contained the document; null if the document was sent
+     *     by itself
      */
     record Kept(
             Bootstrap document, boolean founder, @Nullable Invitation invitation) {
@@ -64,7 +67,7 @@ final class FoundingDocument {
     }
 
     /**
-     * Reads the document that an earlier process accepted; null if there is none.
+     * Reads the bootstrap document that this node accepted before its last restart; null if there is none.
      *
      * @throws MalformedException when the stored document cannot be read
      */
@@ -87,8 +90,8 @@ final class FoundingDocument {
     }
 
     /**
-     * Accepts the document if there is none yet, or if it equals the accepted one. It must name this node: by its id,
-     * or by name and zone if the id was lost with an earlier volume.
+     * Accepts a bootstrap document if this node has none yet, or if it equals the accepted one. The document must list
+     * this node: by its id, or by name and zone if the node has lost its id with an earlier disk.
      */
     Founding accept(Bootstrap document, String zone) {
         lock.lock();
@@ -117,17 +120,19 @@ final class FoundingDocument {
     }
 
     /**
-     * Accepts the invitation unless this node belongs to another cluster. If it belongs to this one, nothing changes.
+     * Stores an invitation to join a running cluster. If this node already belongs to that cluster, nothing changes; if
+     * it belongs to another, the answer is a conflict.
      */
     Joining join(Invitation invitation) throws IOException {
         lock.lock();
         try {
             if (kept == null) {
                 Kept invited = new Kept(invitation.document(), false, invitation);
-                // This comes first, so that no later process takes the empty volume for one that holds its shards.
+                // Mark the store as new first. Otherwise, after a crash, the node could take the empty store for one
+                // that holds its shards.
                 storage.arriveAnew();
                 storage.putMeta(INVITATION, BootstrapJson.writeInvitation(invitation));
-                // A build that knows no invitations reads this, if an update is rolled back.
+                // Store the document by itself too, for a rollback to a release that cannot read invitations.
                 storage.putMeta(NAME, write(invited));
                 kept = invited;
             }
@@ -148,7 +153,10 @@ final class FoundingDocument {
         };
     }
 
-    /** Keeps the first release from starting on this volume. */
+    /**
+     * Raises the format number of the stored bootstrap document, so that the first release refuses to start on this
+     * data directory. That release would mistake newer Raft state for damage.
+     */
     void raiseForm() throws IOException {
         byte[] bytes = stored(NAME);
         if (bytes != null && bytes[0] == FORM) {

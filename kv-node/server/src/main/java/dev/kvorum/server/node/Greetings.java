@@ -21,7 +21,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes this node's greetings to other nodes, and judges theirs. For any thread. */
+/**
+ * Builds and checks greetings: the handshake messages in which two nodes tell each other their cluster, id and data
+ * directory when they connect. May be used from any thread.
+ */
 final class Greetings implements PeerLinks.Self {
 
     private record Adopted(Ring ring, AuthorityState state) {}
@@ -32,12 +35,16 @@ final class Greetings implements PeerLinks.Self {
     private volatile List<RingNode> neighbours = List.of();
 
     /**
-     * For each other node, the process whose greeting was accepted last. The same process may greet again on further
-     * connections.
+     * For each other node, the process whose handshake was accepted last. If the same process opens another connection,
+     * it is recognised and gets only a shorter check.
      */
     private final Map<NodeId, VolumeStart> welcomed = new ConcurrentHashMap<>();
 
-    /** @param aboutSelf called when another node's greeting reveals a problem of this node, such as a loss of data */
+    /**
+     * Creates the builder and checker of this node's handshakes.
+     *
+     * @param aboutSelf called when another node's handshake reveals a problem of this node, such as a loss of data
+     */
     Greetings(AuthorityStart start, Consumer<GreetingVerdict> aboutSelf) {
         this.start = start;
         this.aboutSelf = aboutSelf;
@@ -59,12 +66,19 @@ final class Greetings implements PeerLinks.Self {
         }
     }
 
-    /** Notes the addresses of nodes that the adopted state may not name. */
+    /**
+     * Remembers node addresses from an invitation or a peer. They let this node reach nodes that its own copy of the
+     * cluster state does not list yet.
+     */
     void meet(List<RingNode> nodes) {
         neighbours = nodes;
     }
 
-    /** What the sender of this greeting may be unable to learn from the authority's log; null if there is nothing. */
+    /**
+     * An extra message for a connecting node that may be unable to catch up through Raft; null if it needs none. A node
+     * that was removed from the cluster is told so. A node with an outdated ring gets the addresses of the present
+     * nodes, so that it can find the leader.
+     */
     @Nullable
     ControlMessage newsFor(Greeting other) {
         Adopted now = adopted;
@@ -74,7 +88,8 @@ final class Greetings implements PeerLinks.Self {
         if (isRetired(other.node())) {
             return new ControlMessage.Retired(other.node());
         }
-        // Before the first ring change only founders lead, and older builds may run that cannot read the message.
+        // Until the first ring change, the leader is a founding node, which all nodes know. Older releases that cannot
+        // read this message may also still be running.
         boolean hasChanged = !now.state().history().changes().isEmpty();
         return hasChanged && other.epoch() < now.ring().epoch()
                 ? new ControlMessage.Neighbours(now.ring().nodes())
@@ -163,9 +178,9 @@ final class Greetings implements PeerLinks.Self {
     }
 
     /**
-     * The address of another node, from the adopted state or else from an invitation or the bootstrap document. Null if
-     * it is unknown.
-     * Also null if the other node is registered at this node's own address, because this node would connect to itself.
+     * The address of another node, from the cluster state or else from an invitation or the bootstrap document. Null if
+     * the node is unknown or was removed. Also null if it is registered at this node's own address, because this node
+     * would connect to itself.
      */
     @Nullable
     RingNode place(NodeId node) {

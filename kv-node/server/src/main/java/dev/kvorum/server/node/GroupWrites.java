@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the authority's Raft log and state into records of the store, and back. */
+/** Converts the log, votes and replicated state of the cluster's Raft group into records of the store, and back. */
 final class GroupWrites {
 
     private GroupWrites() {}
@@ -65,23 +65,24 @@ final class GroupWrites {
     }
 
     /**
-     * The authority's records that the store held when the process started.
+     * The Raft log, vote and replicated state that the store held when the process started.
      *
-     * @param damage log entries or records that are there but cannot be used; null if all are sound
+     * @param damage describes stored records that are corrupt; null if all are intact
      */
     record Found(Saved saved, StoredState state, @Nullable Damage damage) {}
 
     /**
-     * Reads the authority's log and state that an earlier process stored.
+     * Decodes the Raft log, vote and replicated state that were read from the store at startup.
      *
-     * @param founding the members with which the log begins if nothing is stored
+     * @param founding the members with which the Raft group begins if nothing is stored
      */
     static Found read(GroupContent content, Configuration founding) {
         try {
             HardState hardState =
                     content.vote().map(whole(ConsensusCodec::readHardState)).orElse(HardState.NEW);
             Mark mark = content.mark().map(whole(ConsensusCodec::readMark)).orElse(Mark.start(founding));
-            // The state is stored in sections, each only when it changes. Missing sections have never changed.
+            // The replicated state is stored in sections, each written only when it changes. So a missing section still
+            // has its initial value.
             SortedMap<Integer, byte[]> sections = new TreeMap<>(StoredState.EMPTY.sections());
             sections.putAll(content.sections());
             StoredState state = new StoredState(mark.index(), mark.position().term(), sections);

@@ -13,8 +13,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads all objects of the slots whose writes this node coordinates (as their home), in the order of slots, for scans
- * and key counts. Blocks; used by one worker thread.
+ * Iterates over the stored objects of the hash slots whose writes this node coordinates, in slot order, for scans and
+ * key counts. Blocks; used by one worker thread.
  */
 final class HomeEntries {
 
@@ -30,7 +30,9 @@ final class HomeEntries {
     private Scan.@Nullable Entry head;
 
     /**
-     * @param isHome selects the slots to read, from {@code first} to below {@code end}
+     * Creates an iterator over the hash slots from {@code first} to below {@code end}.
+     *
+     * @param isHome tells whether this node coordinates the writes of a slot; other slots are skipped
      */
     HomeEntries(NodeStorage storage, IntPredicate isHome, int first, int end) {
         this.storage = storage;

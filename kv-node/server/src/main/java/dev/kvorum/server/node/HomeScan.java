@@ -22,9 +22,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 
 /**
- * Scans the keys of the slots whose writes this node coordinates (as their home), slot by slot. One thread runs all
- * scans in turn, so that they do not delay requests. A cursor holds a slot and, inside a slot that is too large for one
- * page, the hash to go on from ({@link SlotKeys}); the node remembers nothing between pages.
+ * Scans the keys of the hash slots whose writes this node coordinates, slot by slot. One dedicated thread runs all
+ * scans in turn, so that they do not delay other requests. The node keeps no state between pages. The client's cursor
+ * holds the next slot and, for a slot too large for one page, the key hash at which to continue ({@link SlotKeys}).
  */
 final class HomeScan implements HomeKeys {
 
@@ -32,8 +32,8 @@ final class HomeScan implements HomeKeys {
     private static final int SLOT_KEYS_MOST = 1_000;
 
     /**
-     * A page of a scan ends with the slot in which it has looked at this many objects in all, even if few of them
-     * matched.
+     * Limits the work for one page of a scan. After examining this many objects, the scan finishes the current hash
+     * slot and returns the page, even if few keys matched.
      */
     private static final int VISITED_MOST = 5_000;
 

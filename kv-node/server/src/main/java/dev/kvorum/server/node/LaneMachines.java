@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Makes the replication machines of a node, one for each lane (group of shards). */
+/**
+ * Creates and starts a node's replication state machines. The shards are divided into fixed groups, called lanes, and
+ * each group has one state machine.
+ */
 final class LaneMachines {
 
     private LaneMachines() {}
@@ -34,7 +37,10 @@ final class LaneMachines {
         return machines;
     }
 
-    /** Starts the machines on their loops, with the first ring. The loops share the bytes of the object cache. */
+    /**
+     * Starts each replication state machine on its event loop, and gives it the first ring. Each loop gets an equal
+     * part of {@code cacheBytes} for its object cache.
+     */
     static Future<?> begin(
             List<Loop> loops, List<Replication> machines, NodeStorage store, long cacheBytes, Founded first) {
         Lanes lanes = new Lanes(machines.size(), loops.size());

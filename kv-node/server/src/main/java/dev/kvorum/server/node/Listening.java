@@ -9,10 +9,10 @@ final class Listening {
     private Listening() {}
 
     /**
-     * Listens on the port.
+     * Opens a port, and turns a failure into an error that names the port's setting.
      *
      * @param setting the configuration key of the port
-     * @param listen opens host and port
+     * @param listen starts a server on the given host and port
      * @return fails with a {@link SetUpException}, whose message is for the person who set the node up
      */
     static Future<Void> named(

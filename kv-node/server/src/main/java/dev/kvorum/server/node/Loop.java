@@ -41,8 +41,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One data event loop: gives a {@link LaneLoop} its clock, store and connections, and takes client requests from the
- * doors (network APIs) on the same thread. Everything runs on that thread unless a comment says otherwise.
+ * One of the event loops that serve clients and replicate data. Its {@link LaneLoop} holds the replication state
+ * machines for a part of the shards, and does no I/O. This class feeds it client requests, messages and time, and
+ * performs its disk accesses and sends. Everything runs on the loop's thread unless a comment says otherwise.
  */
 final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLoop.Shell {
 
@@ -51,23 +52,35 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
 
     /** What an event loop asks of the rest of the node, and reports to it. */
     interface Node {
-        /** The failure with which to answer all client requests at present; null if the replication machines decide. */
+        /**
+         * The error with which to answer every client request while the node cannot serve, for example while it starts.
+         * Null if requests are to be carried out.
+         */
         @Nullable
         Failed refusal();
 
         /** Passes an input to another loop of this node. */
         void hand(int loop, LoopInput input);
 
-        /** All shards of one lane (group of shards) have been merged from enough other replicas to vote in reads. */
+        /**
+         * One replication state machine has fetched from other replicas the unsynced writes that a host crash may have
+         * cost its shards. When all of them have, this node counts in read quorums again.
+         */
         void onMerged();
 
-        /** All work that a lane (group of shards) began under a ring older than this epoch has ended. */
+        /**
+         * The replication state machine number {@code lane} has switched to the ring of this epoch, and has finished
+         * all work that it began under older rings.
+         */
         void onSettled(int lane, long epoch);
 
-        /** This node has copied all data of a shard that it lacked, under the shard's entry of this epoch. */
+        /**
+         * This node has finished copying a shard that it lacked, or deleting one that has moved away. {@code epoch} is
+         * the version of the shard's placement for which it did so.
+         */
         void onRebuilt(int shard, long epoch);
 
-        /** A machine reached a state that its code rules out, so nothing in this process can be trusted any more. */
+        /** A replication state machine has hit a bug. Its state can no longer be trusted, so the process must exit. */
         void onBug(Throwable bug);
 
         /** The store cannot read something that it acknowledged, or accepts no more writes. */
@@ -92,7 +105,9 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
     private boolean diskFull;
 
     /**
-     * @param number of the loop in this node, from 0
+     * Creates a loop, which refuses client requests until {@link #begin} is called.
+     *
+     * @param number the index of this loop among the node's event loops, from 0
      */
     Loop(Vertx vertx, Context context, int number, Node node) {
         this.vertx = vertx;
@@ -112,9 +127,9 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
     }
 
     /**
-     * Starts the replication machines. From now on they decide about requests.
+     * Starts this loop's replication state machines, which carry out client requests from now on.
      *
-     * @param machines returns the machine of a lane
+     * @param machines returns the state machine for a lane, that is, for one group of shards
      */
     void begin(Lanes lanes, IntFunction<Replication> machines, NodeStorage storage, long cacheBytes) {
         data = new LaneLoop(number, lanes, machines, this);
@@ -134,7 +149,7 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
         });
     }
 
-    /** Passes an input to the replication machines of this loop. */
+    /** Passes an event, such as a completed disk read, to the replication state machines of this loop. */
     void take(ReplicationInput input) {
         step(input);
     }
@@ -162,7 +177,8 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
     // ---- figures, for any thread, which may see slightly old values
 
     /**
-     * The write coordinators and live replicas of a lane's shards, as this loop sees them; null before the loop begins.
+     * The write coordinators and the numbers of reachable replicas for one group of shards. Null until this loop has
+     * started replication.
      */
     @Nullable
     ShardOutlook outlook(int lane) {
@@ -170,7 +186,7 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
         return begun == null ? null : begun.outlook(lane);
     }
 
-    /** The replication machines of this loop; none before the loop begins. */
+    /** The replication state machines that run on this event loop; empty until the node has joined a cluster. */
     List<Replication> machines() {
         LaneLoop begun = data;
         return begun == null ? List.of() : begun.machines();
@@ -224,7 +240,10 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
         }
     }
 
-    /** An exception or error in the middle of a step leaves the machine half changed, so the process must end. */
+    /**
+     * Ends the process after a replication state machine has thrown. The exception may have left its state half
+     * updated, so going on could corrupt data.
+     */
     private void onBug(Object input, Throwable bug) {
         LOG.error("a replication machine stopped at {}: the process ends and restarts", input, bug);
         node.onBug(bug);
@@ -267,7 +286,7 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
     public void perform(ReplicationEffect effect) {
         switch (effect) {
             case ReplicationEffect.Send(NodeId to, ReplicationMessage message) -> outbox.send(to, message);
-            case ReplicationEffect.Reply ignored -> {} // LaneLoop calls answer()
+            case ReplicationEffect.Reply ignored -> {} // LaneLoop delivers replies through answer()
             case ReplicationEffect.Store write -> store().submit(write);
             case ReplicationEffect.Overwritten ignored -> {}
             case ReplicationEffect.Load(long loadId, Key key) -> store().load(loadId, key);
@@ -285,7 +304,10 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
         }
     }
 
-    /** Logs a pause once per loop, because all its lanes pause together. */
+    /**
+     * Logs a warning if this event loop was paused for long. Each of its state machines reports the same pause, so the
+     * warning is logged here, once for all of them.
+     */
     private void sayFalls() {
         long now = count(Event.STOOD_STILL);
         if (now != falls) {
@@ -360,7 +382,7 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
         return Objects.requireNonNull(store, "no store yet");
     }
 
-    /** The replication machines use this ring and these buckets from now on. */
+    /** Makes this loop's replication state machines use a new ring and new bucket settings. */
     void adopt(Founded founded) {
         step(Rows.of(founded.ring(), founded.state()));
     }

@@ -7,15 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Turns the view of the membership machine into the rows that the doors (network APIs) show. */
+/**
+ * Converts the gossip protocol's view of the cluster into the member list that the admin API and the {@code CLUSTER}
+ * commands show.
+ */
 final class MemberRows {
 
     private MemberRows() {}
 
     /**
-     * The rows of a membership view. Each says for how long the member has been in its state.
+     * Describes each member of the cluster, including for how long it has been in its state, such as alive or suspect.
      *
-     * @param begunMs when this process began to see members; times are counted from then at the earliest
+     * @param begunMs when this process began to gossip; durations are counted from then at the earliest
      */
     static List<MemberRow> of(MemberView view, long begunMs, long nowMs) {
         List<MemberRow> rows = new ArrayList<>();

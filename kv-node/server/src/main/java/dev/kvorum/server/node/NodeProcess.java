@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node from start to stop: opens the store, starts the state machines once the node belongs to a cluster, and
- * answers the doors' questions about the node. May be asked from any thread.
+ * One node from start to stop: opens the store, and starts gossip and replication once the node belongs to a cluster.
+ * The client and admin APIs read the node's state here, from any thread.
  */
 public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, EnrolmentShell.Node {
 
@@ -70,8 +70,9 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private volatile @Nullable Identity identity;
 
     /**
-     * @param contexts of the data loops and of the control loop
-     * @param halt ends the process at once, for when nothing in it can be trusted any more
+     * Creates the parts of a node, without opening ports or the store.
+     *
+     * @param halt ends the process at once; called when its state can no longer be trusted
      */
     public NodeProcess(Vertx vertx, ServerConfig config, Contexts contexts, Runnable halt) {
         this.vertx = vertx;
@@ -92,7 +93,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         this.selfWatch = new SelfWatch(vertx, contexts, () -> storage);
     }
 
-    /** The data loops, in order. Each takes the requests of the doors on its thread. */
+    /** The event loops that serve clients and replicate data, in order. */
     List<Loop> loops() {
         return loops;
     }
@@ -120,7 +121,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
                 .compose(ready -> Listening.named("peerPort", host, peerPort, links::listen));
     }
 
-    /** Opens the store. If the volume belongs to a cluster, begins to join it. Fails if the store cannot be read. */
+    /** Opens the store and, if the node belongs to a cluster, begins to rejoin. Fails if the store is unreadable. */
     Future<Void> openStore() {
         Consumer<String> waits = why -> tell(new NodeInput.Waits(State.STARTING, why));
         return new StoreOpening(vertx, config, waits).open().compose(this::begin);
@@ -143,7 +144,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     // ---- what the process may do
 
-    /** Passes an input to the node's state machine, from any thread. Completes when the doors see the result. */
+    /** Reports an event that may change the node's state, from any thread. Completes when the change is visible. */
     private Future<Void> tell(NodeInput input) {
         return Contexts.on(contexts.control(), () -> {
             take(input);
@@ -151,7 +152,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         });
     }
 
-    /** Steps the node's state machine. Called on the control context. */
+    /** Reports an event that may change the node's state. Must be called on the control event loop. */
     @Override
     public void take(NodeInput input) {
         machine.step(Clock.nowMs(), input, this::perform);
@@ -205,7 +206,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
                 first.ring().epoch());
     }
 
-    /** Opens the node only when all loops run: a request that one loop takes may be for a shard of another loop. */
+    /** Lets requests in only once all event loops replicate, because one loop may pass a request to another. */
     private void onAllBegun(Greetings greetings) {
         tell(new NodeInput.Joined());
         if (store().tree().wasUnknown()) {
@@ -325,7 +326,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         });
     }
 
-    /** Announces that the node leaves, then closes its links and the store; the client doors are closed already. */
+    /** Tells other nodes that this one leaves, then disconnects and closes the store. Close client ports first. */
     Future<Void> stop() {
         Stopping stopping = new Stopping(vertx, config, loops);
         return stopping.told(Contexts.on(contexts.control(), control::leave))

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The current figures of a node's replication machines, links (connection between nodes) and store. */
+/** Collects the current metrics of a node's replication, its connections to other nodes and its store. */
 final class NodeReadings {
 
     private static final String QUEUE_HELP = "Bytes that wait in a queue of this process.";

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node with all its doors. The admin door opens first, so that a node that is still starting can say what it waits
- * for; the client doors open after the store.
+ * A node together with its servers for HTTP clients, Redis clients and administrators. The admin port opens first, so
+ * that a node that is still starting can say what it waits for. The client ports open after the store.
  */
 public final class NodeServer {
 
@@ -34,7 +34,10 @@ public final class NodeServer {
     private static final int SLOW_TURN_S = 2;
     private static final int CLOSE_MS = 500;
 
-    /** How long a stop answers HTTP requests with {@code Connection: close} before it closes the connections. */
+    /**
+     * For how long a stopping node answers HTTP requests with {@code Connection: close} before it closes the client
+     * connections itself.
+     */
     private static final int LEAVE_MS = 250;
 
     private final ServerConfig config;
@@ -49,7 +52,9 @@ public final class NodeServer {
     private @Nullable Future<Void> dismissing;
 
     /**
-     * @param halt ends the process at once; called when nothing in it may be trusted any more
+     * Creates the event loops and the node, without opening ports or the store.
+     *
+     * @param halt ends the process at once; called when its state can no longer be trusted
      */
     public NodeServer(ServerConfig config, Runnable halt) {
         this.config = config;
@@ -70,7 +75,7 @@ public final class NodeServer {
     }
 
     private static VertxOptions options(int loops) {
-        // Vert.x measures only its thread pools. The doors and the connections to other nodes count their own traffic.
+        // Let Vert.x measure only its thread pools. The node counts client and peer traffic itself.
         var metrics = new MicrometerMetricsOptions().setEnabled(true);
         for (MetricsDomain domain : MetricsDomain.values()) {
             if (domain != MetricsDomain.NAMED_POOLS) {
@@ -86,7 +91,7 @@ public final class NodeServer {
                 .setMaxEventLoopExecuteTimeUnit(TimeUnit.SECONDS);
     }
 
-    /** The node that answers the requests which these doors take. */
+    /** The part of the node that carries out requests: its store, replication and cluster membership. */
     public NodeProcess process() {
         return process;
     }
@@ -95,7 +100,7 @@ public final class NodeServer {
         return metrics;
     }
 
-    /** Completes when all doors are open; fails if one of them or the store cannot be opened. */
+    /** Opens the store and all ports. The future fails if one of them cannot be opened. */
     public Future<Void> start() {
         String host = config.node().bindHost();
         return Contexts.on(
@@ -135,8 +140,8 @@ public final class NodeServer {
     }
 
     /**
-     * Stops in an orderly way: lets other nodes become the homes (write coordinators) of this node's shards, answers
-     * the requests in flight, then closes the doors and the store. Further calls return the same future.
+     * Stops the node in an orderly way. Other replicas take over coordinating writes to its shards, it answers the
+     * requests in flight, and then it closes its ports and the store. Further calls return the same future.
      */
     public synchronized Future<Void> stop() {
         Future<Void> begun = stopping;
@@ -148,8 +153,8 @@ public final class NodeServer {
     }
 
     /**
-     * While the client doors are open, the node forwards the requests that still arrive to other nodes. So after the
-     * doors are closed, it waits a second time until no request is in flight.
+     * Runs the steps of an orderly stop. It waits twice for requests in flight, because clients can send new ones,
+     * which the node forwards, until the client ports are closed.
      */
     private Future<Void> stopOnce() {
         Future<Void> handedOver = process.drain();
@@ -161,7 +166,10 @@ public final class NodeServer {
                 .eventually(vertx::close);
     }
 
-    /** Makes the clients connect again, and so reach other nodes. Further calls return the same future. */
+    /**
+     * Asks HTTP clients to reconnect, so that they reach other nodes, and shortly afterwards closes the HTTP and RESP
+     * ports. Further calls return the same future.
+     */
     private synchronized Future<Void> dismissClients() {
         if (dismissing == null) {
             httpDoors.forEach(HttpDoor::leave);

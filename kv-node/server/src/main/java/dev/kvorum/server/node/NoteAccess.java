@@ -17,11 +17,15 @@ import java.util.Arrays;
 import java.util.function.LongFunction;
 
 /**
- * Reads and writes notes (writes kept for absent replicas, and cut-off times of tombstone removal) on the disk for the
- * replication machines of one event loop.
+ * Reads and writes the small records, called notes, that the replication logic of one event loop keeps on disk beside
+ * the data. A note is either a hint for hinted handoff, or the time up to which a shard's tombstones may have been
+ * purged.
  */
 final class NoteAccess implements CommitListener {
-    /** Small, because each hint of a page becomes a write to a node that has just come back. */
+    /**
+     * Limits how many stored hints are read at once. It is small because each hint becomes a write to a replica that
+     * has only just come back.
+     */
     private static final PageLimits PAGE = new PageLimits(64, 256 << 10);
 
     private final Vertx vertx;

@@ -7,10 +7,16 @@ import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.door.NodeView;
 import java.util.stream.Stream;
 
-/** Tells whether the other nodes could rebuild this node's volume now. For any thread. */
+/**
+ * Tells whether this node could discard its data now and copy everything back from other replicas. May be used from any
+ * thread.
+ */
 record OtherReplicas(NodeView node, NodeId self, String volumeId) {
 
-    /** Whether every acknowledged write is on another node too, and all other replicas are complete. */
+    /**
+     * Whether every acknowledged write of this node's shards is also on another node. That requires that no bucket ever
+     * had a write quorum of 1, and that no other replica has lost data.
+     */
     boolean holdEverything() {
         Founded founded = node.founded();
         return founded != null
@@ -33,8 +39,8 @@ record OtherReplicas(NodeView node, NodeId self, String volumeId) {
     }
 
     /**
-     * Whether this node's copy of the authority's state lists its present volume. An older state may not show that
-     * other replicas have lost data too. The authority is the Raft group that decides nodes, shards and buckets.
+     * Whether this node's copy of the cluster state is recent enough to list its present data directory. An older copy
+     * may not show that other replicas have lost data too.
      */
     private boolean knowsVolume(Founded founded) {
         NodeEntry entry = founded.state().node(self);

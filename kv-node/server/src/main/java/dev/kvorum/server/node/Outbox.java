@@ -31,22 +31,24 @@ final class Outbox {
     private final List<Waiting> toFlush = new ArrayList<>();
 
     /**
-     * @param syncedCommit returns the number of the last synced batch of writes. Every frame carries it, so that other
-     *     nodes can recognise an old copy of this volume
+     * Creates the outbox of one event loop.
+     *
+     * @param syncedCommit returns the number of the last write batch that this node has synced. Every frame carries it,
+     *     so that other nodes notice if this node later restarts from an old copy of its data
      */
     Outbox(Context context, LongSupplier syncedCommit) {
         this.context = context;
         this.syncedCommit = syncedCommit;
     }
 
-    /** Messages to the node at the other end of this link (connection) go over it from now on. */
+    /** Sends all further messages for the peer of this connection over it, in place of any earlier connection. */
     void open(PeerLink link) {
         peers.put(link.peer, new Waiting(link));
     }
 
     /**
-     * Stops using the link; until another one opens, messages to the peer are dropped. Returns false if a newer link
-     * had already replaced this one.
+     * Stops using a connection; until another one opens, messages to its peer are dropped. Returns false if a newer
+     * connection had already replaced this one.
      */
     boolean close(PeerLink link) {
         Waiting waiting = peers.get(link.peer);

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which node is the home (write coordinator) of each shard, and how many of its replicas are alive, as seen by the
- * event loop that serves the shard. For any thread, which may see slightly old values.
+ * Tells which node coordinates the writes of each shard, and how many of its replicas are alive, as seen by the event
+ * loop that serves the shard. May be used from any thread, which may see slightly old values.
  */
 record Outlooks(List<Loop> loops, Lanes lanes) {
 
@@ -20,15 +20,16 @@ record Outlooks(List<Loop> loops, Lanes lanes) {
     }
 
     /**
-     * Counts none while a loop catches up after a pause. Otherwise the node would tell a waiting client that it serves,
-     * and then refuse the client's retry, which it cannot tell from the requests that waited through the pause.
+     * How many replicas of the shard can serve, or 0 while an event loop works off its backlog after a pause. During
+     * that time the node may refuse even a new request, because it cannot tell it from those that waited through the
+     * pause. Without the 0, {@code CLUSTER INFO} would tell a client to retry too early.
      */
     int liveReplicas(int shard) {
         ShardOutlook outlook = of(shard);
         return outlook == null || loops.stream().anyMatch(Loop::isCatchingUp) ? 0 : outlook.liveReplicas(shard);
     }
 
-    /** Whether none of this node's data loops has paused for long recently. */
+    /** Whether all event loops that serve data have run for a while without a long pause. */
     boolean areSteady() {
         return loops.stream().allMatch(Loop::isSteady);
     }

@@ -24,9 +24,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether this node belongs to a cluster. Once it has accepted a bootstrap document, it belongs to that cluster for
- * good, and administrators can reach the authority (the cluster's Raft group) through this class. Methods may be called
- * on any thread, unless their comments say otherwise.
+ * Ties this node to its cluster, and gives the admin API access to the cluster's Raft group. A node belongs to a
+ * cluster for good once it has accepted that cluster's bootstrap document or an invitation. Methods may be called on
+ * any thread, unless their comments say otherwise.
  */
 final class OwnCluster implements AuthorityControl {
 
@@ -49,7 +49,9 @@ final class OwnCluster implements AuthorityControl {
     private volatile @Nullable EnrolmentShell enrolment;
 
     /**
-     * @param context the control context
+     * Creates the object for a node whose store is not open yet.
+     *
+     * @param context the event loop on which this node's Raft member is to run
      */
     OwnCluster(
             ServerConfig config,
@@ -67,21 +69,24 @@ final class OwnCluster implements AuthorityControl {
     }
 
     /**
-     * Looks in the store for a bootstrap document that an earlier process accepted. If there is one, this node's part
-     * of the authority starts. Completes with whether there was one.
+     * Checks whether the store holds a bootstrap document, which means that this node already belongs to a cluster. If
+     * so, starts this node's Raft member and completes with true.
      */
     Future<Boolean> load(NodeStorage opened) {
         FoundingDocument kept = new FoundingDocument(opened);
         store = opened;
         return vertx.<FoundingDocument.@Nullable Kept>executeBlocking(kept::load, false)
-                // An invitation that was taken before this point could replace the stored document.
+                // Accept invitations only after loading, or one could overwrite the stored bootstrap document.
                 .onSuccess(loaded -> document = kept)
                 .compose(accepted -> accepted == null
                         ? Future.succeededFuture(false)
                         : enrol(opened, accepted).map(true));
     }
 
-    /** Starts this node's part of the authority, which decides when the node may serve clients. */
+    /**
+     * Starts this node's member of the cluster's Raft group, unless it is running already. The node serves clients only
+     * after that member has supplied a ring.
+     */
     private Future<Void> enrol(NodeStorage opened, FoundingDocument.Kept kept) {
         if (!enrolling.compareAndSet(false, true)) {
             return Future.succeededFuture();
@@ -138,7 +143,10 @@ final class OwnCluster implements AuthorityControl {
                         : Future.succeededFuture(answer));
     }
 
-    /** A later invitation helps a node that has been away for so long that it knows none of the present nodes. */
+    /**
+     * Passes the node addresses in an invitation to this node's Raft member. So inviting a node again helps if it was
+     * away for so long that it knows none of the present nodes.
+     */
     private void introduce(Invitation invitation) {
         EnrolmentShell begun = enrolment;
         if (begun != null) {
@@ -170,7 +178,7 @@ final class OwnCluster implements AuthorityControl {
         return begun == null ? Future.failedFuture(NO_CLUSTER) : begun.shell().decide(session, command);
     }
 
-    /** Completes when this node learns that it is retired. */
+    /** Completes when this node learns that it has been removed from the cluster for good. */
     Future<Void> retired() {
         return processEnd.retired();
     }
@@ -186,7 +194,10 @@ final class OwnCluster implements AuthorityControl {
         return readings;
     }
 
-    /** Steps the authority's machine, if this node belongs to a cluster. Called on the control context. */
+    /**
+     * Passes an event to this node's Raft state machine, if the node belongs to a cluster. Called on the control event
+     * loop.
+     */
     void tellAuthority(AuthorityGroupInput input) {
         EnrolmentShell begun = enrolment;
         if (begun != null) {
@@ -195,8 +206,8 @@ final class OwnCluster implements AuthorityControl {
     }
 
     /**
-     * Stops this node's part of the authority without telling the authority's other members: to them the node falls
-     * silent. Called on the control context.
+     * Stops this node's Raft member and closes its connections. The other members are not told; they just stop hearing
+     * from it. Called on the control event loop.
      */
     Future<Void> close() {
         EnrolmentShell begun = enrolment;

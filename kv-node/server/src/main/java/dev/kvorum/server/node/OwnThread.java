@@ -6,9 +6,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes sure that only one thread steps a machine: the first that did. Vert.x runs a handler on the context where its
- * socket or timer was made, which is easily the wrong one, and two threads in one machine would corrupt its state
- * unnoticed.
+ * Checks that a state machine is only ever run by one thread: the first that ran it. Vert.x calls a handler on the
+ * event loop that created its socket or timer, which is easily the wrong one. Without this check, two threads could
+ * corrupt the state unnoticed.
  */
 final class OwnThread {
 
@@ -18,13 +18,18 @@ final class OwnThread {
     private volatile @Nullable Thread owner;
 
     /**
-     * @param onBug called on any other thread that tries to step the machine
+     * Creates a check that the first thread to call {@link #isThis} will own.
+     *
+     * @param onBug called when any other thread calls {@link #isThis}
      */
     OwnThread(Consumer<? super RuntimeException> onBug) {
         this.onBug = onBug;
     }
 
-    /** Whether the current thread may step the machine. If not, the caller has a bug, which is logged and reported. */
+    /**
+     * Whether the current thread is the one that owns the guarded state machine; the first caller becomes the owner. A
+     * call from another thread is a bug, which is logged and reported.
+     */
     boolean isThis() {
         Thread now = Thread.currentThread();
         Thread first = owner;

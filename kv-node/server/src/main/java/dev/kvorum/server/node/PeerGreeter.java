@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Exchanges greetings on a new connection between two nodes, and closes it if either side rejects the other. Each
- * socket is handled on its own event loop.
+ * Performs the handshake on a new replication connection, in which both nodes identify themselves. Closes the
+ * connection if either side rejects the other. Each socket is handled on the event loop that owns it.
  */
 final class PeerGreeter {
 
@@ -31,14 +31,17 @@ final class PeerGreeter {
     /** Hears which connections were accepted, and when they close. */
     interface Listener {
 
-        /** This node has accepted the greeting of the other. The socket is paused until {@link PeerLink#begin}. */
+        /**
+         * This node has accepted the other node's handshake. The socket stays paused until {@link PeerLink#begin} is
+         * called.
+         */
         void onWelcome(PeerLink link);
 
         /**
-         * A socket is closed.
+         * A connection to another node has closed.
          *
-         * @param link null if the greeting was not accepted
-         * @param dialled the node that this side wanted to reach; null if the other side dialled
+         * @param link null if the connection closed before its handshake was accepted
+         * @param dialled the node that this side wanted to reach; null if the other side opened the connection
          */
         void onGone(@Nullable PeerLink link, @Nullable NodeId dialled);
     }
@@ -62,14 +65,14 @@ final class PeerGreeter {
         return self.id();
     }
 
-    /** Accepts only nodes of this newer ring from now on. */
+    /** Switches to a newer ring. From now on, connections are accepted only from the nodes in it. */
     void become(Ring next) {
         ring = next;
     }
 
     /**
-     * Exchanges greetings on a new socket. The node that opened the connection speaks first. Each side begins to use
-     * the link when it has accepted the other's greeting.
+     * Starts the handshake on a new socket. The node that opened the connection identifies itself first. Each side
+     * begins to use the connection when it has accepted the other's identity.
      */
     void greet(NetSocket socket, PeerLinks.Listener loop, @Nullable NodeId dialled) {
         Conversation talk = new Conversation(socket, loop, dialled);
@@ -156,8 +159,8 @@ final class PeerGreeter {
     }
 
     /**
-     * Why an open link must be closed, judged by the state of the authority (the cluster's Raft group) that this node
-     * has just adopted; null if the link may stay.
+     * Checks the peer of an open connection again after the cluster state has changed. Returns why the connection must
+     * be closed, or null if it may stay.
      */
     @Nullable
     String refusalNow(PeerLink link) {

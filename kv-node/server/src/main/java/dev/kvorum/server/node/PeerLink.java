@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An open connection for replication to another node, after both have greeted. One event loop owns the socket and reads
- * from it; all loops write to it.
+ * An open replication connection to another node, after a successful handshake. One event loop owns the socket and
+ * reads from it; all loops write to it.
  */
 final class PeerLink {
 
@@ -32,10 +32,12 @@ final class PeerLink {
     private long witnessed;
 
     /**
-     * @param greeting received from the other side
-     * @param socket paused
-     * @param reader holds what arrived after the greeting
-     * @param loop that owns the socket
+     * Wraps a socket on which the handshake is complete.
+     *
+     * @param greeting the handshake message in which the other node has identified itself
+     * @param socket must be paused; {@link #begin} resumes it
+     * @param reader holds the bytes that arrived after the handshake
+     * @param loop the event loop that owns the socket
      */
     PeerLink(Greeting greeting, NetSocket socket, FrameReader reader, PeerLinks.Listener loop, PeerLinks.Self self) {
         this.greeting = greeting;
@@ -49,7 +51,10 @@ final class PeerLink {
 
     // ---- reading, on the loop of the socket
 
-    /** Starts to read messages, first those that arrived together with the greeting. May be called on any thread. */
+    /**
+     * Starts to read messages, beginning with those that arrived together with the handshake. May be called on any
+     * thread.
+     */
     void begin() {
         loop.context().runOnContext(here -> {
             receive();
@@ -79,9 +84,9 @@ final class PeerLink {
     // ---- writing, on any thread
 
     /**
-     * Whether another message may be sent; if not, it is counted as dropped.
+     * Whether the send buffer for this peer has room for another message. If not, the message is counted as dropped.
      *
-     * @param gatheredBytes messages that the caller has collected for this link but not written yet
+     * @param gatheredBytes the size of the messages that the caller has collected for this peer but not written yet
      */
     boolean takes(int gatheredBytes) {
         if (waitingBytes.get() + gatheredBytes > MOST_WAITING_BYTES) {

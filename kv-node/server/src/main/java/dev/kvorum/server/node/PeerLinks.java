@@ -30,10 +30,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connections for replication between this node and all others: one per pair of nodes, dialled by the node with the
- * lower id, and again whenever it breaks. The sockets are spread over the event loops. The first loop keeps track of
- * them, and everything here runs on it unless a comment says otherwise. A link is read only when all loops know it,
- * because any of them may have to answer a message that arrives.
+ * The replication connections between this node and all others, one per pair of nodes. The node with the lower id opens
+ * the connection, and reopens it whenever it breaks.
+ *
+ * <p>The sockets are spread over the event loops. The first loop keeps track of them, and everything here runs on it
+ * unless a comment says otherwise. Reading from a connection starts only when all loops know it, because any of them
+ * may have to answer a message.
  */
 final class PeerLinks {
 
@@ -42,49 +44,57 @@ final class PeerLinks {
     private static final int LEAST_PAUSE_MS = 50;
     private static final int MOST_PAUSE_MS = 1_000;
 
-    /** How long a link with a retired node stays open, so that the requests it has forwarded get their answers. */
+    /**
+     * How long a connection stays open after one of its nodes was removed from the cluster, so that the requests which
+     * that node has forwarded still get answers.
+     */
     private static final int FAREWELL_MS = 2_000;
 
-    /** A link on which nothing arrived for this long is taken for dead: it is closed, and dialled again. */
+    /** A connection on which nothing arrived for this long is considered dead: it is closed and opened again. */
     static final Duration SILENCE = Duration.ofSeconds(10);
 
     /** One event loop of this node. All methods except {@link #context} are called on its thread. */
     interface Listener {
         Context context();
 
-        /** This link to another node is open. Send all messages for that node over it from now on. */
+        /**
+         * A connection to another node has opened. The event loop must send all further messages for that node over it.
+         */
         void onOpened(PeerLink link);
 
-        /** The link is closed. A newer one to the same peer may be open already. */
+        /** A connection to another node has closed. A newer one to the same node may be open already. */
         void onClosed(PeerLink link);
 
-        /** A message arrived on a link whose socket belongs to this loop. */
+        /** A message from another node has arrived on a connection whose socket belongs to this event loop. */
         void onMessage(NodeId from, ReplicationMessage message);
     }
 
-    /** Writes this node's greetings and judges those of others. For any thread. */
+    /**
+     * Builds the handshake messages in which this node identifies itself, and checks those of other nodes. May be used
+     * from any thread.
+     */
     interface Self {
         NodeId id();
 
         /**
-         * This node's greeting.
+         * Builds the handshake message in which this node identifies itself to another.
          *
-         * @param other the node to greet; null if it is not known yet
-         * @param shown the other's greeting; null if this node speaks first
+         * @param other the other node; null if it is not known yet
+         * @param shown the handshake message that the other node has sent; null if this node speaks first
          */
         Greeting greeting(@Nullable NodeId other, @Nullable Greeting shown);
 
         GreetingVerdict judge(Greeting other);
 
         /**
-         * Judges the other side of an open link again, after this node has adopted a newer state of the authority (the
-         * cluster's Raft group).
+         * Checks the handshake of a connected node again, because the cluster state has changed and may no longer
+         * accept that node.
          */
         GreetingVerdict judgeAgain(Greeting other);
 
         /**
-         * Remembers up to which batch of writes another node's volume is synced. If the volume ever shows a lower
-         * number, it is an old copy.
+         * Remembers the number of the last write batch that another node has synced to the data directory with this id.
+         * If that node later reports a lower number, it was started from an old copy of its data.
          */
         void witness(String volumeId, long syncedCommit);
     }
@@ -112,8 +122,10 @@ final class PeerLinks {
     private volatile boolean closed;
 
     /**
-     * @param addresses used on the first loop
-     * @param silence how long nothing may arrive on a link before it is closed, in whole milliseconds
+     * Prepares the connections to other nodes, without listening or connecting yet.
+     *
+     * @param addresses resolves host names; used on the first event loop only
+     * @param silence how long a connection may stay without incoming data before it is closed, in whole milliseconds
      */
     PeerLinks(Addresses addresses, Duration silence, List<? extends Listener> loops) {
         this.loops = List.copyOf(loops);
@@ -126,8 +138,8 @@ final class PeerLinks {
     }
 
     /**
-     * The idle timeout closes the connection to a vanished node. A call of close() would first wait until unsent data
-     * are written, which such a node never allows.
+     * Sets a read timeout, which closes the connection to a node that has vanished. Calling close() would not do: it
+     * waits until unsent data are written, and such a node never reads them.
      */
     private <T extends TCPSSLOptions> T closedWhenSilent(T options) {
         options.setTcpNoDelay(true).setIdleTimeoutUnit(TimeUnit.MILLISECONDS).setReadIdleTimeout(silenceMs);
@@ -158,13 +170,13 @@ final class PeerLinks {
     }
 
     /**
-     * Adopts a newer ring: dials nodes that are new or have a new address, and closes links to nodes that are no longer
-     * accepted.
+     * Switches to a newer ring: connects to nodes that are new or have a new address, and disconnects from nodes that
+     * were removed or whose identity is now rejected.
      */
     void become(Ring next) {
         PeerGreeter greets = greeter;
         if (greets == null) {
-            return; // not begun yet: begin() gets the ring that is current by then
+            return; // not started yet; begin() will be given the latest ring
         }
         greets.become(next);
         for (PeerLink link : List.copyOf(links.values())) {
@@ -181,7 +193,10 @@ final class PeerLinks {
         dialAll(next, greets.self());
     }
 
-    /** Opens no more links, because this node is retired. */
+    /**
+     * Called when this node has been removed from the cluster. Opens no more connections, and closes the existing ones
+     * after a short delay for requests in flight.
+     */
     void retire() {
         closed = true;
         links.values().forEach(this::closeSoon);
@@ -206,9 +221,7 @@ final class PeerLinks {
         }
     }
 
-    /**
-     * Dials a node at once, because membership reports that it is alive again, instead of waiting for the next attempt.
-     */
+    /** Connects to a node at once, skipping the reconnect backoff, because gossip reports that it is alive again. */
     void hurry(NodeId node) {
         Dial dial = dials.get(node);
         if (dial != null && !links.containsKey(node)) {

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends a process that cannot go on, after recording durably what the next process on this volume has to do. For any
- * thread.
+ * Ends a process that cannot go on, for example because its data are damaged. It first records on disk what the node
+ * has to do differently after the restart. May be used from any thread.
  */
 final class ProcessEnd {
 
@@ -31,7 +31,9 @@ final class ProcessEnd {
     }
 
     /**
-     * @param store called only while the store is open
+     * Creates the object before the store is open.
+     *
+     * @param store supplies the store for writing the records; called only once it is open
      */
     ProcessEnd(Vertx vertx, Supplier<NodeStorage> store, Runnable halt) {
         this.vertx = vertx;
@@ -39,7 +41,10 @@ final class ProcessEnd {
         this.halt = halt;
     }
 
-    /** Gives up this volume, because it has lost or damaged data. The next process starts on a new volume. */
+    /**
+     * Marks the stored data as unusable, because some are lost or damaged, and ends the process. After the restart, the
+     * node begins with an empty store.
+     */
     void forsake(String why) {
         endAfter(() -> store.get().forsake(why), "the next start begins on a new volume, since " + why);
     }
@@ -53,8 +58,8 @@ final class ProcessEnd {
     }
 
     /**
-     * The cluster was recovered to this generation of the authority (the cluster's Raft group). The next process takes
-     * part in it.
+     * Records that a forced recovery has replaced the cluster's Raft group by one with this generation number, and ends
+     * the process. After the restart, the node joins the new group.
      */
     void supersede(long generation) {
         endAfter(
@@ -62,20 +67,26 @@ final class ProcessEnd {
                 "the next start adopts generation " + generation + ", to which the cluster was recovered");
     }
 
-    /** The authority knows this node under another id. The next process uses that id. */
+    /**
+     * Stores the id under which the cluster already knows this node, and ends the process. After the restart, the node
+     * uses that id.
+     */
     void rename(NodeId id) {
         endAfter(() -> store.get().becomeNode(id), "the next start is that of node " + id);
     }
 
     /**
-     * Records that the authority has registered this volume, so later starts need not introduce it as a new one. The
-     * process goes on.
+     * Records that the cluster has registered this node's new data directory, so that later starts need not announce it
+     * as new. The process keeps running.
      */
     void forgetArrival() {
         write(() -> store.get().forgetArrival(), () -> {});
     }
 
-    /** Records that the node is retired, so that the next process starts as a new node. This one goes on. */
+    /**
+     * Records that the node has been removed from the cluster, so that it begins as a new, empty node after a restart.
+     * The process keeps running.
+     */
     void retire() {
         retired.tryComplete();
         write(() -> Retirement.mark(store.get()), () -> {});
@@ -85,7 +96,10 @@ final class ProcessEnd {
         return retired.future();
     }
 
-    /** Records that the node is retired, and ends the process. */
+    /**
+     * Records that the node has been removed from the cluster, and ends the process. After the restart, it begins as a
+     * new, empty node.
+     */
     void startOver() {
         endAfter(() -> Retirement.mark(store.get()), "the node is retired; the next start is that of a new one");
     }
@@ -96,8 +110,8 @@ final class ProcessEnd {
     }
 
     /**
-     * Records what the next process has to do, then ends this one. If several things fail, only the first is recorded,
-     * because the later failures usually follow from it.
+     * Runs a task that records what the node has to do after the restart, then ends the process. Only the first call
+     * has an effect, because later failures usually follow from the first.
      */
     private void endAfter(Task task, String next) {
         if (!decided.compareAndSet(false, true)) {
@@ -109,7 +123,10 @@ final class ProcessEnd {
         });
     }
 
-    /** If the record cannot be written, the process ends as well, and the next start checks what is on the disk. */
+    /**
+     * Runs a write to the store on a worker thread, and then {@code then}. If the write fails, ends the process
+     * instead; the next start checks what is on the disk.
+     */
     private void write(Task task, Runnable then) {
         Workers.call(vertx, () -> {
                     task.run();

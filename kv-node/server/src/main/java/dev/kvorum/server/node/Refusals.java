@@ -11,11 +11,12 @@ final class Refusals {
     private Refusals() {}
 
     /**
-     * The failure for all requests to a node in this state; null if the replication machines decide about each request.
+     * The error with which a node in this state answers every client request, for example while it starts. Null if the
+     * node carries requests out.
      */
     static @Nullable Failed of(NodeStanding standing) {
         return switch (standing.state()) {
-            // A draining or retired node still forwards the requests of connected clients to other nodes.
+            // A node that is stopping or was removed still forwards its clients' requests to other nodes.
             case READY, RECOVERING, DRAINING, RETIRED -> null;
             case FENCED -> Failed.notApplied(ErrorCode.FENCED, "this node is fenced: " + standing.reason());
             case STARTING, EMPTY ->

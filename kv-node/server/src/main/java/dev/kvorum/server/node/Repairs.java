@@ -8,7 +8,10 @@ import dev.kvorum.server.door.RepairControl;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** The repair work of all event loops of a node together. */
+/**
+ * Sums up the progress of anti-entropy and shard copying over all event loops of a node, and starts a check of the hash
+ * tree on all of them.
+ */
 record Repairs(List<Loop> loops) implements RepairControl {
 
     @Override

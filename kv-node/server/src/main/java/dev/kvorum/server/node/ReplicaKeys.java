@@ -25,15 +25,18 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Lists this replica's live keys of one shard for a {@link ClusterScan}. Called on the control context; reads on one
- * worker at a time.
+ * Answers a {@link ClusterScan} with a page of this replica's keys of one shard, without deleted and expired ones.
+ * Called on the control event loop; worker threads read the pages, one at a time.
  */
 final class ReplicaKeys {
     private static final int WAITING_MOST = 64;
     private static final int READ_LEAST = 100;
     private static final int READ_MOST_BYTES = 2 << 20;
 
-    /** Pages share a connection with the authority's log, whose packets must not wait long behind them. */
+    /**
+     * The most bytes of keys in one page. Pages travel on the same connection as Raft packets, which a large page would
+     * delay.
+     */
     private static final int PAGE_MOST_BYTES = 64 << 10;
 
     private final Context context;
@@ -59,7 +62,8 @@ final class ReplicaKeys {
         Ring ring = Objects.requireNonNull(node.founded()).ring();
         int end = ring.lastSlot(ring.shardOf(ask.wanted().after().slot())) + 1;
         waiting++;
-        // A shard gets a new epoch before it is dropped, so the second look notices a drop during the read.
+        // Check again after the read: a shard's epoch changes before its data are deleted, so a page that was read
+        // during the deletion is discarded.
         return context.executeBlocking(() -> read(ask, end), true)
                 .map(page -> votes(ask) ? Objects.requireNonNull(page) : declined)
                 .otherwise(declined)
@@ -114,7 +118,11 @@ final class ReplicaKeys {
         return !HomeEntries.object(entry).live(Clock.wallMs()).isEmpty();
     }
 
-    /** Within a slot the store is ordered by bucket, so the rest of another bucket can be skipped. */
+    /**
+     * The position from which a scan of {@code bucket} continues after reading the object {@code last}. Within a hash
+     * slot the store is ordered by bucket, so if the object belongs to another bucket, the rest of that bucket is
+     * skipped.
+     */
     private static ScanPosition behind(Scan.Entry last, int bucket) {
         return last.bucket() == bucket
                 ? new ScanPosition(last.slot(), last.key())

@@ -12,9 +12,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches how slow this node itself is: how late its event loops run and how long synced commits take. The membership
- * machine gets the result as a health score. A node with a low score gives others more time to answer its probes,
- * because the delay may be its own (Lifeguard, section 4).
+ * Watches how slow this node itself is: how late its event loops run and how long synced commits take. The gossip
+ * failure detector gets the result as a health score. A node with a low score gives others more time to answer its
+ * probes, because the delay may be its own (see the Lifeguard paper, section 4).
  */
 final class SelfWatch {
 
@@ -31,7 +31,9 @@ final class SelfWatch {
     private volatile int score = 100;
 
     /**
-     * @param storage returns null until the store is open
+     * Prepares to watch all event loops and the disk.
+     *
+     * @param storage supplies the store; returns null until it is open
      */
     SelfWatch(Vertx vertx, Contexts contexts, Supplier<@Nullable NodeStorage> storage) {
         this.vertx = vertx;
@@ -50,10 +52,10 @@ final class SelfWatch {
     }
 
     /**
-     * Begins to watch.
+     * Starts to measure the delays of the event loops and the disk.
      *
-     * @param startMs for how long delays are ignored: a process is slow while it starts, which says nothing about later
-     * @param changed called about once a second with the score, on the control context
+     * @param startMs for how long delays are ignored at first, because even a healthy process is slow while it starts
+     * @param changed called about once a second with the node's health score, on the control event loop
      */
     void begin(int startMs, IntConsumer changed) {
         for (Watched loop : loops) {

@@ -15,8 +15,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates how many bytes it takes to copy a shard, from the first objects of some shards of this node. The sizes of
- * files would mislead: they are compressed, hold overwritten values, and lack what is still in memory. For any thread.
+ * Estimates how many bytes it takes to copy a shard, by sampling the first objects of some of this node's shards. The
+ * sizes of the store's files would mislead: they are compressed, hold overwritten values, and lack data that are still
+ * in memory. May be used from any thread.
  */
 final class ShardSizes {
     private static final int SAMPLES = 16;
@@ -33,7 +34,10 @@ final class ShardSizes {
         this.store = store;
     }
 
-    /** While a ring change runs, monitors ask all the time, so an estimate is then used for ten seconds. */
+    /**
+     * Estimates the bytes of an average shard by reading samples from the store. While shards are being moved,
+     * monitoring asks all the time, so an estimate is then reused for ten seconds.
+     */
     Future<Long> estimate(AuthorityState state) {
         NodeStorage opened = store.get();
         boolean isFresh = state.history().running() != null && Clock.nowMs() < dueMs;
@@ -75,7 +79,7 @@ final class ShardSizes {
                 .filter(entry -> entry.slot() < end)
                 .mapToLong(entry -> (long) entry.key().length + entry.value().length)
                 .sum();
-        // If a single slot is larger than the sample, only the files can tell.
+        // If the sample did not even cover one hash slot, fall back on the sizes of the store's files.
         return bytes == 0 && page.cursor() != null
                 ? opened.upkeep().sizeBytes(slots)
                 : bytes * slots.size() / (end - slots.first());

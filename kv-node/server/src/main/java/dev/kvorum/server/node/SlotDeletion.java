@@ -25,7 +25,10 @@ final class SlotDeletion implements CommitListener {
         this.loop = loop;
     }
 
-    /** Works on a full disk too, because that may be why the shard was moved. */
+    /**
+     * Queues the deletion of the shard's objects. The store accepts it even when the disk is full, because lack of
+     * space may be why the shard was moved.
+     */
     void begin(NodeStorage storage) {
         Change change =
                 new Change.DeleteSlots(drop.slots().first(), drop.slots().end());

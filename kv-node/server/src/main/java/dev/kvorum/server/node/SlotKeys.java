@@ -26,12 +26,14 @@ final class SlotKeys {
             new PriorityQueue<>(Comparator.comparingLong(Numbered::number).reversed());
     private long bound = NUMBERS;
 
-    @SuppressWarnings("ArrayRecordComponent") // nobody compares these records
+    @SuppressWarnings("ArrayRecordComponent") // these records are never compared
     private record Numbered(byte[] key, long number) {}
 
     /**
-     * @param from the lowest hash that this page takes
-     * @param most how many keys it takes, besides those whose hash is {@code from}
+     * Creates an empty selection of keys for one page of a scan.
+     *
+     * @param from the lowest key hash that the page includes
+     * @param most how many keys the page may hold, besides those whose hash equals {@code from}
      */
     SlotKeys(long from, int most) {
         this.from = from;

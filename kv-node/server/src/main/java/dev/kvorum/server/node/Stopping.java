@@ -44,7 +44,10 @@ record Stopping(Vertx vertx, ServerConfig config, List<Loop> loops) {
         return enough.future();
     }
 
-    /** Closes the store, after the scans that read it. All are null if the store was never opened. */
+    /**
+     * Closes the thread for key scans, then the store, then the threads for background file checks. All arguments are
+     * null if the store was never opened.
+     */
     Future<Boolean> closed(@Nullable HomeScan scan, @Nullable NodeStorage store, @Nullable VolumeWatch watch) {
         return Workers.call(vertx, () -> {
             if (scan != null) {

@@ -34,15 +34,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads and writes objects for the replication machines of one event loop, through the loop's object cache and {@link
+ * Reads and writes objects for the replication logic of one event loop, through the loop's object cache and {@link
  * NodeStorage}.
  */
 final class StoreAccess {
     private static final Logger LOG = LoggerFactory.getLogger(StoreAccess.class);
 
     /**
-     * At most 256 objects and 1 MiB in a page of a shard, because a page is sent to another node in one frame of at
-     * most 16 MiB. A single object may be larger than 1 MiB.
+     * Limits a page of a shard's objects to 256 objects and 1 MiB, because it is sent to another node in one frame of
+     * at most 16 MiB. A single object may be larger than 1 MiB.
      */
     private static final PageLimits PAGE = new PageLimits(256, 1 << 20);
 
@@ -62,7 +62,8 @@ final class StoreAccess {
     }
 
     /**
-     * Queues a write. The committer is woken once per turn of the loop, so that all writes of the turn share a sync.
+     * Queues a write, and puts the object into the cache. The store's writer thread is woken only once per iteration of
+     * the event loop, so that all writes of that iteration share one sync.
      */
     void submit(ReplicationEffect.Store write) {
         byte[] key = stored(write.key());
@@ -95,7 +96,10 @@ final class StoreAccess {
         storage.wake();
     }
 
-    /** After a failed write nobody knows what is on the disk, so no read may be answered from the cache. */
+    /**
+     * Clears the object cache after a failed write. The cache already holds the new values, which may not have reached
+     * the disk.
+     */
     void onWritesFailed() {
         cache.clear();
     }
@@ -120,7 +124,10 @@ final class StoreAccess {
         }
     }
 
-    /** An object that does not match its own checksum is damaged; reporting the key as absent would hide the loss. */
+    /**
+     * Decodes a stored object and hands it to the replication logic. A damaged object is reported as a failed read,
+     * because reporting the key as absent would hide the loss.
+     */
     private void loaded(long loadId, byte[] value) {
         KvObject object;
         try {
@@ -155,8 +162,8 @@ final class StoreAccess {
     }
 
     /**
-     * Caches what the store returned. An object that does not match its own checksum is damaged, even if RocksDB did
-     * not notice.
+     * Verifies the checksum of an object that was read from the store, and caches the object. A mismatch is reported as
+     * damage, even though RocksDB noticed nothing.
      */
     private Read kept(Key key, Read read, int ticket) {
         if (read instanceof Read.Found(byte[] value)) {

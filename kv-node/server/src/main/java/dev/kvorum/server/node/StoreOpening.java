@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the store of a node. A volume that is damaged or has lost acknowledged data is set aside, and an empty one
- * opened in its place.
+ * Opens the store of a node. If the store is damaged or has lost acknowledged writes, it is moved aside, and an empty
+ * one is opened in its place.
  */
 final class StoreOpening {
 
@@ -33,13 +33,17 @@ final class StoreOpening {
     private final Consumer<String> waits;
 
     /**
-     * An open store.
+     * A store that has just been opened.
      *
-     * @param standing whether this node's replicas may vote in reads, or have to be merged with others first
+     * @param standing whether this node counts in read quorums at once, or must first fetch from other replicas the
+     *     unsynced writes that a host crash may have lost
+     * @param horizons for each shard, the time up to which its tombstones may have been purged
      */
     record Opened(NodeStorage storage, Standing standing, List<Note> horizons) {}
 
     /**
+     * Prepares to open the store in the configured data directory.
+     *
      * @param waits called with the reason each time the store cannot be opened yet
      */
     StoreOpening(Vertx vertx, ServerConfig config, Consumer<String> waits) {
@@ -86,8 +90,8 @@ final class StoreOpening {
     }
 
     /**
-     * Reads up to when each shard's tombstones may have been removed. The node must not serve without that, or it could
-     * accept deleted values again.
+     * Reads, for each shard, the time up to which its tombstones may have been purged. The node must not serve without
+     * these times, or it could accept an old value again whose tombstone is gone.
      */
     private Future<Opened> withHorizons(NodeStorage opened, Standing standing) {
         return Workers.call(vertx, () -> new Opened(opened, standing, horizons(opened)))

@@ -5,18 +5,19 @@ import dev.kvorum.storage.NodeStorage;
 import java.util.Optional;
 
 /**
- * Why a node cannot go on with its store, and on which volume the next process starts. The volume is given up only if
- * damage is proven. After any other failure the next process opens it again, and waits while the disk does not answer.
+ * A failure of the store that forces the process to exit, and whether the restarted node keeps its data. The data are
+ * given up only if they are proven to be damaged. After any other failure the restarted node opens them again, and
+ * waits while the disk does not answer.
  *
  * @param why a sentence for the log
  */
 record StoreTrouble(String why, Next next) {
 
-    /** The volume on which the next process starts. */
+    /** Whether the node starts with an empty store or with its present data after the restart. */
     enum Next {
-        /** An empty volume, because the present one has returned bytes that were never written. */
+        /** The node restarts with an empty store, because the present one has returned corrupt data. */
         NEW_VOLUME,
-        /** The present volume, which is checked again when it is opened. */
+        /** The node restarts with its present store, which is checked again when it is opened. */
         SAME_VOLUME
     }
 
@@ -31,7 +32,9 @@ record StoreTrouble(String why, Next next) {
                         failure.map(met -> new StoreTrouble("the disk failed: " + met.getMessage(), Next.SAME_VOLUME)));
     }
 
-    /** Ends the process. A volume that is given up is marked first, so that the next process does not use it. */
+    /**
+     * Ends the process. A damaged store is first marked as unusable, so that the restarted node does not use it again.
+     */
     void end(ProcessEnd processEnd) {
         switch (next) {
             case NEW_VOLUME -> processEnd.forsake(why);

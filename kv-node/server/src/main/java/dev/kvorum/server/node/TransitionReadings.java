@@ -7,7 +7,10 @@ import dev.kvorum.server.door.Reading;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Figures of the running ring change. They are about the whole cluster, so those of several nodes do not add up. */
+/**
+ * Metrics of the shard moves that a running ring change causes. Every node reports the figures of the whole cluster, so
+ * they must not be summed over nodes.
+ */
 final class TransitionReadings {
     private TransitionReadings() {}
 
@@ -15,7 +18,7 @@ final class TransitionReadings {
         List<Row> rows = state.rows();
         int left = state.history().target().movesFrom(rows);
         if (left > 0) {
-            // A scrape does not wait for the disk; the next one shows the new estimate.
+            // Refresh the estimated shard size in the background, for the next metrics scrape to show.
             var _ = sizes.estimate(state);
         }
         List<Reading> readings = new ArrayList<>();

@@ -9,8 +9,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * Raises the format of the volume before a state of the authority (the cluster's Raft group) is stored that may hold
- * ring changes. An older build would take such a state for damaged, and give the volume up.
+ * Raises the format version of the data directory before the node first stores Raft state that may contain ring
+ * changes. An older release then refuses to start. Otherwise it would mistake that state for damage, and discard the
+ * node's data.
  */
 final class VolumeFormat {
     private final NodeStorage store;
@@ -20,7 +21,10 @@ final class VolumeFormat {
         this.store = store;
     }
 
-    /** Waits for the disk once, because no write of the authority may overtake this one. */
+    /**
+     * Raises the data directory's format version if this write of Raft state is the first that needs it. That one call
+     * blocks until the version is on disk, because the new state must not get there first.
+     */
     void before(AuthorityGroupWrite write, AuthorityState applied) {
         if (!raised && stateAfter(write, applied).features().contains(Feature.RING_CHANGES)) {
             try {

@@ -19,10 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Verifies the table files of a volume in rounds, so that damage in data that nobody reads is healed before a second
- * replica is hit. Also deletes the store that this one replaced when its space is needed. Both give up data, so both
- * wait until the other replicas hold everything. Runs on threads of its own, because a large table or a
- * compaction can take minutes. The common workers must stay free for reads, and log a warning after 60 s.
+ * Scrubs the store in the background: verifies its table files again and again, to find damage in data that nobody
+ * reads before a second replica is hit. A damaged store is given up and rebuilt from other replicas; its files are kept
+ * until their space is needed. Both steps discard data, so both wait until the other replicas hold everything.
+ *
+ * <p>Runs on threads of its own, because a large table or a compaction can take minutes. The shared worker threads must
+ * stay free for reads, and Vert.x logs a warning if one is blocked for 60 s.
  */
 final class VolumeWatch {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeWatch.class);
@@ -64,7 +66,10 @@ final class VolumeWatch {
         var _ = threads.close();
     }
 
-    /** Runs a task again and again. It returns the milliseconds until its next run. */
+    /**
+     * Runs a task again and again, the first time after {@code delayMs}. Each run returns the milliseconds to wait
+     * before the next.
+     */
     private void repeat(long delayMs, Callable<Long> task) {
         vertx.setTimer(delayMs, due -> Workers.call(threads, task).onSuccess(nextMs -> repeat(nextMs, task)));
     }
@@ -84,7 +89,10 @@ final class VolumeWatch {
                 : restMs(config, unchecked.getLast().sizeBytes(), roundBytes);
     }
 
-    /** The pause before a table is read: its share of the interval, or more if the rate would be too high. */
+    /**
+     * How long to pause before verifying a table file. Each file gets a part of {@code fileCheckIntervalMs} in
+     * proportion to its size, or more if reading would otherwise exceed {@code repairBytesPerSecond}.
+     */
     static long restMs(RepairConfig config, long tableBytes, long roundBytes) {
         long shareMs = Math.round((double) tableBytes / roundBytes * config.fileCheckIntervalMs());
         return Math.max(shareMs, Math.ceilDiv(tableBytes * 1_000, config.repairBytesPerSecond()));
@@ -117,7 +125,10 @@ final class VolumeWatch {
         return LOOK_MS;
     }
 
-    /** A disk that was more than half full cannot hold both the damaged store and its rebuilt successor. */
+    /**
+     * Deletes {@code store.former}, the damaged store that was moved aside, to free space. A disk that was more than
+     * half full cannot hold both that store and the one that is rebuilt in its place.
+     */
     private void makeRoom() {
         try {
             if (upkeep.deleteFormer()) {

@@ -13,12 +13,18 @@ final class Workers {
 
     private Workers() {}
 
-    /** Tasks may run in parallel, so a slow one does not delay the next. The result arrives on the caller's context. */
+    /**
+     * Runs a blocking task on Vert.x's shared worker pool. Tasks may run in parallel, so a slow one does not delay the
+     * next. The result arrives on the caller's event loop.
+     */
     static <T> Future<T> call(Vertx vertx, Callable<T> task) {
         return submit(() -> vertx.executeBlocking(task, false));
     }
 
-    /** The same on a pool of the caller's own. */
+    /**
+     * Runs a blocking task on the given worker pool, possibly in parallel with others. The result arrives on the
+     * caller's event loop.
+     */
     static <T> Future<T> call(WorkerExecutor pool, Callable<T> task) {
         return submit(() -> pool.executeBlocking(task, false));
     }

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /**
- * The {@code CLUSTER} subcommands. Each node is shown as a master without replicas that owns the slots whose home
- * (write coordinator) it is. So Redis Cluster clients send each command straight to the home of its key.
+ * The {@code CLUSTER} subcommands. They show each node as a Redis master without replicas, which owns the hash slots
+ * whose writes it coordinates. So Redis Cluster clients send each command straight to the node that coordinates its
+ * key.
  */
 final class ClusterCommands {
 

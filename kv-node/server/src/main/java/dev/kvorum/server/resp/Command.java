@@ -3,13 +3,14 @@ package dev.kvorum.server.resp;
 import java.util.List;
 
 /**
- * One row of the command table. It is used to find a command, to check its arguments and to describe it to clients.
+ * The definition of one Redis command. The server uses it to find the command, to check its arguments and to describe
+ * it to clients.
  *
  * @param name in lower case
  * @param arity number of arguments, the name included; negative for a minimum
- * @param flags in the words of Redis
+ * @param flags as Redis names them, such as {@code readonly}
  * @param keys which arguments are keys
- * @param group under which the documentation lists the command
+ * @param group under which {@code COMMAND DOCS} lists the command
  */
 record Command(String name, int arity, List<String> flags, Keys keys, String group, String summary, Handler handler) {
 

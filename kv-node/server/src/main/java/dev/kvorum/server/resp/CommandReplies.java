@@ -9,7 +9,10 @@ final class CommandReplies {
 
     private CommandReplies() {}
 
-    /** {@code COMMAND} and {@code COMMAND INFO}: one row per name, null for an unknown one; without names, all rows. */
+    /**
+     * The reply to {@code COMMAND} and {@code COMMAND INFO}: the description of each named command, or null for an
+     * unknown one. Without names, it describes all commands.
+     */
     static Reply rows(CommandTable table, List<String> names) {
         List<@Nullable Command> rows = new ArrayList<>(names.isEmpty() ? table.all() : List.of());
         names.forEach(name -> rows.add(table.find(name)));

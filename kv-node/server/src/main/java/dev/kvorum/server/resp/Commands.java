@@ -22,7 +22,8 @@ final class Commands {
     private static final int SHOWN_NAME_CHARACTERS = 128;
 
     /**
-     * Besides EXEC and DISCARD, these commands may follow a refused MULTI, because they end the transaction as well.
+     * The server refuses MULTI and the commands that follow it up to EXEC or DISCARD. These commands are exempt,
+     * because they end a transaction too.
      */
     private static final Set<String> ALSO_IN_TRANSACTION = new TreeSet<>(List.of("quit", "reset"));
 

@@ -44,8 +44,8 @@ final class CounterCommands {
     }
 
     /**
-     * The key's home (write coordinator) changes the value, and answers with the one before. The same computation is
-     * repeated here on that value, to get the result for the client, or the reason why there is none.
+     * Submits an increment or append. The node that coordinates the key applies it, but answers with the previous
+     * value. This method then repeats the computation on that value, to get the result or the error for the client.
      */
     private void modify(RespConnection connection, Arguments arguments, Operation.Modify modify) {
         int keyBytes = arguments.key(1).length;

@@ -5,9 +5,9 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Outcome;
 
 /**
- * The error line of each failure: a prefix that clients act on, the stable code, and the detail. Clients retry by
- * themselves after {@code CLUSTERDOWN}, {@code LOADING} and {@code READONLY}, so these prefixes are used only if
- * nothing was applied. Otherwise a retry could apply a write twice.
+ * Formats a failed request as a RESP error line: a prefix that Redis clients act on, a stable error code, and the
+ * detail. Clients retry by themselves after {@code CLUSTERDOWN}, {@code LOADING} and {@code READONLY}, so these
+ * prefixes are used only if nothing was applied. Otherwise a retry could apply a write twice.
  */
 final class ErrorLines {
 

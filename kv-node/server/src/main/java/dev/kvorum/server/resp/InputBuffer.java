@@ -73,8 +73,8 @@ final class InputBuffer {
     }
 
     /**
-     * Must be called when this connection's turn ends. Copies an incomplete command out of the shared array, because
-     * other connections use that array next.
+     * Must be called when the event loop is done with this connection's input for now. Copies unprocessed bytes out of
+     * the read buffer that all connections of the loop share, before the next connection overwrites them.
      */
     void keepRest() {
         if (from == to) {

@@ -9,8 +9,8 @@ import dev.kvorum.server.door.NodeView;
 import java.util.Arrays;
 
 /**
- * Commands that read and write values. Each key is a separate request to the replication machines, so the keys of one
- * command may be in any slots.
+ * Commands that read and write values. Each key of a command is read or written by a request of its own. So, unlike in
+ * Redis Cluster, the keys may be in different hash slots.
  */
 final class KeyCommands {
 

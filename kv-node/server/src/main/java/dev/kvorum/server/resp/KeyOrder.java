@@ -16,14 +16,14 @@ final class KeyOrder {
     private static final int FIRST_CELLS = 32;
     private static final int KEPT_CELLS = 4_096;
 
-    /** How the previous command on a key ended. The next one is told this when it begins. */
+    /** How the previous command on a key ended. The next command on that key gets this value when it begins. */
     enum Former {
         ANSWERED,
         /** The previous command got no answer in time, so the commands behind it may have waited too long already. */
         TIMED_OUT
     }
 
-    /** A command that waits for a key. */
+    /** A command that waits until the connection's earlier commands on the same key have ended. */
     @FunctionalInterface
     interface Turn {
         /** Begins the command. The key is now reserved for it. */
@@ -67,9 +67,9 @@ final class KeyOrder {
     }
 
     /**
-     * Frees the key of a command that has ended. If another command waits for the key, it gets the key and begins
-     * before this call returns. If this call comes from a command that is just beginning, the other one begins right
-     * after that.
+     * Releases the key of a command that has ended, and starts the next command that waits for the key, if any.
+     * Normally that command starts within this call. If the call is nested in the start of another waiting command, it
+     * starts when that one returns.
      */
     void pass(Key key, Former former) {
         ArrayDeque<Turn> line = waiting.isEmpty() ? null : waiting.get(key);
@@ -85,8 +85,8 @@ final class KeyOrder {
     }
 
     /**
-     * A command may be answered while it begins, and then the next one is due already. Because this loop begins them
-     * one after the other, a long queue does not become a deep stack.
+     * Starts the waiting commands whose keys have become free. A command may finish at once and so free its key for the
+     * next. Starting them in a loop instead of recursively keeps a long queue from overflowing the stack.
      */
     private void beginDue() {
         if (beginning) {
@@ -127,7 +127,7 @@ final class KeyOrder {
         int mask = cells.length - 1;
         int at = (free + 1) & mask;
         for (Key there = cells[at]; there != null; there = cells[at]) {
-            // Moves back a key that a look-up would no longer find, because it would stop at the free cell.
+            // Shift this key back into the gap if a linear probe for it would otherwise stop there and miss it.
             if (((at - home(there)) & mask) >= ((at - free) & mask)) {
                 cells[free] = there;
                 cells[at] = null;

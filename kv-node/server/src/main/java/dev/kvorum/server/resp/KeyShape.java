@@ -3,7 +3,10 @@ package dev.kvorum.server.resp;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 
-/** The form in which a command on one key is answered. If the key has several concurrent values, the newest is used. */
+/**
+ * Turns the result of a command on one key into its RESP reply, such as the value, its length, or OK. If the key has
+ * several concurrent values, the newest is used.
+ */
 @FunctionalInterface
 interface KeyShape {
 

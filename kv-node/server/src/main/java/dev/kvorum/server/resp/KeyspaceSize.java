@@ -9,9 +9,9 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 
 /**
- * The number of keys whose writes this node coordinates, for {@code INFO}. Monitors ask for it all the time, and many
- * clients when they connect, but a count reads all keys. So each count is reused for twenty times as long as it took,
- * and a client waits at most half a second for the first one.
+ * Caches the number of keys whose writes this node coordinates, for {@code INFO}. Monitors and connecting clients send
+ * that command often, but counting reads all keys. So each count is reused for twenty times as long as it took, and a
+ * client waits at most half a second for the first one.
  */
 final class KeyspaceSize {
 

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The pending reply to a command on several keys, each of which is a separate request. The requests begin in order, as
- * many at a time as the connection may have. A list of values that exceeds the connection's output limit is written in
- * parts: the next values are read when the client has taken the previous part.
+ * many at a time as the connection's limits allow. A list of values that exceeds the connection's output limit is
+ * written in parts: the next values are read when the client has received the previous part.
  */
 final class ManyKeysReply extends PendingReply {
 
@@ -45,7 +45,9 @@ final class ManyKeysReply extends PendingReply {
     private long unbegunBytes;
 
     /**
-     * @param operations the operation for the key at the same index
+     * Creates the reply to a multi-key command, without submitting any request yet.
+     *
+     * @param operations for each element of {@code keys}, the operation to carry out on it
      */
     ManyKeysReply(
             RespConnection connection, Founded.Bucket bucket, Total total, byte[][] keys, Operation[] operations) {
@@ -62,8 +64,9 @@ final class ManyKeysReply extends PendingReply {
     }
 
     /**
-     * The queue space to reserve for the keys that are not submitted yet. Keys beyond the pipeline's depth count only
-     * their own bytes, without the overhead of a request.
+     * How many bytes to reserve in the event loop's request queue for this command's keys that are not submitted yet.
+     * At most {@code respPipelineDepth} keys can be in flight, so only that many are charged the fixed overhead of a
+     * request.
      */
     long unbegunBytes() {
         long beyond =
@@ -72,11 +75,12 @@ final class ManyKeysReply extends PendingReply {
     }
 
     /**
-     * Begins the requests for further keys, as many as the connection may have. Returns false if some keys are left.
+     * Submits the requests for further keys of this command, as many as the connection's limits allow. Returns false if
+     * some keys are left.
      */
     boolean begin() {
         if (!beginning) {
-            // A request may be answered while it begins, and the answer leads to another call of this method.
+            // Guards against recursion: a request may be answered at once, and its answer calls this method again.
             beginning = true;
             while (begun < keys.length
                     && connection.pipeline().mayBegin(begun - ended, keys.length, total == Total.VALUES)) {
@@ -115,9 +119,9 @@ final class ManyKeysReply extends PendingReply {
     }
 
     /**
-     * Whether there is something to write. In general, all keys must have been answered. A list of values can be
-     * written in parts: then all requests that have begun must have been answered, and the others begin when the client
-     * has taken that part.
+     * Whether the reply, or a part of it, can be written to the client. Normally all keys must have been answered.
+     * {@code MGET} can write its list in parts, each as soon as all requests submitted so far are answered. Its
+     * remaining keys are submitted when the client has read that part.
      */
     @Override
     boolean isDone() {

@@ -2,7 +2,10 @@ package dev.kvorum.server.resp;
 
 import org.jspecify.annotations.Nullable;
 
-/** A pending reply. It keeps the place of one command's reply in the order of the connection. */
+/**
+ * A placeholder in a connection's queue of replies. It keeps the replies in the order of their commands, even if a
+ * later command finishes first.
+ */
 abstract class PendingReply {
 
     @Nullable

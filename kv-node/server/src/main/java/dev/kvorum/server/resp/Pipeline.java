@@ -12,7 +12,10 @@ import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.resp.KeyOrder.Former;
 import org.jspecify.annotations.Nullable;
 
-/** The requests for keys that one connection has in flight, and their part of the event loop's queue. */
+/**
+ * Tracks the requests for keys that one RESP connection has in flight, and reports their size to the event loop's
+ * admission control.
+ */
 final class Pipeline {
 
     private static final Reply BUSY = Reply.error(ErrorLines.of(Gate.REFUSAL));
@@ -39,7 +42,10 @@ final class Pipeline {
         return unfinished != null || open >= door.config().respPipelineDepth();
     }
 
-    /** Whether the next command must wait because the queue of the whole loop is long. */
+    /**
+     * Whether this connection must delay its next command, because too many client requests are queued on its event
+     * loop.
+     */
     boolean isHeldBack() {
         return caller.holdsNextCommand();
     }
@@ -113,7 +119,8 @@ final class Pipeline {
         if (unfinished.begin()) {
             unfinished = null;
         }
-        // An MGET with nothing in flight waits for its client to read, maybe for ever, so it reserves no queue space.
+        // An MGET with nothing in flight waits for its client to read, maybe for ever, so it must not reserve room in
+        // the loop's request queue.
         caller.reserve(unfinished == null || open == 0 ? 0 : unfinished.unbegunBytes());
     }
 

@@ -17,7 +17,7 @@ final class Refusal extends RuntimeException {
     }
 
     /**
-     * The error for an option or word that is not allowed where it stands. The detail names it and says what is
+     * The error for an argument that is not allowed at its position. The detail names the argument and says what is
      * allowed.
      */
     static Refusal syntax(String detail) {

@@ -5,7 +5,10 @@ import java.util.concurrent.atomic.AtomicLong;
 /** What a client has told about itself, as {@code CLIENT LIST} shows it, and the state of its connection. */
 final class RespClient {
 
-    /** Ids are unique in the process, because clients compare them across the connections of all loops. */
+    /**
+     * The last client id that was given out. All event loops share this counter, because clients compare the ids of
+     * different connections.
+     */
     private static final AtomicLong LAST_ID = new AtomicLong();
 
     private final long id = LAST_ID.incrementAndGet();

@@ -7,10 +7,12 @@ import io.netty.buffer.ByteBuf;
 import io.vertx.core.internal.net.NetSocketInternal;
 
 /**
- * The connection of one client. Commands on the same key take effect in the order in which they were sent, and replies
- * leave in the order of all commands. The connection stops reading while too many replies are pending or the client
- * does not take them. Uses Vert.x's internal socket, which hands over the pooled buffer as it was read and flushes once
- * per read: 19 % more SETs per second at a pipeline of 16 than the public one.
+ * The RESP connection of one client. Commands on the same key take effect in the order in which they were sent, and
+ * replies leave in the order of all commands. The connection stops reading while too many replies are pending or the
+ * client does not read them.
+ *
+ * <p>It uses Vert.x's internal socket API, which hands over the read buffer without copying and flushes once per read.
+ * With pipelines of 16 commands, that gives 19 % more SETs per second than the public API.
  */
 final class RespConnection {
 
@@ -91,8 +93,8 @@ final class RespConnection {
     }
 
     /**
-     * Reserves the place for a reply to the present command that follows later, by {@link #answered(PendingReply.Later,
-     * Reply)}.
+     * Reserves the present command's place in the order of replies. The caller supplies the reply later, through {@link
+     * #answered(PendingReply.Later, Reply)}.
      */
     PendingReply.Later replyLater() {
         PendingReply.Later pending = new PendingReply.Later();
@@ -105,7 +107,10 @@ final class RespConnection {
         advance();
     }
 
-    /** Submits an operation on one key. The shape is the form of the reply. */
+    /**
+     * Submits an operation on one key, unless the event loop is overloaded. {@code shape} turns the result into the
+     * RESP reply.
+     */
     void submit(Founded.Bucket bucket, byte[] key, Operation operation, KeyShape shape) {
         if (!pipeline.admit(operation)) {
             return;
@@ -116,7 +121,9 @@ final class RespConnection {
         pipeline.submit(bucket, named, operation, pending);
     }
 
-    /** Submits an admitted command on several keys, with one reply for all. */
+    /**
+     * Submits a multi-key command that has already passed admission control. The client gets one reply for all keys.
+     */
     void submitAll(ManyKeysReply pending) {
         owed.add(pending);
         pipeline.submitAll(pending);
@@ -288,7 +295,10 @@ final class RespConnection {
         }
     }
 
-    /** The door (network API) calls this at the end of a turn of the loop in which replies were written. */
+    /**
+     * Flushes the replies that were written during this iteration of the event loop, and resumes reading if the
+     * connection was paused and has room again.
+     */
     void afterReplies() {
         flushDue = false;
         flush();
@@ -308,8 +318,8 @@ final class RespConnection {
     }
 
     /**
-     * After the client has shut down its sending side, ends the connection unless a paused socket may still hold
-     * commands.
+     * If the client has shut down its sending side, closes the connection after the last reply. Does nothing while
+     * reading is paused, because the socket may still hold unread commands.
      */
     private void endIfAllIsRead() {
         if (halfClosed && !held && !ending) {
@@ -337,7 +347,7 @@ final class RespConnection {
 
     private boolean mustHold() {
         int most = door.config().respPipelineDepth();
-        // Pausing a socket costs two system calls, so the gate holds back only a client that has sent more.
+        // Pausing a socket costs two system calls, so under load pause only a client that has more input waiting.
         boolean heldBack = !input.isEmpty() && pipeline.isHeldBack();
         return heldBack || pipeline.isFull() || owed.size() >= most || !output.hasRoom();
     }

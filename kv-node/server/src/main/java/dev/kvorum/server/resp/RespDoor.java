@@ -21,8 +21,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The RESP door of one event loop. Every loop opens one on the same port, and Vert.x gives each new connection to the
- * next of them. Runs on the loop's thread; others may call {@link #close} and {@link #inputBytes}.
+ * The server for the Redis protocol (RESP) on one event loop. Every loop runs one on the same port, and Vert.x
+ * distributes new connections among them in turn. Runs on the loop's thread; other threads may call {@link #close} and
+ * {@link #inputBytes}.
  */
 public final class RespDoor {
 
@@ -42,8 +43,10 @@ public final class RespDoor {
     private long sweepTimer;
 
     /**
-     * @param requests takes the requests for keys to this loop's replication machines
-     * @param meter used by this loop only
+     * Creates the server of one event loop, without listening yet.
+     *
+     * @param requests admits and carries out the reads and writes that this server has parsed
+     * @param meter counts the requests; must not be shared with another loop
      */
     public RespDoor(Vertx vertx, DoorSettings config, GatedRequests requests, NodeView node, RequestMeter meter) {
         this.vertx = vertx;
@@ -54,9 +57,9 @@ public final class RespDoor {
     }
 
     /**
-     * Opens the door. Must be called on the context of the loop.
+     * Starts to listen for Redis clients. Must be called on the event loop that is to serve them.
      *
-     * @param port 0 for any that is free
+     * @param port 0 to choose any free port
      * @return the port, or the failure to listen, such as an address in use
      */
     public Future<Integer> listen(String host, int port) {
@@ -77,7 +80,10 @@ public final class RespDoor {
         return opened == null ? Future.succeededFuture() : opened.shutdown(graceMs, TimeUnit.MILLISECONDS);
     }
 
-    /** Memory taken by commands that are incomplete or held back. Other threads may see a slightly old value. */
+    /**
+     * The memory taken by received commands that are incomplete or delayed by backpressure. Other threads may see a
+     * slightly old value.
+     */
     public long inputBytes() {
         return shared.keptBytes();
     }

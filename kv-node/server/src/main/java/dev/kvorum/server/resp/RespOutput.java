@@ -7,10 +7,10 @@ import io.vertx.core.internal.net.NetSocketInternal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the replies that one client has not taken yet within {@code outputBufferBytes}. This counts replies that are
- * written, values that wait behind an earlier reply, and values that are still being read from the store. No further
- * request begins without room for its value. The size of a value that is still being read is estimated from the largest
- * recent ones; before the first it is assumed to be the largest possible.
+ * Keeps the memory for one client's unread replies within {@code outputBufferBytes}. It counts encoded replies, values
+ * that wait behind an earlier reply, and values that are still being read from the store. No further request begins
+ * without room for its value. The size of a value that is still being read is estimated from the largest recent ones;
+ * at first the largest possible size is assumed.
  */
 final class RespOutput {
 
@@ -35,14 +35,14 @@ final class RespOutput {
         this.client = client;
         this.mostBytes = mostBytes;
         this.expectedBytes = Math.min(RespParser.ARGUMENT_MOST_BYTES, mostBytes / 2);
-        // After a lack of room, requests go on when the socket reports that it has drained. It does so only if it was
-        // full before. Room can be lacking from half the limit on, so the socket must count as full there.
+        // A connection can be paused as soon as unsent replies take half of the limit. It resumes on the socket's drain
+        // event, which fires only if the socket was full. So the socket must count as full at half the limit.
         socket.setWriteQueueMaxSize(mostBytes / 2);
     }
 
     RespWriter writer() {
         if (out != null && out.readableBytes() > LAST_MOST_BYTES) {
-            // The buffer is sent before it has to grow, because it would double its size.
+            // Send a large buffer now, because writing more could make Netty double its size.
             flush();
         }
         RespWriter open = writer;
@@ -65,12 +65,18 @@ final class RespOutput {
         return writtenBytes() + keptBytes + (asked + 1L) * expectedBytes <= mostBytes;
     }
 
-    /** Reserves room for a value, because a request begins whose reply will contain one. */
+    /**
+     * Reserves room in the client's output limit for one value of estimated size. Called when a request begins whose
+     * reply will contain a value.
+     */
     void ask() {
         asked++;
     }
 
-    /** Counts the size of a value that has arrived, and is kept until it can be written. */
+    /**
+     * Replaces the room that was reserved for a requested value by its real size, now that it has arrived. Also updates
+     * the size estimate for further values.
+     */
     void keep(int bytes) {
         asked--;
         keptBytes += bytes;
@@ -94,7 +100,7 @@ final class RespOutput {
         }
     }
 
-    /** Stops reading from the socket, except for what it is reading just now. */
+    /** Stops reading from the socket. The bytes of a read that is already in progress may still arrive. */
     void pauseInput() {
         socket.pause();
         // After pause() alone, Vert.x would read up to eight more times, and keep in memory what arrived.

@@ -56,12 +56,12 @@ final class RespParser {
     }
 
     /**
-     * Looks for the next command.
+     * Parses the next command from the received bytes.
      *
-     * @param source holds the bytes that were not consumed so far; after {@link Step#NEED_MORE} the same bytes and
-     *     further ones, at any position
-     * @param from where they start
-     * @param to where they end
+     * @param source holds the bytes that were not consumed so far. After {@link Step#NEED_MORE} the caller passes them
+     *     again, followed by new ones; they may have moved to another offset
+     * @param from the index of the first of these bytes
+     * @param to the index after the last
      */
     Step next(byte[] source, int from, int to) {
         bytes = source;
@@ -87,7 +87,10 @@ final class RespParser {
         return elements(to);
     }
 
-    /** How many bytes the last call has used up: a command, or the part that was skipped. */
+    /**
+     * How many input bytes the last call of {@link #next} has used up: a whole command, or the part of an oversized
+     * command that it skipped.
+     */
     int consumed() {
         return consumed;
     }
@@ -172,7 +175,10 @@ final class RespParser {
         return Step.COMMAND;
     }
 
-    /** The length in the header of an argument at {@code at}; INCOMPLETE, or INVALID with the problem set. */
+    /**
+     * Parses the {@code $length} header of the argument that starts at index {@code at}. Returns the length, {@code
+     * INCOMPLETE} if more bytes are needed, or {@code INVALID} after setting {@link #problem}.
+     */
     private int element(int at, int to) {
         if (at == to) {
             return INCOMPLETE;
@@ -222,9 +228,10 @@ final class RespParser {
     }
 
     /**
-     * Reads a number up to CRLF and moves {@link #lineEnd} past it.
+     * Reads a decimal length up to CRLF, and moves {@link #lineEnd} past that line.
      *
-     * @return the number, -1 if that was written, INCOMPLETE or INVALID
+     * @return the length, which may be RESP's -1 for null; {@code INCOMPLETE} if more bytes are needed; {@code INVALID}
+     *     for anything else
      */
     private int length(int from, int to) {
         boolean negative = from < to && bytes[from] == '-';

@@ -17,7 +17,12 @@ final class RespWriter {
     private final RespClient client;
     private final byte[] digits = new byte[24];
 
-    /** @param client provides the protocol version, which may change in the middle of a buffer */
+    /**
+     * Creates a writer that appends to {@code out}.
+     *
+     * @param client asked for the protocol version at each reply, because a {@code HELLO} may change it between two
+     *     replies in one buffer
+     */
     RespWriter(ByteBuf out, RespClient client) {
         this.out = out;
         this.client = client;
@@ -61,7 +66,7 @@ final class RespWriter {
         bulk(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Writes a text for people. Version 3 of the protocol marks it as such. */
+    /** Writes human-readable text: as a verbatim string in RESP3, and as a bulk string in RESP2. */
     void verbatim(String text) {
         if (client.version() == 2) {
             bulk(text);

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Refuses scripts with a message of their own. Redisson reacts to {@code ERR unknown command} by sending the script in
- * another form, at once and for ever.
+ * Refuses scripting commands such as {@code EVAL} with a specific error instead of {@code ERR unknown command}. After
+ * that generic error, the client library Redisson would resend the script in another form, at once and for ever.
  */
 final class Scripts {
 

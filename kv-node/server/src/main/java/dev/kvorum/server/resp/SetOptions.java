@@ -39,7 +39,10 @@ record SetOptions(Expiry expiry, Condition condition, boolean answersOld) {
         return new SetOptions(expiry, condition == null ? Condition.NONE : condition, answersOld);
     }
 
-    /** Called when all options have been read, as in Redis: a misspelt option is reported before a wrong number. */
+    /**
+     * Parses the expiry option of {@code SET} and its number. This happens after all other options are read, so that a
+     * misspelt option is reported before an invalid number, as in Redis.
+     */
     private static Expiry expiry(String option, Arguments arguments, int numberAt) {
         if (option.equals("keepttl")) {
             return KEEP;

@@ -14,8 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which node is the home (write coordinator) of which slots at one moment. Neighbouring slots with the same home form
- * one range.
+ * A snapshot of which node coordinates the writes of which hash slots, for the replies to {@code CLUSTER} commands.
+ * Adjacent slots of the same node form one range.
  */
 final class SlotView {
 

@@ -6,8 +6,9 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 
 /**
- * Reports two events of a connection that Vert.x does not. First, the client has shut down its sending side but may
- * still read replies, where Vert.x would close the connection. Second, the socket was full and can take replies again.
+ * Reports two events of a connection that Vert.x does not report. The first is a half-close: the client has stopped
+ * sending, but may still read replies. Vert.x would simply close such a connection. The second is that a full socket
+ * can take replies again.
  */
 final class SocketEvents extends ChannelDuplexHandler {
 
@@ -22,8 +23,9 @@ final class SocketEvents extends ChannelDuplexHandler {
     /**
      * Starts to watch a connection. Must be called before anything is read from it.
      *
-     * @param vertx the position of Vert.x's handler in the pipeline
-     * @param halfClosed called when everything that the client sent has been handed over, or waits in a paused socket
+     * @param vertx the position of Vert.x's handler in the Netty pipeline
+     * @param halfClosed called when the client has shut down its sending side. If reading is paused, some of its data
+     *     may still be undelivered
      * @param drained called when the socket can take replies again
      */
     static void watch(ChannelHandlerContext vertx, Runnable halfClosed, Runnable drained) {

@@ -42,7 +42,10 @@ final class Transactions {
         connection.reply(Reply.OK);
     }
 
-    /** The error for every other command between a refused MULTI and its end. */
+    /**
+     * The error for a command between MULTI and EXEC or DISCARD. The server has no transactions, so it carries out none
+     * of these commands.
+     */
     static Refusal refusal() {
         return new Refusal("ERR not carried out: " + NOT_THERE);
     }

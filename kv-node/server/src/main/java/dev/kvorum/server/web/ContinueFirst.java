@@ -10,9 +10,8 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 
 /**
- * Keeps a request on HTTP/1.1 that expects "100 Continue" and also offers to upgrade to HTTP/2. Vert.x answers the
- * upgrade first, which RFC 9110 (section 7.8) forbids and Java's own client cannot handle. A server may ignore an
- * upgrade.
+ * Ignores the offer to upgrade to HTTP/2 in a request that also expects "100 Continue", as a server may. Otherwise
+ * Vert.x would answer the upgrade first, which RFC 9110 (section 7.8) forbids and Java's own HTTP client cannot handle.
  */
 final class ContinueFirst extends ChannelInboundHandlerAdapter {
 
@@ -20,8 +19,8 @@ final class ContinueFirst extends ChannelInboundHandlerAdapter {
     private static final String UPGRADES = "h2c";
 
     /**
-     * After how many bytes of a connection its protocol is known: HTTP/2 without an upgrade begins with {@code PRI},
-     * and none of the HTTP methods that are served does.
+     * How many of a connection's first bytes reveal its HTTP version. HTTP/2 without an upgrade begins with {@code
+     * PRI}, and no supported HTTP/1.1 method does.
      */
     private static final int TOLD_BY_BYTES = 3;
 
@@ -35,8 +34,9 @@ final class ContinueFirst extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Vert.x chooses its handlers by the first bytes. They are passed on one by one until it has chosen, so that {@link
-     * Offers} is in place before the first request is parsed.
+     * Feeds the first bytes of a connection to Vert.x one by one, until Vert.x has detected the HTTP version and
+     * installed its handlers. This lets {@link Offers}, which removes the {@code Upgrade} header, be inserted before
+     * the first request is parsed.
      */
     @Override
     public void channelRead(ChannelHandlerContext read, Object message) {
@@ -56,8 +56,8 @@ final class ContinueFirst extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Removes the offer to upgrade from the first request of a connection. Later requests cannot change the protocol,
-     * so this handler then removes itself.
+     * Removes the {@code Upgrade} header from the first request of a connection if that request also has an {@code
+     * Expect} header. Later requests cannot change the protocol, so this handler then removes itself.
      */
     private static final class Offers extends ChannelInboundHandlerAdapter {
 

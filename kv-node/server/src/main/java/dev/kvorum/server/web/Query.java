@@ -5,7 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The query parameters of a request. Each is taken by name; {@link #end} refuses those that are left. */
+/**
+ * Strict access to the query parameters of a request. The caller takes each parameter that it knows by name; {@link
+ * #end} then rejects any remaining one as unknown.
+ */
 public final class Query {
 
     private static final Query NONE = new Query(Map.of());
@@ -16,7 +19,7 @@ public final class Query {
         this.left = parameters;
     }
 
-    /** Reads the part of a URI after the question mark; null if there is none. */
+    /** Parses a query string, the part of a URI after the question mark. {@code text} is null if the URI has none. */
     public static Query of(@Nullable String text) {
         if (text == null || text.isEmpty()) {
             return NONE;
@@ -45,9 +48,9 @@ public final class Query {
     }
 
     /**
-     * Refuses the request if parameters are left that nobody has taken.
+     * Rejects the request if it has an unknown parameter, that is, one that the caller has not read.
      *
-     * @param known what the error message suggests, such as {@code use r or w}
+     * @param known the advice for the error message, such as {@code use r or w}
      */
     public void end(String known) {
         if (!left.isEmpty()) {

@@ -19,11 +19,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches one connection for requests that begin and are never completed. It is the first handler of the connection and
- * sees the raw bytes, because Vert.x reports a request only after its head. On HTTP/2, whose frames are not requests,
- * it watches only the bodies.
+ * Watches one HTTP connection for requests that begin and are never completed. It is the connection's first Netty
+ * handler and sees the raw bytes, because Vert.x reports a request only when its headers are complete. On HTTP/2, where
+ * bytes need not belong to any request, it watches only the bodies.
  *
- * <p>It also lets clients read their answer that have shut down their sending side, as {@code nc} does.
+ * <p>It also keeps the connection open until the answer is sent if the client has shut down its sending side, as {@code
+ * nc} does.
  */
 final class WebPeer extends ChannelDuplexHandler {
 
@@ -52,8 +53,8 @@ final class WebPeer extends ChannelDuplexHandler {
     private WebPeer(Channel channel, Place place) {
         this.channel = channel;
         this.place = place;
-        // A connection that is not served must send its request soon, so that it can be refused. Only served ones may
-        // stay idle.
+        // A connection above the limit stays open only to get an error for its first request. Start its timeout now, so
+        // that it cannot stay idle.
         this.halfSinceMs = place == Place.REFUSED ? nowMs() : 0;
     }
 
@@ -116,8 +117,8 @@ final class WebPeer extends ChannelDuplexHandler {
     }
 
     /**
-     * Once the client has shut down its sending side, no further reads are passed on, because Netty would take them for
-     * an error of the socket.
+     * Suppresses reads from the socket once the client has shut down its sending side, because Netty would treat a
+     * further read as a socket error.
      */
     @Override
     public void read(ChannelHandlerContext wish) {
@@ -127,8 +128,8 @@ final class WebPeer extends ChannelDuplexHandler {
     }
 
     /**
-     * Closes the connection after the last answer. Pipelined requests begin one after the other, so there may be
-     * another one after each answer.
+     * Closes the connection once all received requests are answered. Vert.x hands over pipelined requests one at a
+     * time, so this checks again after each answer.
      */
     private void closeWhenAnswered() {
         HttpServerResponse last =
@@ -148,7 +149,7 @@ final class WebPeer extends ChannelDuplexHandler {
         latest = request.response();
     }
 
-    /** Whether for so long no byte has come or gone, with nothing left to answer or to send. */
+    /** Whether nothing was read or written for {@code ms} milliseconds, and no answer is pending or unsent. */
     boolean isIdleFor(long ms) {
         boolean isAnswered = latest == null || latest.ended();
         ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
@@ -167,7 +168,10 @@ final class WebPeer extends ChannelDuplexHandler {
         var _ = channel.close();
     }
 
-    /** Closes the connection. On HTTP/1.1 the client is told why. */
+    /**
+     * Closes a connection whose request was not completed in time. On HTTP/1.1 the client first gets a 408 with this
+     * detail.
+     */
     void end(String detail) {
         if (ended) {
             return;

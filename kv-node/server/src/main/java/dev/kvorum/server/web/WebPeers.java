@@ -27,7 +27,7 @@ final class WebPeers {
     private final Map<Ends, WebPeer> byEnds = new HashMap<>();
     private final Map<HttpConnection, WebPeer> byConnection = new HashMap<>();
 
-    /** Keeps a connection until it closes. */
+    /** Tracks a newly accepted connection, and forgets it when it closes. */
     void add(WebPeer peer) {
         Channel channel = peer.channel();
         Ends ends = Ends.of(
@@ -41,7 +41,10 @@ final class WebPeers {
         });
     }
 
-    /** Finds the peer of an HTTP connection; null if the connection has closed. */
+    /**
+     * Finds the {@link WebPeer} that watches the Netty channel of this Vert.x connection; null if the connection has
+     * closed.
+     */
     @Nullable
     WebPeer of(HttpConnection connection) {
         WebPeer known = byConnection.get(connection);

@@ -23,9 +23,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP server on one event loop, within the limits of {@link DoorSettings}: HTTP/1.1 with keep-alive and pipelining,
- * and HTTP/2 in clear text. Runs on the loop's thread; only {@link #leave} and {@link #close} may be called from
- * others.
+ * An HTTP server on one event loop: HTTP/1.1 with keep-alive and pipelining, and HTTP/2 in clear text. It enforces the
+ * timeouts and connection limits in {@link DoorSettings}. Runs on the loop's thread; only {@link #leave} and {@link
+ * #close} may be called from others.
  */
 public final class WebServer {
 
@@ -41,6 +41,8 @@ public final class WebServer {
     private volatile boolean leaving;
 
     /**
+     * Creates the server, without listening yet.
+     *
      * @param handler answers a request, or throws {@link Refused} before any answer has begun
      */
     public WebServer(Vertx vertx, DoorSettings config, RequestMeter meter, Consumer<HttpServerRequest> handler) {
@@ -65,15 +67,15 @@ public final class WebServer {
                 .invalidRequestHandler(this::onMalformed);
         server = opened;
         return opened.listen(port, host).map(listening -> {
-            // If any free port was asked for, its number is known only now.
+            // If port 0 was asked for, the real port is known only now, so register for its connections too.
             NewConnections.watch(listening.actualPort(), this::onOpened);
             return listening.actualPort();
         });
     }
 
     /**
-     * Makes clients connect again, and so reach other nodes: from now on HTTP/1.1 answers carry {@code Connection:
-     * close}.
+     * Adds {@code Connection: close} to all further HTTP/1.1 answers, so that clients reconnect and reach other nodes
+     * before this one stops.
      */
     public void leave() {
         leaving = true;
@@ -102,7 +104,7 @@ public final class WebServer {
 
     private void onOpened(Channel channel) {
         if (peers.size() >= 2L * config.now().connections()) {
-            // Connections above the limit are only told to try another node, but their number needs a limit, too.
+            // Connections above the limit normally get a 503. At twice the limit, close them without an answer.
             var _ = channel.close();
             return;
         }
