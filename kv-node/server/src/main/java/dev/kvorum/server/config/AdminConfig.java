@@ -4,14 +4,13 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may administer this node.
+ * The settings of the admin API: who may use it, and when its liveness probe fails.
  *
- * @param adminTokenFile the file that holds the bearer token of the admin door; read again when it changes, so that a
- *     token is rotated without a restart. Without it everyone who reaches the port may administer the node, and the log
- *     warns of it.
- * @param stuckLoopMs when an event loop has not turned for so long, {@code /health/live} says so, and Kubernetes
- *     restarts the node. Shorter frees its shards sooner; one shorter than a long pause of the machine restarts nodes
- *     that would have gone on.
+ * @param adminTokenFile the file that holds the bearer token of the admin API. It is read again when it changes, so a
+ *     token can be rotated without a restart. Without it, everyone who reaches the port may administer the node.
+ * @param stuckLoopMs when an event loop has not run for this long, {@code /health/live} fails, and Kubernetes restarts
+ *     the node. A shorter time replaces a hung node sooner. If it is shorter than a long pause of the host, nodes are
+ *     restarted that would have recovered.
  */
 public record AdminConfig(
         @Setting(otherwise = "the admin door is open") @Nullable

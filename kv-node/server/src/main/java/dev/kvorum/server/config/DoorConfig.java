@@ -4,40 +4,44 @@ import dev.kvorum.core.overload.GateConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients may ask of the HTTP and RESP doors before they are refused. Limits bound memory: one loop holds at most
- * {@code connections × (respPipelineDepth replies + outputBufferBytes)}, and in practice far less.
+ * The timeouts and limits for HTTP and RESP clients. The limits bound memory: one event loop holds at most {@code
+ * connections × (respPipelineDepth replies + outputBufferBytes)}, and in practice far less.
  *
- * @param requestTimeoutMs how long a request may take when it does not say. A shorter time frees memory sooner when
- *     replicas are silent; one shorter than a change of home (500 ms) turns each such change into errors.
- * @param idleTimeoutMs a connection without a request for so long is closed. Shorter frees descriptors, longer spares
- *     clients that pool connections a reconnect. 0 is what clients of each protocol expect: over HTTP 10 minutes, over
- *     RESP never, as Redis does; peers that are gone without a word are found by TCP's keep-alive.
- * @param halfRequestTimeoutMs a request that is not complete so long after its first byte is answered with an error,
- *     and its connection closed. Shorter frees the memory of slow senders, longer serves bad links.
- * @param halfRequestBytes the most memory that incomplete RESP requests take together on one loop; a connection that
- *     would add more is answered with an error and closed. It must hold the largest commands of the clients that you
- *     expect at once.
- * @param httpHeaderBytes the most bytes of an HTTP request's header lines, and of its first line. Smaller refuses keys
- *     and contexts that are allowed: a key takes up to 3,072 bytes when percent-encoded, a context 4,096.
- * @param respArrayElements the most elements of a RESP command, its name included, such as the keys of one
- *     {@code MGET}. More elements mean more memory per command, which {@code halfRequestBytes} bounds while it arrives.
- * @param respPipelineDepth the most commands of one connection that wait for their reply; the next ones stay in the
- *     socket. Deeper pipelines help clients far away, and let one client hold more memory.
+ * @param requestTimeoutMs how long a request may take unless it sets its own timeout. A shorter time frees memory
+ *     sooner when replicas do not answer. Another replica needs 500 ms to take over a shard's writes from a failed
+ *     node; a shorter timeout turns each such failover into errors.
+ * @param idleTimeoutMs a connection without a request for this long is closed. A shorter time frees file descriptors; a
+ *     longer one saves clients with connection pools a reconnect. 0 means what the clients of each protocol expect: 10
+ *     minutes for HTTP, and never for RESP, as in Redis. TCP keep-alive then detects RESP clients that have vanished.
+ * @param halfRequestTimeoutMs a request that is not complete this long after its first byte gets an error, and its
+ *     connection is closed. A shorter time frees the memory of slow senders sooner; a longer one tolerates bad
+ *     networks.
+ * @param halfRequestBytes the most memory that incomplete RESP requests take together on one event loop. A connection
+ *     that would exceed it gets an error and is closed. It must hold the largest commands of all clients that you
+ *     expect to send at once.
+ * @param httpHeaderBytes the most bytes of an HTTP request's header lines, and of its first line. A smaller limit
+ *     refuses valid requests: a percent-encoded key takes up to 3,072 bytes, and a {@code Kvorum-Context} header up to
+ *     4,096.
+ * @param respArrayElements the most elements of a RESP command, its name included, such as the keys of one {@code
+ *     MGET}. More elements mean more memory per command, which {@code halfRequestBytes} bounds while the command
+ *     arrives.
+ * @param respPipelineDepth the most commands of one connection that wait for their reply; further ones stay in the
+ *     socket. Deeper pipelines help distant clients, but let one client hold more memory.
  * @param outputBufferBytes the most bytes of replies that one RESP connection keeps for a client that does not read
- *     them; its next requests stay in the socket. Larger lets more large values be read at once for one client, smaller
- *     saves memory when many clients are slow.
- * @param connections the most client connections of one loop and door. The next is answered with an error and closed;
- *     over HTTP, which answers only what was asked, at its first request or after {@code halfRequestTimeoutMs}. Each
- *     idle one costs about 3 KiB and a file descriptor.
- * @param overloadClients how many clients may wait at one loop before it can count as overloaded. A client is an HTTP
- *     request, or a RESP connection with its whole pipeline. Raise it for more connections that should wait rather than
- *     be refused; each can hold one command in memory beyond {@code requestQueueBytes}.
- * @param requestQueueBytes the size at which the queue of one loop's unanswered requests is full. A request counts its
- *     key, its value and 1 KiB. Pipelines are slowed down from a quarter of it on. Larger rides out longer bursts, and
- *     needs more heap.
- * @param durability what a write must have reached on a replica before that replica counts, when the request does not
- *     say: {@code fsync} for the disk, {@code os} for the operating system. {@code os} answers faster, and loses
- *     acknowledged writes when W machines lose power at once.
+ *     them; its next requests stay in the socket. A larger buffer lets one client read more large values at once; a
+ *     smaller one saves memory when many clients are slow.
+ * @param connections the most client connections for each event loop and protocol. A further one gets an error and is
+ *     closed. Over HTTP that happens at its first request, or after {@code halfRequestTimeoutMs}. Each idle connection
+ *     costs about 3 KiB and a file descriptor.
+ * @param overloadClients how many clients must be waiting on one event loop before it can count as overloaded. A client
+ *     is an HTTP request, or a RESP connection with its whole pipeline. Raise it if more connections should wait rather
+ *     than be refused; each can hold one command in memory beyond {@code requestQueueBytes}.
+ * @param requestQueueBytes the size at which one event loop's queue of unanswered requests is full. A request counts
+ *     with its key, its value and 1 KiB. Pipelines are slowed down once the queue is a quarter full. A larger queue
+ *     absorbs longer bursts, and needs more heap.
+ * @param durability when a replica may acknowledge a write, unless the request chooses: {@code fsync} once it is on
+ *     disk, {@code os} once the operating system has it. {@code os} answers faster, but loses acknowledged writes when
+ *     all hosts of a write quorum lose power at once.
  */
 public record DoorConfig(
         @Setting(byDefault = "2000", unit = "ms", least = 1, most = 600_000, live = true)

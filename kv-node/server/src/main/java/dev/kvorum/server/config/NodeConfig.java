@@ -3,23 +3,25 @@ package dev.kvorum.server.config;
 import java.nio.file.Path;
 
 /**
- * Which node this is and where it keeps what it knows.
+ * The identity of this node, its data directory, its addresses and its threads.
  *
- * @param name what people and Kubernetes call the node, unique in its cluster. It is kept in the data directory; a
- *     directory of another name refuses the start, so that a volume mounted at the wrong pod does no harm.
- * @param zone the part of the infrastructure that fails as one. Replicas of a shard stand in distinct zones whenever
- *     there are as many zones as replicas; one zone for all nodes means that one failure may take every copy.
- * @param dataDir the directory of the store. It must be on a disk that survives the process: a node that lost it
- *     copies all its data from the others, and cannot help out for them until then.
- * @param bindHost the address that every door listens on. The default takes all interfaces; a single one keeps the
- *     admin door away from the others.
- * @param advertiseHost the name or address under which other nodes and cluster-aware clients reach this node; resolved
- *     anew at each connect.
- * @param loops event loops, each with its own thread, sockets and shards. More loops use more cores, but each request
- *     for a shard of another loop hops once. Nodes may have different numbers; more than 8 only serve connections. 0
- *     means the formula: 1 below 4 cores, else cores − 1, at most 8.
- * @param stopGraceMs how long a stop waits for the requests in flight before it closes their connections. Longer is
- *     kinder to slow requests, but must end before Kubernetes kills the process.
+ * @param name the name by which people and Kubernetes know the node, unique in its cluster. It is stored in the data
+ *     directory. A node refuses to start on a directory with another name, so a volume mounted at the wrong pod does no
+ *     harm.
+ * @param zone the node's failure domain. The replicas of a shard are placed in distinct zones whenever there are as
+ *     many zones as replicas. If all nodes are in one zone, a single failure may destroy every copy.
+ * @param dataDir the directory of the store. It must be on a disk that survives the process. A node that has lost it
+ *     must copy all its data from other replicas, and does not count in read quorums until then.
+ * @param bindHost the address on which all ports listen. The default is all interfaces; a single address keeps the
+ *     admin API off the other interfaces.
+ * @param advertiseHost the name or address under which other nodes and cluster-aware clients reach this node. A name is
+ *     resolved again when they reconnect.
+ * @param loops the number of event loops, each with its own thread, sockets and shards. More loops use more cores, but
+ *     a request for a shard of another loop is handed from thread to thread once. Nodes may have different numbers;
+ *     loops beyond the eighth only serve connections. 0 chooses by the cores: 1 below 4 cores, else cores − 1, at most
+ *     8.
+ * @param stopGraceMs how long a stopping node waits for the requests in flight before it closes their connections. A
+ *     longer time lets slow requests finish, but the stop must end before Kubernetes kills the process.
  */
 public record NodeConfig(
         @Setting(otherwise = "the host's name") String name,

@@ -1,13 +1,13 @@
 package dev.kvorum.server.config;
 
 /**
- * The ports of a node's doors. All five differ; the node names the one that is taken when it cannot listen.
+ * The ports on which a node listens. All five must differ. If one is in use, the node names it and does not start.
  *
- * @param httpPort HTTP for clients. Anyone who reaches it reads and writes: this release knows no users.
- * @param respPort the Redis protocol for clients. Anyone who reaches it reads and writes.
- * @param peerPort frames between nodes. Only nodes of the cluster should reach it.
- * @param membershipPort probes between nodes, UDP and TCP. Only nodes of the cluster should reach it.
- * @param adminPort health, metrics and administration. Never expose it with the client doors.
+ * @param httpPort HTTP for clients. Anyone who reaches it can read and write: this release has no user authentication.
+ * @param respPort the Redis protocol for clients. Anyone who reaches it can read and write.
+ * @param peerPort replication between nodes. Only nodes of the cluster should reach it.
+ * @param membershipPort gossip and Raft between nodes, over UDP and TCP. Only nodes of the cluster should reach it.
+ * @param adminPort health, metrics and administration. Never expose it together with the client ports.
  */
 public record PortConfig(
         @Setting(byDefault = "8080", least = 1, most = 65_535)

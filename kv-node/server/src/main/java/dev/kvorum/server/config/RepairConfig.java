@@ -1,16 +1,19 @@
 package dev.kvorum.server.config;
 
 /**
- * What a node does in the background to keep replicas equal.
+ * The settings of a node's background work: anti-entropy, hinted handoff, removal of tombstones, and checks of its
+ * files.
  *
- * @param repairBytesPerSecond the most that a node copies to a new volume, compares with other replicas, hands over,
- *     and reads for checks and removal. It goes slower by itself while clients keep it busy. The copying after a
- *     restart of the kernel is not limited, because reads may have to wait for it.
- * @param hintBytes the most that a node keeps on its disk for replicas that are away; 0 for nothing. Anti-entropy
- *     brings them the rest.
- * @param hintMs for how long a node keeps a write for a replica that is away.
- * @param removeAfterMs how long a deleted or expired key stays on the disks at least. It goes only when all its
- *     replicas are there, so a short time cannot bring it back, but shards are read more often.
+ * @param repairBytesPerSecond the rate limit for a node's background work. It covers copying shards to an empty disk,
+ *     anti-entropy, delivering hints, and reading data to check them or to remove tombstones. The node slows down
+ *     further by itself while clients keep it busy. Fetching writes lost in a host crash is not limited, because reads
+ *     may have to wait for it.
+ * @param hintBytes the most disk space for hints, the writes that a node keeps for unreachable replicas; 0 keeps none.
+ *     Anti-entropy brings those replicas the writes that did not fit.
+ * @param hintMs for how long a node keeps a write for an unreachable replica.
+ * @param removeAfterMs the least time for which a deleted or expired key stays on disk. It is removed only when all its
+ *     replicas are reachable, so a short time cannot bring deleted values back. It only makes the nodes scan their
+ *     shards more often.
  * @param fileCheckIntervalMs in this time a node reads all its table files once, to find damage in data that nobody
  *     asks for. It takes longer where it would exceed {@code repairBytesPerSecond}. 0 switches the check off.
  */

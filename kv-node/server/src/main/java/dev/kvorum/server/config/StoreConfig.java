@@ -1,17 +1,18 @@
 package dev.kvorum.server.config;
 
 /**
- * Memory that the store takes beside the heap. Memory of a node = heap + {@code objectCacheBytes} + {@code
- * blockCacheBytes} + memtables (2 × 64 MiB) + network buffers + about 100 MiB. The defaults follow the container's
- * limit: in the image the heap is a quarter of it, and the JVM allows as much outside the heap; with 1 GiB that is 256
- * MiB twice, 192 MiB of objects and 64 MiB of blocks.
+ * The sizes of the store's caches, which lie outside the Java heap. Memory of a node = heap + {@code objectCacheBytes}
+ * + {@code blockCacheBytes} + memtables (2 × 64 MiB) + network buffers + about 100 MiB. The defaults follow the
+ * container's memory limit. In the container image the heap is a quarter of that limit, and the JVM allows as much
+ * direct memory. With 1 GiB, each of the two is 256 MiB, the object cache 192 MiB and the block cache 64 MiB.
  *
- * @param objectCacheBytes whole objects, shared out among the loops. Each write begins with a look-up at every replica,
- *     and one here costs a tenth of one in a file. Counts against the JVM's {@code MaxDirectMemorySize}. 0 means the
- *     formula: three quarters of that, at most 192 MiB, at least 8.
- * @param blockCacheBytes blocks of the store's files kept in memory, for what is not among the whole objects and for
- *     scans; the rest of the container's memory still caches files, but each read from there is a system call and
- *     decompresses again. 0 means the formula: a sixteenth of the container's memory, at most 64 MiB, at least 8.
+ * @param objectCacheBytes the size of the cache for stored values with their versions, divided among the event loops.
+ *     Every replica looks a key up before writing it, and a hit here costs a tenth of a look-up in a file. Counts
+ *     against the JVM's {@code MaxDirectMemorySize}. 0 means three quarters of that limit, at most 192 MiB and at least
+ *     8 MiB.
+ * @param blockCacheBytes the size of RocksDB's block cache, which serves scans and the keys that are not in the object
+ *     cache. The operating system also caches the files, but each read from there costs a system call and a
+ *     decompression. 0 means a sixteenth of the container's memory, at most 64 MiB and at least 8 MiB.
  */
 public record StoreConfig(
         @Setting(byDefault = "0", unit = "bytes", most = 1L << 40)
