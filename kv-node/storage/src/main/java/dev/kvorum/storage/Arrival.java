@@ -2,26 +2,28 @@ package dev.kvorum.storage;
 
 import java.util.Optional;
 
-/** Whether the cluster still has to learn that this volume has replaced another one of the same node. */
+/** Whether this node has started over on an empty data directory, and the cluster has not registered that yet. */
 public sealed interface Arrival {
 
     /**
-     * Nothing to tell: the volume was created in an empty directory, or {@link NodeStorage#forgetArrival} was called.
+     * There is nothing to register: the data directory began empty, or {@link NodeStorage#forgetArrival} was called.
      */
     record Kept() implements Arrival {}
 
     /**
-     * The volume was created by {@link NodeStorage#openAnew}, in place of one that had lost or damaged data.
+     * The node's data began anew, and the cluster has yet to learn that. Usually {@link NodeStorage#openAnew} has
+     * replaced lost or damaged data by an empty store.
      *
-     * @param former empty when no file told which volume that was, or how often it had been started
+     * @param former identifies the replaced data; empty when no file told their id, or how often a node had started on
+     *     them
      */
     record Anew(Optional<FormerVolume> former) implements Arrival {}
 
     /**
-     * The volume that was replaced.
+     * Identifies the earlier content of the data directory, which an empty store has replaced.
      *
-     * @param boot a start number above all that other nodes were told of, so that only a node that had the volume, or a
-     *     copy of it, can know it
+     * @param boot one more than the number of times that the node started on the old data. Other nodes were told only
+     *     lower numbers, so knowing this one shows that a process had those files, or a copy of them
      */
     record FormerVolume(String volumeId, long boot) {}
 }

@@ -7,8 +7,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an {@link Arrival} is stored in the meta family: no record if there is nothing to tell, an empty one if the
- * former volume is unknown, else {@code [volume 16 bytes][boot u64]}.
+ * Encodes an {@link Arrival}, which says whether the cluster has yet to learn that this node began anew on an empty
+ * store. If not, the column family {@code meta} has no such record. Otherwise the record identifies the replaced data
+ * as {@code [volume id, 16 bytes][start count u64]}, or is empty if they are unknown.
  */
 final class ArrivalRecord {
 

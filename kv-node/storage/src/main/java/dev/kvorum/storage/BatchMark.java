@@ -5,15 +5,16 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * A record that each RocksDB batch writes to the meta family about itself. So the log shows how far it reaches, and to
- * which volume it belongs.
+ * A record that each RocksDB write batch stores about itself: its number, the count of node starts so far, and the data
+ * directory's random id. From these records the next open learns where the write-ahead log ends, and whether it was
+ * copied from another data directory.
  */
 record BatchMark(long number, long boot, String volumeId) {
 
     private static final int VOLUME_BYTES = 16;
     static final int BYTES = 2 * Long.BYTES + VOLUME_BYTES;
 
-    /** Reads a mark; empty when the bytes are none. */
+    /** Decodes a stored record; empty if the bytes have the wrong length. */
     static Optional<BatchMark> read(byte[] kept) {
         if (kept.length != BYTES) {
             return Optional.empty();
@@ -24,7 +25,10 @@ record BatchMark(long number, long boot, String volumeId) {
         return Optional.of(new BatchMark(number, boot, HexFormat.of().formatHex(kept, 2 * Long.BYTES, BYTES)));
     }
 
-    /** The bytes of a mark without its number. They are the same for all batches of one start. */
+    /**
+     * Encodes a record with batch number 0. The other fields stay the same until the node restarts, so all batches
+     * reuse these bytes.
+     */
     static byte[] template(long boot, String volumeId) {
         return ByteBuffer.allocate(BYTES)
                 .putLong(0)

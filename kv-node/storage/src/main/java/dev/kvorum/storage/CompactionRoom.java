@@ -5,12 +5,12 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileManager;
 
 /**
- * Keeps compactions from filling the volume. The last free space is needed to flush memtables and to store votes. A
- * compaction that would use it is postponed, and RocksDB asks again every second.
+ * Keeps RocksDB's compactions from filling the disk. The last free space is needed to flush memtables and to store Raft
+ * votes. A compaction that would use it is postponed, and RocksDB asks again every second.
  *
  * <p>RocksDB only knows a limit for the size of all its tables, and stops the database when they reach it. So the limit
- * is moved along with the free space. Both the limit and the room that a compaction must leave are raised by
- * {@link #ABOVE}; this way the tables never reach the limit, and only compactions are held back.
+ * is moved along with the free space. Both the limit and the room that a compaction must leave are raised by the huge
+ * offset {@link #ABOVE}. This way the tables never reach the limit, and only compactions are held back.
  *
  * <p>This class also says how large compactions may become, so that they are not postponed for ever.
  */
@@ -19,8 +19,8 @@ final class CompactionRoom implements AutoCloseable {
     private static final long ABOVE = 1L << 50;
 
     /**
-     * The reserve is divided into {@link #PARTS} parts. This many are for flushing memtables and for votes, the others
-     * for compactions.
+     * Of the disk space that client writes must leave free, this many eighths are kept for memtable flushes and Raft
+     * votes. Compactions may use the rest.
      */
     private static final int PARTS_KEPT = 3;
 

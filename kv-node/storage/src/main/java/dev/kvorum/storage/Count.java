@@ -1,6 +1,6 @@
 package dev.kvorum.storage;
 
-/** How many keys a slot range holds. */
+/** The result of counting the keys in a range of hash slots. */
 public sealed interface Count {
 
     record Counted(long keys) implements Count {}

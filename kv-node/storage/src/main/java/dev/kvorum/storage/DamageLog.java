@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.rocksdb.RocksDBException;
 
 /**
- * Collects what went wrong with the files while the storage was open. Wrong bytes are damage. They are recorded in a
- * file, because the next open reads only a part of the volume and may not come across them. A disk that did not answer
- * is a passing failure. It is not recorded, and the next open finds the volume as it was.
+ * Collects the errors that reads and writes meet while the storage is open. Corruption is recorded in a file, because
+ * the next open reads only a part of the data and may not come across it. An I/O error may be temporary, so it is kept
+ * only in memory, and the next open tries the same files again.
  */
 final class DamageLog {
 
@@ -25,12 +25,15 @@ final class DamageLog {
         return damage.get();
     }
 
-    /** The failure of the first read that the disk did not answer. */
+    /** The first read error that was not a corruption, such as an I/O error of the disk. */
     Optional<Throwable> failure() {
         return failure.get();
     }
 
-    /** Handles a failed read. Returns what to tell the reader, also if the failure is a passing one. */
+    /**
+     * Records a failed read, as damage if RocksDB found corruption and otherwise as a temporary failure. In both cases
+     * returns a description for the caller of the read.
+     */
     Damage met(RocksDBException failed) {
         Damage met = RocksErrors.damage(failed);
         if (RocksErrors.isCorruption(failed)) {
@@ -42,8 +45,9 @@ final class DamageLog {
     }
 
     /**
-     * Handles a failed write. Only damage is recorded here: when a compaction finds some, RocksDB reports it by failing
-     * the next write. The committer keeps all other failures of writes.
+     * Records damage if a write failed because of corruption: when a compaction finds some, RocksDB reports it by
+     * failing the next write. Other write errors are ignored here, because the thread that writes the batches keeps
+     * track of them.
      */
     void metWhileWriting(RocksDBException failed) {
         if (RocksErrors.isCorruption(failed)) {
@@ -58,7 +62,7 @@ final class DamageLog {
         }
     }
 
-    /** Records damage that other nodes have reported. Durable on return. */
+    /** Records that other nodes have found this node's data to be incomplete or an old copy. Durable on return. */
     void heard(Damage heard) throws IOException {
         damage.compareAndSet(Optional.empty(), Optional.of(heard));
         volume.note(heard);
@@ -68,7 +72,7 @@ final class DamageLog {
         try {
             volume.note(met);
         } catch (IOException notNoted) {
-            // This node stops serving because of the damage all the same. Only its next process will not know of it.
+            // The damage was not saved. This process still stops serving, but after a restart it is unknown.
             damage.set(Optional.of(new Damage(met.file(), met.what() + "; not noted: " + notNoted)));
         }
     }

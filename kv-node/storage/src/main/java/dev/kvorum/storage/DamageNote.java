@@ -9,9 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * A file in which damage is recorded. The next open needs it, because it reads only a part of the volume and may not
- * come across the damage. The file that counts the starts says whether there is such a note, so a volume stays given up
- * even when the note itself is lost or damaged.
+ * Reads and writes the file {@code damage}, which says why the data in this directory must not be used again. Without
+ * it the next open could miss the damage, because an open reads only a part of the data. The file {@code starts} has a
+ * flag for the same fact, so the data stay unused even if this file is lost or damaged.
  */
 final class DamageNote {
 

@@ -17,7 +17,7 @@ import org.rocksdb.SstFileReaderIterator;
 final class FlushedBatches {
     private FlushedBatches() {}
 
-    /** The highest number of a {@link BatchMark} in a table; 0 if there is none. */
+    /** The number of the last write batch that RocksDB has flushed into a table file; 0 if there is none. */
     static long last(RocksStore store) throws RocksDBException {
         long last = 0;
         for (LiveFileMetaData table : store.database().getLiveFilesMetaData()) {

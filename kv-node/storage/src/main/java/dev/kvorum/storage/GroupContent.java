@@ -8,12 +8,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a Raft group finds on the disk when the process starts, exactly as it stored it. The group itself checks whether
- * it is valid.
+ * The state that a Raft group finds on the disk when the process starts, exactly as the group stored it. The group
+ * itself checks whether the state is valid.
  *
  * @param vote absent when nothing was ever stored
- * @param mark up to which entry the state is applied; absent when nothing was ever applied
- * @param sections of the applied state, by key
+ * @param mark says up to which log entry the state machine has applied the log; absent when nothing was ever applied
+ * @param sections the state machine's state, which is stored in numbered parts
  * @param entries of the log, in order of index
  * @param lastIndex of the last entry; 0 without entries
  */
@@ -29,7 +29,7 @@ public record GroupContent(
         entries = List.copyOf(entries);
     }
 
-    /** Sorts the records of a Raft group into vote, mark, sections and log entries. */
+    /** Sorts a Raft group's stored records by kind: vote, last applied position, parts of the state, log entries. */
     static final class Collector {
 
         private final TreeMap<Integer, byte[]> sections = new TreeMap<>();

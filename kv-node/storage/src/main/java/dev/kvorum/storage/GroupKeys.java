@@ -3,8 +3,8 @@ package dev.kvorum.storage;
 import java.nio.ByteBuffer;
 
 /**
- * The keys of a Raft group's records in the raft family: {@code [group u32][kind u8]}, followed by the index of a log
- * entry or the number of a section.
+ * The RocksDB keys of a Raft group's records: {@code [group u32][kind u8]}. For a log entry its index follows, and for
+ * a part (section) of the applied state the part's number.
  */
 final class GroupKeys {
 

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * The vote, the log and the applied state of one Raft group on disk. All changes go through the node's one committer,
- * in the order of the calls, and are answered when they are synced. The changes of one call are all there after a
- * crash, or none of them. Used by one thread. {@link #read} blocks; the other methods never do.
+ * The vote, the log and the applied state of one Raft group on disk. The node's single writer thread stores all changes
+ * in the order of the calls, and reports each when it is synced. The changes of one call are all there after a crash,
+ * or none of them. Used by one thread. {@link #read} blocks; the other methods never do.
  */
 public final class GroupRecords {
 
@@ -28,9 +28,9 @@ public final class GroupRecords {
     }
 
     /**
-     * Reads everything that the group has stored. Blocks.
+     * Reads the vote, log and applied state that this Raft group has stored. Blocks.
      *
-     * @throws IOException when it cannot be read; damage is recorded
+     * @throws IOException when they cannot be read; if a file is corrupt, the storage also records that
      */
     public GroupContent read() throws IOException {
         GroupContent.Collector found = new GroupContent.Collector();
@@ -63,9 +63,11 @@ public final class GroupRecords {
     }
 
     /**
-     * Stores changed sections of the applied state, and the mark that says up to which entry it is applied.
+     * Stores the changed parts of the Raft state machine's state, together with the position up to which the log is
+     * applied.
      *
-     * @param sections their whole new contents, by key
+     * @param mark that position, as the Raft group has encoded it
+     * @param sections the whole new content of each changed part, by its number
      */
     public Submitted apply(Order order, byte[] mark, SortedMap<Integer, byte[]> sections) {
         return submit(order, applied(mark, sections));
@@ -95,7 +97,7 @@ public final class GroupRecords {
         return submit(order, List.of(new Change.DeleteRange(Family.RAFT, keys.first(), keys.behindLast())));
     }
 
-    /** Whom to tell when the changes are synced, and with which operation id. */
+    /** The listener to notify when a call's changes are synced, and the operation id that the listener then gets. */
     public record Order(long opId, CommitListener listener) {}
 
     private List<Change> applied(byte[] mark, SortedMap<Integer, byte[]> sections) {

@@ -13,8 +13,8 @@ import java.util.OptionalLong;
 import org.rocksdb.RocksDBException;
 
 /**
- * Checks the database, opened read-only: whether it belongs to this volume, and whether it holds all batches that were
- * acknowledged according to the small files beside it.
+ * Checks RocksDB's files, opened read-only, before the node uses them. They must belong to this data directory, and
+ * hold every write batch that the separate file {@code commit} records as acknowledged.
  */
 final class Inspection {
 
@@ -25,8 +25,8 @@ final class Inspection {
     private final boolean cacheKept;
 
     /**
-     * @param starts the count of starts so far, with the volume's owner
-     * @param cache the page cache that the directory has now
+     * @param starts how often the node has started on this data directory so far, with the ids of both
+     * @param cache identifies the kernel's boot and the mount under which the directory is opened now
      */
     Inspection(StorageConfig config, StoreFiles files, Starts starts, CommitMark mark, PageCache cache) {
         this.config = config;
@@ -38,15 +38,15 @@ final class Inspection {
 
     sealed interface Finding {
         /**
-         * Nothing is missing that was acknowledged according to the small files.
+         * The database holds every write batch that it must hold according to the file {@code commit}.
          *
          * @param reached number of the last batch
-         * @param completeness whether it is certain that nothing else is missing
-         * @param replay how RocksDB must read the logs to accept them
+         * @param completeness whether later batches may have been acknowledged and lost, as in a power cut
+         * @param replay how RocksDB must read its write-ahead logs to accept them
          */
         record Sound(long reached, Completeness completeness, LogReplay replay) implements Finding {}
 
-        /** Something is missing or damaged, or a file belongs to another volume. */
+        /** Data are missing or damaged, or a file comes from another data directory. */
         record Unsound(Damage damage) implements Finding {}
     }
 
@@ -70,9 +70,9 @@ final class Inspection {
     }
 
     /**
-     * Checks again without RocksDB's own check that its logs follow one another. That check is experimental, and a
-     * false alarm would hit all nodes of a cluster alike. So if nothing else is wrong, the volume is given up only if a
-     * batch number is missing in the logs. Empty if the volume has to be given up.
+     * Inspects the database again with RocksDB's check for gaps between write-ahead logs turned off. That check is
+     * experimental, and a false alarm would make all nodes of a cluster discard their data. So its alarm counts only if
+     * a batch number is really missing in the logs. Returns empty if one is, or if there is other damage.
      */
     private Optional<Finding> lookWithoutCheck() throws IOException, RocksDBException {
         try {
@@ -126,9 +126,10 @@ final class Inspection {
     }
 
     /**
-     * Whether the commit file is older than the log. The kernel writes this mapped file back late, and may have lost
-     * its latest content. Then nobody knows how many batches the log once held. One batch more in the log is normal,
-     * because a kill can come between a batch and its mark.
+     * Whether the file {@code commit}, which records the last acknowledged batch, is older than RocksDB's log. The
+     * kernel writes this memory-mapped file back late, and may have lost its latest content. Then nobody knows how many
+     * batches the log once held. One batch more in the log is normal, because the process can be killed between writing
+     * a batch and updating the file.
      */
     private boolean isMarkOld(BatchMark last) {
         return last.boot() > mark.boot() || last.number() > mark.committed() + 1;

@@ -1,8 +1,9 @@
 package dev.kvorum.storage;
 
 /**
- * How RocksDB reads its logs at an open. In both cases it stops at the first damaged record and silently drops
- * everything behind it. The commit number then shows whether anything acknowledged is missing.
+ * How RocksDB replays its write-ahead logs at an open. In both modes it stops at the first damaged record and silently
+ * drops everything behind it. To notice such a loss, the caller compares the last replayed batch with the last
+ * acknowledged one, whose number is kept in a separate file.
  */
 enum LogReplay {
     /**
@@ -11,8 +12,8 @@ enum LogReplay {
      */
     VERIFIED,
     /**
-     * RocksDB does not check that its logs follow one another. It calls that check experimental, so this is used when
-     * nothing but that check has rejected the logs.
+     * RocksDB does not check for gaps between its write-ahead logs. That check is experimental and may raise false
+     * alarms, so this mode is used when only that check has rejected the logs.
      */
     UNVERIFIED
 }

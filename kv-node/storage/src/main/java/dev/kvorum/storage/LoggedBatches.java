@@ -7,8 +7,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Finds out which batches RocksDB's logs hold, by reading the files without RocksDB. Batches are numbered one by one,
- * and each ends with its {@link BatchMark}, so a missing number proves that a log lost something.
+ * Finds out which write batches RocksDB's write-ahead logs hold, by reading the files without RocksDB. Each batch ends
+ * with a {@link BatchMark} that holds its number. The numbers are consecutive, so a missing one proves that a log has
+ * lost writes.
  */
 final class LoggedBatches implements LogScan.Visitor {
 
@@ -17,8 +18,9 @@ final class LoggedBatches implements LogScan.Visitor {
     private static final int LAST = 4;
 
     /**
-     * The mark is the value of a batch's last change. The bytes before it are the kind of the change, its family, the
-     * length of the key, the key {@link RocksStore#COMMIT_KEY}, and the length of the value.
+     * Each write batch ends with a put of its own {@link BatchMark}. This many bytes of that put precede the value.
+     * They are the kind of change, the column family, the key's length, the one-byte key {@link RocksStore#COMMIT_KEY},
+     * and the value's length.
      */
     private static final int BEFORE_MARK = 5;
 
@@ -51,8 +53,8 @@ final class LoggedBatches implements LogScan.Visitor {
     }
 
     /**
-     * The first log that holds a batch of another volume. RocksDB replays such a log if it has the size and the
-     * sequence numbers of the right one.
+     * Finds the first write-ahead log that was written in another data directory. RocksDB would replay such a log if it
+     * has the size and the sequence numbers of the right one.
      */
     static Optional<Damage> firstForeign(StoreFiles files, String volumeId) throws IOException {
         LoggedBatches batches = new LoggedBatches(volumeId);

@@ -22,10 +22,10 @@ import org.rocksdb.RocksDBException;
 
 /**
  * Everything that a node keeps on its disk. {@link #submit} and {@link #get} are for event loops and never wait for the
- * disk. Everything named blocking, the scans, and the values kept by name ({@link #putMeta}) are for worker threads.
- * Every method may be called from any thread at any time, also during and after {@link #close}.
+ * disk. The methods named blocking, the scans, and {@link #putMeta} and {@link #getMeta} are for worker threads. Every
+ * method may be called from any thread at any time, also during and after {@link #close}.
  *
- * <p>A node must neither vote nor acknowledge anything once {@link #broken} or {@link #damage} reports something.
+ * <p>Once {@link #broken} or {@link #damage} reports a fault, the node must not take part in reads or writes.
  */
 public final class NodeStorage implements AutoCloseable {
 
@@ -63,10 +63,9 @@ public final class NodeStorage implements AutoCloseable {
 
     /**
      * Replaces a store that has lost or damaged data by an empty one. The old store is moved to {@code store.former}
-     * inside the data directory; an earlier one there is deleted. Nothing in the old store changes but its count of
-     * starts. The new store is another volume of the same node, as far as any file still tells the node's id. It
-     * remembers which volume it replaced ({@link #arrival}) until {@link #forgetArrival}, also over restarts, which
-     * find it {@link Recovery.Clean}.
+     * inside the data directory; an earlier one there is deleted. Only the old store's counter of node starts changes.
+     * The new store gets a new volume id, and keeps the node id if any file still has it. Restarts find it
+     * {@link Recovery.Clean}, but {@link #arrival} names the replaced store until {@link #forgetArrival} is called.
      *
      * @param verdict what {@link #open} has just returned for this directory
      * @return {@link Recovery.Fresh}, or why not; refused when the directory has changed since
@@ -80,19 +79,19 @@ public final class NodeStorage implements AutoCloseable {
         return open.volume().identity();
     }
 
-    /** The ids by which other nodes recognise this start of the volume. */
+    /** Identifies this run of the node on this data directory, so that other nodes can detect an old copy. */
     public VolumeStarted start() {
         return start;
     }
 
-    /** Whether the cluster still has to be told that this volume has replaced another one. */
+    /** Whether the cluster has yet to learn that this node began anew on an empty store. */
     public Arrival arrival() {
         return arrival;
     }
 
     /**
-     * Records that the cluster knows of the replacement: {@link #arrival} is {@link Arrival.Kept} from now on. Blocks
-     * until that is durable.
+     * Records that the cluster has registered this node's new, initially empty store. From now on {@link #arrival}
+     * returns {@link Arrival.Kept}. Blocks until that is durable.
      *
      * @throws IOException when it may or may not be durable
      */
@@ -103,9 +102,9 @@ public final class NodeStorage implements AutoCloseable {
 
     /**
      * Changes the id of this node to the one by which the cluster knows it. {@link #identity} returns it from now on,
-     * also after restarts, and even if one of the volume's files is damaged later. Blocks until that is durable.
+     * also after restarts, and even if one of the files that hold it is damaged later. Blocks until that is durable.
      *
-     * <p>The node had another volume before, so {@link #arrival} is {@link Arrival.Anew} until {@link #forgetArrival}.
+     * <p>The node had other data under that id, so this also calls {@link #arriveAnew} to mark the store as new.
      *
      * @throws IOException when it may or may not be durable
      */
@@ -114,7 +113,10 @@ public final class NodeStorage implements AutoCloseable {
         changeFiles(() -> open.volume().become(nodeId));
     }
 
-    /** Makes {@link #arrival} an {@link Arrival.Anew} until {@link #forgetArrival}. Blocks until that is durable. */
+    /**
+     * Marks the store as new to the cluster, so that the node is not assumed to hold the data of its shards already.
+     * The flag shows in {@link #arrival} until {@link #forgetArrival}. Blocks until it is durable.
+     */
     public void arriveAnew() throws IOException {
         if (arrival instanceof Arrival.Kept) {
             byte[] unknown = ArrivalRecord.anew(Optional.empty());
@@ -124,8 +126,8 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     /**
-     * Records that, by what other nodes know, this volume has lost data or is an old copy. {@link #damage} reports it
-     * at once, and the next open returns {@link Recovery.Amnesia} with this reason. Blocks until that is durable.
+     * Marks this node's data as unusable, because other nodes have found them incomplete or an old copy.
+     * {@link #damage} reports that at once, and the next open fails with this reason. Blocks until that is durable.
      *
      * @throws IOException when it may or may not be durable
      */
@@ -134,37 +136,35 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     /**
-     * Notes the number of the last synced batch that another node's volume has shown. If that volume later shows a
-     * lower number, it is an old copy. The highest number is stored with the next batch that is written anyway. Takes
-     * nanoseconds, so it can be called for every frame.
+     * Remembers the number of the last write batch that another node reports as synced. If that node later reports a
+     * lower number, it runs on an old copy of its data. The highest number is stored with the next batch that is
+     * written anyway. Takes nanoseconds, so it can be called for every network frame.
      *
-     * @param volumeId 32 hex digits, of a volume that belongs to the cluster
+     * @param volumeId the id of that node's data directory, 32 hex digits; the node must belong to the cluster
      */
     public void witness(String volumeId, long syncedCommit) {
         open.sink().witnesses().saw(volumeId, syncedCommit);
     }
 
-    /**
-     * The highest number of a synced batch that another node's volume has ever shown, also before restarts; 0 for none.
-     */
+    /** The highest batch number that {@link #witness} was ever given for this id, across restarts; 0 for none. */
     public long witnessed(String volumeId) {
         return open.sink().witnesses().highest(volumeId);
     }
 
     /**
-     * Forgets the number that {@link #witness} noted for a volume, because the cluster has given that volume up. The
-     * number is deleted with the next batch.
+     * Forgets the batch number that {@link #witness} remembered for another node's data directory, because the cluster
+     * no longer uses those data. The stored number is deleted with the next write batch.
      */
     public void forgetWitnessed(String volumeId) {
         open.sink().witnesses().forget(volumeId);
     }
 
-    /** Queues an operation for the committer and returns at once. The result says whether it was accepted. */
+    /** Queues a write for the storage's writer thread and returns at once. The result says if it was accepted. */
     public Submitted submit(WriteOp op) {
         return committer.submit(op);
     }
 
-    /** Queues an operation as {@link #submit} does, to be written together with others at the next {@link #wake}. */
+    /** Queues a write without waking the writer thread, so that writes up to {@link #wake} can share a batch. */
     public Submitted queue(WriteOp op) {
         return committer.queue(op);
     }
@@ -186,13 +186,14 @@ public final class NodeStorage implements AutoCloseable {
         reader.each(family, from, to, visitor);
     }
 
-    /** Makes the committer's thread write what was queued. */
+    /** Wakes the storage's writer thread, so that it writes the queued operations. */
     public void wake() {
         committer.wake();
     }
 
     /**
-     * Number of the last batch known to be synced. Other nodes are told of it, so that they can recognise an old copy.
+     * The number of the last write batch known to be synced. The node tells other nodes this number, so that they
+     * notice if it later restarts on an old copy of its data.
      */
     public long syncedCommit() {
         return open.sink().syncedNumber();
@@ -209,12 +210,12 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     /**
-     * One page of the objects in a slot range; blocks.
+     * Reads one page of the objects in a range of hash slots; blocks.
      *
      * @param fromSlot first slot
      * @param toSlot first slot behind the range, at most {@link StoredKey#SLOTS}
      * @param cursor of the page before; empty for the first page
-     * @param limits at least one entry is returned, however small they are
+     * @param limits of the page's size; at least one entry is returned, however small they are
      */
     public Scan scan(int fromSlot, int toSlot, Optional<byte[]> cursor, PageLimits limits) {
         return reader.scan(fromSlot, toSlot, cursor, limits);
@@ -230,7 +231,7 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     /**
-     * Keeps a value of the server's own, such as the bootstrap document, under a name. Blocks until it is synced.
+     * Stores a named metadata value, such as the cluster's initial configuration. Blocks until it is synced.
      *
      * @throws IOException when it was not written, or when nobody knows whether it was
      */
@@ -244,8 +245,8 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     /**
-     * Records that this node has merged from other replicas what it may have lost to a kernel restart. The next open
-     * can be {@link Recovery.Clean} again. Durable on return.
+     * Records that this node has fetched from other replicas the unsynced writes that a kernel restart may have cost
+     * it. The next open can return {@link Recovery.Clean} again. Durable on return.
      */
     public void merged() {
         if (reading.enter()) {
@@ -257,22 +258,22 @@ public final class NodeStorage implements AutoCloseable {
         }
     }
 
-    /** Whether the volume has less free space than its reserve. Writes are refused until space was freed. */
+    /** Whether free disk space is below the configured minimum. Client writes are refused until space is freed. */
     public boolean full() {
         return open.space().full();
     }
 
     /**
-     * The failure after which only a restart helps: a write failed, and this storage accepts no more of them, or the
-     * disk did not answer a read. Neither proves that the volume is damaged; the next open checks it.
+     * The disk failure after which the node must restart, if any. Either a write failed, and no more are accepted, or a
+     * read met an I/O error. Neither proves that the files are damaged; the next open checks them.
      */
     public Optional<Throwable> broken() {
         return committer.broken().or(open.damages()::failure);
     }
 
     /**
-     * The first damage that a read, a flush or a compaction has found: bytes that are not what was written. It is
-     * recorded, so the next open returns {@link Recovery.Amnesia}.
+     * The first corruption that a read, a flush or a compaction has found. It is also recorded in a file, so the next
+     * open reports lost data ({@link Recovery.Amnesia}).
      */
     public Optional<Damage> damage() {
         return open.damages().damage();
@@ -310,12 +311,12 @@ public final class NodeStorage implements AutoCloseable {
         return new Upkeep(open, reading);
     }
 
-    /** What the committer has done so far; never waits for anything. */
+    /** Statistics of the write batches and syncs so far. Never blocks. */
     public CommitStats commits() {
         return committer.stats();
     }
 
-    /** How many bytes of operations wait for the committer. */
+    /** How many bytes of operations are queued and not yet written. */
     public long queuedBytes() {
         return committer.queuedBytes();
     }
@@ -347,7 +348,7 @@ public final class NodeStorage implements AutoCloseable {
     public void close() {
         if (closed.compareAndSet(false, true)) {
             committer.close();
-            // Freeing the space of moved shards can take minutes, and Kubernetes would kill a node that waited for it.
+            // Compacting away deleted shards can take minutes, and Kubernetes would kill a node that waited for it.
             open.store().cancelCompactions();
             reading.close();
             if (broken().isEmpty()) {

@@ -19,8 +19,8 @@ import org.rocksdb.RocksDBException;
 
 /**
  * Opens a data directory: takes the lock, checks the files, and returns the result. All checks are read-only, also
- * those of the database, and come before anything is opened for writing. So the files of a volume that has lost data
- * stay as they were, and the cause can still be found.
+ * those of the database, and come before anything is opened for writing. So if data were lost, the files stay as they
+ * were, and a person can still find the cause.
  */
 final class Opening {
 
@@ -44,12 +44,12 @@ final class Opening {
         return locked(lock -> DurableFiles.exists(files.store()) ? openExisting(lock) : openEmpty(lock));
     }
 
-    /** Replaces the store for which {@code verdict} was returned by an empty one. */
+    /** Replaces a store in which {@link #open} has found lost or damaged data by an empty one. */
     Recovery openAnew(Recovery.Amnesia verdict) throws IOException {
         return locked(lock -> renew(lock, verdict));
     }
 
-    /** Replaces the store of this owner by the empty store of a new node. */
+    /** Replaces the store of a node that has left the cluster for good by an empty store with a new node id. */
     Recovery openAsNewNode(Identity retired) throws IOException {
         return locked(lock -> {
             if (!readOwners().told(config.name()).equals(Optional.of(retired))) {
@@ -215,8 +215,8 @@ final class Opening {
             DirectoryLock lock, Starts starts, Inspection.Finding.Sound found, long synced, PageCache cache)
             throws IOException, RocksDBException {
         long reached = found.reached();
-        // When the database is open, RocksDB has written all that it replayed into tables and synced them. So
-        // everything up to the last batch is on the disk.
+        // Opening for writing makes RocksDB flush the replayed logs into synced table files. So all batches found count
+        // as both acknowledged and synced.
         CommitMark start = new CommitMark(reached, reached, cache, found.completeness(), starts.boot() + 1);
         NodeStorage storage = openForWriting(lock, starts, start, found.replay());
         return switch (found.completeness()) {
@@ -225,7 +225,11 @@ final class Opening {
         };
     }
 
-    /** @param before the count of starts so far, without this one */
+    /**
+     * Opens the checked store for writing, after it has durably counted this start of the node.
+     *
+     * @param before how often the node has started on this store, without this time
+     */
     private NodeStorage openForWriting(DirectoryLock lock, Starts before, CommitMark start, LogReplay replay)
             throws IOException, RocksDBException {
         Starts starts = countStart(before);

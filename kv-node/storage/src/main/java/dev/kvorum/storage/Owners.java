@@ -9,14 +9,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The owner of a volume, as three small files name it. There are three so that the owner is still known when one of
- * them is lost, or was copied there from another volume. Empty stands for a file that is missing or damaged.
+ * Which node and which volume id a data directory has, according to each of its files {@code identity}, {@code commit}
+ * and {@code starts}. All three hold the ids, so that these are still known when one file is lost or was copied from
+ * another directory. Empty stands for a file that is missing or damaged.
  */
 record Owners(Optional<Identity> identity, Optional<Identity> commit, Optional<Identity> starts) {
 
     /**
-     * The owner that most files name, with the node id that it got last. Empty when no file can be read, or when two
-     * volumes are named equally often. Files that carry another node's name do not count.
+     * The identity whose volume id is in most of the three files, with the node id that was assigned last. Files with
+     * another configured node name than {@code name} do not count. Empty when no file is left, or when two volume ids
+     * are named equally often.
      */
     Optional<Identity> told(String name) {
         Map<String, List<Identity>> byVolume = readable().stream()
@@ -30,7 +32,7 @@ record Owners(Optional<Identity> identity, Optional<Identity> commit, Optional<I
                 : Optional.empty();
     }
 
-    /** The name of another node, if all readable files carry a name other than this. */
+    /** The name of the node to which the data directory belongs, if no readable file has the given {@code name}. */
     Optional<String> otherName(String name) {
         List<Identity> readable = readable();
         return readable.stream().anyMatch(owner -> owner.name().equals(name))
@@ -38,7 +40,10 @@ record Owners(Optional<Identity> identity, Optional<Identity> commit, Optional<I
                 : readable.stream().map(Identity::name).findFirst();
     }
 
-    /** The first of the three files that is missing, damaged or from another volume, and what is wrong with it. */
+    /**
+     * Describes the first of the files {@code identity}, {@code commit} and {@code starts} that is missing, damaged, or
+     * has another volume id than {@code told}.
+     */
     Optional<Damage> flaw(Optional<Identity> told) {
         Map<String, Optional<Identity>> files = new LinkedHashMap<>();
         files.put(StoreFiles.IDENTITY, identity);

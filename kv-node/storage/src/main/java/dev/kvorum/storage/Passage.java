@@ -3,8 +3,8 @@ package dev.kvorum.storage;
 import java.io.IOException;
 
 /**
- * Called after each step in which a store is created, opened or replaced. Tests stop the work after a step, as a power
- * cut would.
+ * A test hook that is called after each step in which a store is created, opened or replaced. Tests throw from it to
+ * stop the work after that step, as a power cut would.
  */
 @FunctionalInterface
 interface Passage {
@@ -14,7 +14,7 @@ interface Passage {
     /** Called when this step is done, and durable. */
     void passed(Step step) throws IOException;
 
-    /** The steps in the order in which they happen. Each kind of open takes only some of them. */
+    /** The steps of creating, replacing and opening a store, in order. Each kind of open takes only some of them. */
     enum Step {
         FORMER_START_COUNTED,
         DATABASE_MADE,

@@ -13,42 +13,45 @@ public sealed interface Recovery {
     record Fresh(NodeStorage storage) implements Recovery {}
 
     /**
-     * Everything that this volume ever acknowledged is there. Its replicas may vote in reads at once, unless the volume
-     * has replaced another one and {@link NodeStorage#arrival} still says so.
+     * The data directory holds every write that it ever acknowledged. The node may count towards read quorums at once,
+     * unless {@link NodeStorage#arrival} says that the store began empty and the cluster has not registered it yet.
      */
     record Clean(NodeStorage storage) implements Recovery {}
 
     /**
-     * Writes that were acknowledged without a sync may be lost: the kernel restarted, the file system was mounted
-     * again, or the files do not agree on where the log ended. Everything known to have been synced is there. The
-     * replicas may store and acknowledge writes. They must not vote in reads before each has merged N−W+1 others; then
-     * the server calls {@link NodeStorage#merged}.
+     * Writes that were acknowledged without a sync may be lost. The kernel restarted, the file system was mounted
+     * again, or the files do not agree on where the log ended. Everything known to have been synced is there.
      *
-     * @param reached number of the last batch in the log
+     * <p>The node may store and acknowledge writes. It must not count towards a shard's read quorums until it has
+     * fetched the missing writes from N−W+1 other replicas (N replicas, write quorum W). When all shards have caught
+     * up, the server calls {@link NodeStorage#merged}.
+     *
+     * @param reached number of the last write batch in the log
      * @param synced number of the last batch known to have been synced, never above {@code reached}
      */
     record AfterKernelRestart(NodeStorage storage, long reached, long synced) implements Recovery {}
 
     /**
-     * Something acknowledged is missing or damaged. The node must not vote, acknowledge or serve from this volume; no
-     * file in it was changed.
+     * Acknowledged data are missing or damaged. The node must not serve reads or acknowledge writes from this data
+     * directory; no file in it was changed.
      *
      * @param damage the file and what is wrong with it
-     * @param identity the owner of the volume, as far as its files still tell, with the node id that it got last
+     * @param identity the ids of the directory and its node, as far as the files still tell; of several node ids, the
+     *     one assigned last
      */
     record Amnesia(Damage damage, Optional<Identity> identity) implements Recovery {}
 
     /**
-     * The open was refused because of how the node was set up, or because a newer release wrote the volume; a person
-     * has to change that.
+     * The open was refused because the node was set up wrongly, or because a newer release wrote the data directory. A
+     * person has to correct that.
      *
      * @param why a sentence for that person
      */
     record Refused(String why) implements Recovery {}
 
     /**
-     * The volume cannot be used now for a reason outside it, such as a full disk or one that does not answer; another
-     * try later may succeed.
+     * The data directory cannot be used now although no damage was found, for example because the disk is full or
+     * returns I/O errors. A later try may succeed.
      *
      * @param why a sentence for the log
      */

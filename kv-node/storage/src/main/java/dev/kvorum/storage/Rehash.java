@@ -12,8 +12,9 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * Computes the hashes of some slots from a snapshot of their objects, and corrects the hash tree by the error that it
- * had at the time of the snapshot. Writes go on meanwhile: they change the right hash and the wrong one alike.
+ * Recomputes some leaves of the hash tree that replicas compare, from a RocksDB snapshot of their objects. It then XORs
+ * into each leaf the error that the leaf had at the time of the snapshot. Writes may go on meanwhile: they XOR their
+ * own changes into the leaves, which leaves the error the same.
  */
 final class Rehash implements RocksStore.Visitor {
 

@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.rocksdb.RocksDBException;
 
 /**
- * Replaces a store that has lost or damaged data by an empty one, and moves it aside. The new store is complete before
- * the old one moves. After a crash before {@code SET_ASIDE} the old store is still there, and the next open checks it
+ * Moves a store that has lost or damaged data aside, and puts an empty one in its place. The new store is fully created
+ * before the old one moves. After a crash before that move, the old store is still there, and the next open checks it
  * again. After a later crash the next open moves the new store into place.
  */
 final class Renewal {
@@ -27,7 +27,10 @@ final class Renewal {
         this.passage = passage;
     }
 
-    /** Completes a replacement that a crash interrupted. Must run before anything else looks at the directory. */
+    /**
+     * Cleans up after a crash during the replacement of a store. If the old store was moved aside already, moves the
+     * new one into place; otherwise deletes the new one. Must run before the directory is inspected.
+     */
     static void resume(StoreFiles files) throws IOException {
         if (DurableFiles.exists(files.successor())) {
             if (DurableFiles.exists(files.store())) {
@@ -38,7 +41,11 @@ final class Renewal {
         }
     }
 
-    /** @param told the owner of the present store, if it is known */
+    /**
+     * Replaces the damaged store by an empty one with a new volume id.
+     *
+     * @param told the identity in the damaged store's files, if it is known; the new store keeps its node id
+     */
     void renew(String name, Optional<Identity> told) throws IOException, RocksDBException {
         Optional<FormerVolume> former = countStart(told);
         passage.passed(Passage.Step.FORMER_START_COUNTED);
@@ -59,10 +66,12 @@ final class Renewal {
     }
 
     /**
-     * Counts one more start of the former volume. Other nodes were told of lower numbers only, so only a node that had
-     * the volume, or a copy of it, can know this one. The number is written to the volume's own file. If that file is
-     * damaged, the number is one more than the last start in the commit file, which is written before any other node is
-     * told of a start.
+     * Raises the counter of node starts in the store that is being replaced, and returns the store's id with the new
+     * count. Other nodes were told only lower counts, so knowing this one shows that a process had those files, or a
+     * copy of them.
+     *
+     * <p>If the file {@code starts} is damaged, it stays as it is, and the result is one more than the count in the
+     * file {@code commit}. That file is updated before any other node is told of a start.
      */
     private Optional<FormerVolume> countStart(Optional<Identity> told) throws IOException {
         if (told.isEmpty()) {

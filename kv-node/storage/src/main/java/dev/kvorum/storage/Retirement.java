@@ -3,13 +3,13 @@ package dev.kvorum.storage;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Lets the volume of a retired node serve a new node. All methods block. */
+/** Lets the data directory of a node that has left the cluster for good be reused by a new node. All methods block. */
 public final class Retirement {
     private static final String MARK = "retired";
 
     private Retirement() {}
 
-    /** Records durably that the cluster has retired the node of this volume. */
+    /** Records durably that this node was taken out of the cluster for good. */
     public static void mark(NodeStorage storage) throws IOException {
         storage.putMeta(MARK, new byte[] {1});
     }
@@ -19,8 +19,9 @@ public final class Retirement {
     }
 
     /**
-     * Closes the store, and opens an empty one under a new node id. If the node was declared lost before it could hand
-     * its objects over, the old store stays as {@code store.former}.
+     * Closes the store, and opens an empty one under a new node id. The old store is kept as {@code store.former}
+     * unless it is known to be empty. It still has objects if the cluster declared the node lost before its shards had
+     * moved to other nodes.
      */
     public static Recovery startOver(StorageConfig config, NodeStorage retired) throws IOException {
         Scan first = retired.scan(0, StoredKey.SLOTS, Optional.empty(), new PageLimits(1, 1));

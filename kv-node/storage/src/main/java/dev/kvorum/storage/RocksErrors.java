@@ -16,8 +16,8 @@ final class RocksErrors {
             Pattern.compile("\\d{6,}\\.(?:sst|log)|MANIFEST-\\d{6,}|OPTIONS-\\d{6,}|CURRENT");
     private static final Pattern LOG_NUMBER = Pattern.compile("log number (\\d+)");
     /**
-     * After the actual error RocksDB adds that the manifest may be corrupted, even if the fault is in a file that it
-     * lists.
+     * Matches a sentence that RocksDB appends to errors, and that is removed from damage reports. It blames the
+     * manifest even if the fault is in a file that the manifest lists.
      */
     private static final Pattern BLAME = Pattern.compile("\\s+The file \\S+ may be corrupted\\.");
 
@@ -29,13 +29,13 @@ final class RocksErrors {
 
     private RocksErrors() {}
 
-    /** What a failed open means for the volume. */
+    /** Whether an error from opening RocksDB means damage, an unknown format, or a temporary failure. */
     enum Meaning {
         /** Files are missing, or hold other bytes than were written: no later try cures that. */
         DAMAGE,
         /** The files are undamaged, but this release cannot read them: another one wrote them. */
         UNKNOWN_FORMAT,
-        /** The disk does not answer at the moment, or there is no room, no descriptor, no permission. */
+        /** The failure may be temporary: an I/O error, or a lack of disk space, file descriptors or permissions. */
         UNAVAILABLE
     }
 
@@ -78,7 +78,7 @@ final class RocksErrors {
         if (text.contains("no WAL files")) {
             return "*.log";
         }
-        // Logs and manifests were searched for damage before. What remains are tables.
+        // The message names no file. Logs and manifests are scanned for damage separately, so assume a table file.
         return text.contains(MISSING_DATABASE) ? "CURRENT" : "*.sst";
     }
 

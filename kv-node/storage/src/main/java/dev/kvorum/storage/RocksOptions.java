@@ -20,8 +20,8 @@ import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBufferManager;
 
 /**
- * The options with which the database is opened. Each figure is for a node with a memory limit of 1 GiB; the two that
- * grow with the node come from {@link StorageConfig.Memory}.
+ * The options with which RocksDB is opened. The constants suit a node with a memory limit of 1 GiB. The sizes of the
+ * block cache and of all memtables grow with the node, and come from {@link StorageConfig.Memory}.
  */
 final class RocksOptions implements AutoCloseable {
 
@@ -107,7 +107,7 @@ final class RocksOptions implements AutoCloseable {
         return sizes;
     }
 
-    /** The same sizes as {@link #families} sets, as options for a family that is open already. */
+    /** The options that change the memtable and file sizes of a column family while the database is open. */
     static MutableColumnFamilyOptions resized(Family family, FileSizes sizes) {
         return MutableColumnFamilyOptions.builder()
                 .setWriteBufferSize(memtableBytes(family, sizes))
@@ -122,21 +122,21 @@ final class RocksOptions implements AutoCloseable {
                 .setBlockCache(blockCache)
                 .setFilterPolicy(bloom)
                 .setBlockSize(BLOCK_BYTES)
-                // Indexes and filters count against the cache: otherwise memory would grow with the volume.
+                // Indexes and filters count against the cache: otherwise memory would grow with the data.
                 .setCacheIndexAndFilterBlocks(true)
                 .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setPinL0FilterAndIndexBlocksInCache(true);
         return handles.own(new ColumnFamilyOptions())
                 .setTableFormatConfig(table)
                 .setWriteBufferSize(memtableBytes)
-                // A key that the object cache lacks is rarely in a memtable. A Bloom filter saves the search.
+                // Keys that miss the node's own cache are rarely in a memtable. A Bloom filter saves that search.
                 .setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_SHARE)
                 .setMemtableWholeKeyFiltering(true)
                 .setTargetFileSizeBase(sizes.fileBytes())
                 .setMaxBytesForLevelBase(sizes.levelBytes())
                 .setLevel0SlowdownWritesTrigger(sizes.levelZeroFiles())
-                // Never stop writes. A stop would last until there is room for a compaction, and votes would have to
-                // wait, too.
+                // Never stop writes, however many files level 0 has. On a full disk the stop would last until a
+                // compaction has room, and would block Raft votes too.
                 .setLevel0StopWritesTrigger(Integer.MAX_VALUE)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION);

@@ -15,8 +15,8 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * Writes the committer's batches to RocksDB. Each batch contains a {@link BatchMark} with its number; after each, the
- * commit file is updated.
+ * Writes the batches of the group commit to RocksDB. Each batch contains a {@link BatchMark} with its number.
+ * Afterwards the number also goes to the file {@code commit}, so that the next open notices a truncated log.
  */
 final class RocksSink implements CommitSink, AutoCloseable {
 
@@ -118,15 +118,15 @@ final class RocksSink implements CommitSink, AutoCloseable {
         try {
             store.resize(room.sizes());
         } catch (RocksDBException failure) {
-            // The committer tries this again after 100 ms. If the disk is the reason, the next write fails, too.
+            // The resize is tried again in 100 ms. If the disk is at fault, the next write fails and reports that.
             damages.metWhileWriting(failure);
         }
     }
 
     /**
-     * Syncs what was acknowledged without a sync, so that a new mount of the file system before the next open loses
-     * nothing. Only for an orderly close: after a failed write, a successful sync does not prove that everything is on
-     * the disk.
+     * Syncs the writes that were acknowledged without a sync, so that a remount of the file system before the next open
+     * loses nothing. Only for an orderly close: after a failed write, a successful sync does not prove that everything
+     * is on the disk.
      */
     void catchUp() {
         if (volume.commit().isAhead()) {
@@ -134,11 +134,11 @@ final class RocksSink implements CommitSink, AutoCloseable {
                 store.database().syncWal();
                 volume.commit().catchUp();
             } catch (RocksDBException failure) {
-                // The commit file still says that there are unsynced batches, and the next open goes by that.
+                // The file "commit" still records unsynced batches, so the next open checks if they may be lost.
                 damages.metWhileWriting(failure);
             } catch (UncheckedIOException | InternalError notWritten) {
-                // The commit file is mapped, and could not be written. So it still says that there are unsynced
-                // batches.
+                // The memory-mapped file "commit" could not be updated. It still records unsynced batches, which only
+                // makes the next open more careful.
             }
         }
     }

@@ -37,15 +37,18 @@ import org.rocksdb.WriteOptions;
 final class RocksStore implements AutoCloseable {
 
     /**
-     * The key of the last batch's {@link BatchMark} in the meta family. It is written with every batch. The keys of the
-     * server's own values begin with a letter, so they differ from this one.
+     * The key in the column family {@code meta} under which each write batch stores its {@link BatchMark}. The keys of
+     * named metadata values begin with a letter, so they cannot collide with this one.
      */
     static final byte[] COMMIT_KEY = {0};
 
-    /** The key of the volume id in the meta family. It is written when the volume is created. */
+    /** The key of the data directory's random id in the column family {@code meta}. Written once, at creation. */
     static final byte[] VOLUME_KEY = {1};
 
-    /** The meta family's key of the record that this volume replaced another. Deleted once the cluster knows that. */
+    /**
+     * The key in the column family {@code meta} of the record that says that the node began anew on this store. The
+     * record is deleted once the cluster has registered the new store.
+     */
     static final byte[] ARRIVAL_KEY = {2};
 
     private static final String LIVE_DATA = "rocksdb.estimate-live-data-size";
@@ -145,8 +148,9 @@ final class RocksStore implements AutoCloseable {
     }
 
     /**
-     * The mark of the last batch. Before the first batch it has number 0 and the volume for which the database was
-     * created. Empty when the database does not say which volume it belongs to, or contradicts itself.
+     * The record that the last write batch stored about itself. Before the first batch, a record with number 0 and the
+     * id of the data directory for which the database was created. Empty when the database lacks that id, or the last
+     * batch names another one.
      */
     Optional<BatchMark> lastBatch() throws RocksDBException {
         byte[] last = get(Family.META, COMMIT_KEY);
@@ -183,7 +187,7 @@ final class RocksStore implements AutoCloseable {
         }
     }
 
-    /** Sets the sizes of later memtables, files and compactions. Only the committer's thread calls this. */
+    /** Sets the sizes of later memtables, files and compactions. Only the storage's writer thread calls this. */
     void resize(FileSizes wanted) throws RocksDBException {
         if (!wanted.equals(sizes)) {
             for (Family family : Family.values()) {
@@ -203,9 +207,11 @@ final class RocksStore implements AutoCloseable {
     }
 
     /**
-     * Visits a range of keys with the caller's options, such as a snapshot. They cannot be used for another read
-     * afterwards. RocksDB reads ahead by itself as a scan gets long. A fixed size would be read from every table file
-     * for each short page.
+     * Visits a range of keys with the caller's read options, such as a snapshot. The options cannot be reused
+     * afterwards, because they get the range's upper bound.
+     *
+     * <p>No read-ahead size is set, because RocksDB reads ahead by itself as a scan gets long. A fixed size would be
+     * read from every table file even for a short scan.
      */
     void each(Family family, byte[] fromKey, byte[] toKey, ReadOptions range, Visitor visitor) throws RocksDBException {
         try (Slice end = new Slice(toKey);
@@ -241,7 +247,7 @@ final class RocksStore implements AutoCloseable {
         }
     }
 
-    /** Flushes all families, because a log is deleted only when none of them needs it. */
+    /** Flushes all column families, because RocksDB deletes a write-ahead log only when none of them needs it. */
     void flush() throws RocksDBException {
         try (FlushOptions waiting = new FlushOptions()) {
             database.flush(waiting.setWaitForFlush(true), List.copyOf(families.values()));

@@ -7,8 +7,8 @@ import java.nio.file.Path;
  * Where a node keeps its data, and how much memory and disk space that may take.
  *
  * @param dataDir the directory; created when missing, empty before the first start
- * @param name the configured name of the node, at most 253 characters; the volume remembers it and refuses any
- *     other one
+ * @param name the configured name of the node, at most 253 characters. It is stored in the directory, which a node of
+ *     another name then cannot open
  * @param pageCache tells whether unsynced writes are still in the kernel's page cache; {@link PageCache.Source#KERNEL}
  *     except in tests
  */
@@ -41,11 +41,11 @@ public record StorageConfig(Path dataDir, String name, Memory memory, Reserve re
     }
 
     /**
-     * Memory outside the heap, and what may wait inside it.
+     * The storage's memory limits: two for RocksDB, outside the heap, and one for the write queue on the heap.
      *
-     * @param blockCacheBytes blocks, indexes and filters of the files, shared by all families
-     * @param memtableBytes what was written and not yet flushed, all families together
-     * @param queueBytes operations that wait for the committer; more are refused
+     * @param blockCacheBytes blocks, indexes and filters of the files, shared by all column families
+     * @param memtableBytes the memtables of all column families together
+     * @param queueBytes operations that wait to be written; more are refused
      */
     public record Memory(long blockCacheBytes, long memtableBytes, long queueBytes) {
 
@@ -59,10 +59,10 @@ public record StorageConfig(Path dataDir, String name, Memory memory, Reserve re
     }
 
     /**
-     * Space that stays free on the volume. Writes of clients are refused when less than the larger of the two is free.
+     * Disk space that must stay free. Client writes are refused when less than the larger of the two amounts is free.
      *
      * @param bytes a number of bytes
-     * @param perMille a share of the volume
+     * @param perMille a share of the disk's size, in thousandths
      */
     public record Reserve(long bytes, int perMille) {
 

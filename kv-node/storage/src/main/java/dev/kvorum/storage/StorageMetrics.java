@@ -3,14 +3,14 @@ package dev.kvorum.storage;
 import dev.kvorum.storage.commit.CommitStats;
 
 /**
- * What the node exports about its disk.
+ * The metrics that the node exports about its disk.
  *
- * @param commits what the committer did
- * @param queuedBytes bytes of operations that wait for the committer
- * @param freeBytes free space of the volume, at most 100 ms old
- * @param volumeBytes size of the volume
+ * @param commits statistics of the write batches and syncs
+ * @param queuedBytes bytes of operations that wait to be written
+ * @param freeBytes free space of the file system, at most 100 ms old
+ * @param volumeBytes size of the file system
  * @param blockCacheBytes how much of the block cache is in use
- * @param liveDataBytes RocksDB's estimate of the data family without what was overwritten
+ * @param liveDataBytes RocksDB's estimate of the size of all objects, without overwritten versions
  */
 public record StorageMetrics(
         CommitStats commits,

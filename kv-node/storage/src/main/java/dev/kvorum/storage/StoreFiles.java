@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The names inside a data directory: {@code lock}, and {@code store} with everything else. A store is created under
- * another name and renamed when it is complete, so there is never half of one. Beside it there may be a former store
- * that was replaced.
+ * The paths inside a data directory: the file {@code lock}, and the directory {@code store} with everything else. A
+ * store is created under another name and renamed when it is complete, so a crash never leaves half of one. A store
+ * that was replaced after damage may lie beside it, as {@code store.former}.
  */
 record StoreFiles(Path dataDir) {
 
@@ -31,7 +31,7 @@ record StoreFiles(Path dataDir) {
     private static final String UNFINISHED = "store.unfinished";
     private static final String SUCCESSOR = "store.successor";
     private static final String FORMER = "store.former";
-    /** A directory that new file systems contain. */
+    /** New file systems contain this directory, so a data directory that holds only it counts as empty. */
     private static final String LOST_AND_FOUND = "lost+found";
 
     Path lock() {
@@ -42,12 +42,12 @@ record StoreFiles(Path dataDir) {
         return dataDir.resolve(STORE);
     }
 
-    /** Where a store is created. One that is found here was never used, so it may be deleted. */
+    /** The temporary directory in which a new store is created. A store that a crash left here may be deleted. */
     Path unfinished() {
         return dataDir.resolve(UNFINISHED);
     }
 
-    /** A complete store that is about to replace one with lost or damaged data. */
+    /** Where a fully created, empty store waits while the store that it replaces is moved aside. */
     Path successor() {
         return dataDir.resolve(SUCCESSOR);
     }
@@ -56,7 +56,7 @@ record StoreFiles(Path dataDir) {
         return successor().resolve("identity");
     }
 
-    /** The store that was replaced. It is kept so that the cause can be found, and never opened again. */
+    /** Where a replaced store is kept, so that a person can find the cause of its damage. It is never opened again. */
     Path former() {
         return dataDir.resolve(FORMER);
     }

@@ -25,13 +25,17 @@ public final class StoreHashes {
         return tree.hashes(ranges);
     }
 
-    /** Whether the store was opened without a hash tree. Then each slot has a random hash until its {@link #rehash}. */
+    /**
+     * Whether the stored hash tree was missing or incomplete at the open. Then each leaf has a random hash until
+     * {@link #rehash} has recomputed it from the objects.
+     */
     public boolean wasUnknown() {
         return tree.wasUnknown();
     }
 
     /**
-     * Reads all objects of these slots, and corrects their hashes; blocks. Must not run twice at once for a slot.
+     * Reads all objects of these hash slots, and corrects their leaves in the hash tree; blocks. Must not run twice at
+     * once for a slot.
      *
      * @return how many bytes were read; empty if the store is damaged or closed
      */
@@ -42,7 +46,7 @@ public final class StoreHashes {
         if (damaged != null) {
             storage.damaged(StoredKey.slot(damaged), StoredKey.bucket(damaged), StoredKey.key(damaged));
         } else if (rehash.hasCorrected()) {
-            // Corrections are stored with the next batch, and a node without clients may write none.
+            // Corrected hashes are stored with the next write batch. An idle node writes none, so force one.
             storage.submit(
                     new WriteOp(new Change.Together(List.of()), Durability.FSYNC, 0, new AwaitedCommit("the tree")));
         }

@@ -30,9 +30,10 @@ final class StoreMaking {
     }
 
     /**
-     * Creates the store in {@link StoreFiles#unfinished}.
+     * Creates the store in the temporary directory {@link StoreFiles#unfinished}.
      *
-     * @param arrival the record about the volume that the new one replaces; empty if it replaces none
+     * @param arrival the encoded record that names the damaged store which the new one replaces; empty if it replaces
+     *     none
      */
     StoreFiles make(Identity identity, Optional<byte[]> arrival) throws IOException, RocksDBException {
         DurableFiles.deleteTree(files.unfinished());

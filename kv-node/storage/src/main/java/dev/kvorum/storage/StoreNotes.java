@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Stores the notes of the replication machines (writes kept for absent replicas, and cut-off times of tombstone
- * removal) in the column family {@code hints}, keyed by their names.
+ * Stores the small records ("notes") that replication keeps beside the objects, by name, in the column family {@code
+ * hints}. A note is a write kept for an absent replica, or the time up to which a shard's tombstones may have been
+ * removed.
  */
 public final class StoreNotes {
     private final NodeStorage storage;
@@ -18,7 +19,7 @@ public final class StoreNotes {
         this.storage = storage;
     }
 
-    /** What to submit so that these notes are written or deleted together. */
+    /** Builds one atomic change that stores these records. A record with empty content is deleted instead. */
     public static Change change(List<Note> notes) {
         return new Change.Together(notes.stream().map(StoreNotes::change).toList());
     }
@@ -29,7 +30,7 @@ public final class StoreNotes {
                 : new Change.Put(Family.HINTS, note.name(), note.content());
     }
 
-    /** The first notes of the range; blocks. */
+    /** Reads the records whose names are in the range, in order, until a page limit is reached; blocks. */
     public List<Note> read(Note.Range range, PageLimits limits) throws IOException {
         List<Note> notes = new ArrayList<>();
         long[] bytes = new long[1];

@@ -4,12 +4,12 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The key of an object inside the data family: {@code [slot u16][bucket u32][key]}, big-endian. So the objects of a
- * slot are one range of keys, and those of a shard as well.
+ * The RocksDB key of an object: {@code [hash slot u16][bucket id u32][key]}, big-endian. So the objects of a hash slot
+ * are one range of keys, and so are those of a shard, which is a range of slots.
  */
 public final class StoredKey {
 
-    /** One more than the largest slot. */
+    /** The number of hash slots into which keys are divided. Slots are numbered from 0. */
     public static final int SLOTS = 16_384;
 
     private static final int BUCKET_AT = Short.BYTES;
@@ -18,7 +18,7 @@ public final class StoredKey {
     private StoredKey() {}
 
     /**
-     * The key as stored.
+     * Builds the RocksDB key of an object from its hash slot, its bucket's id and the client's key.
      *
      * @throws IllegalArgumentException when there is no such slot
      */

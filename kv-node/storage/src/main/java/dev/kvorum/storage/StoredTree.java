@@ -15,16 +15,18 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
 
 /**
- * The hash tree of an open store. The committer changes it with each batch, and any thread may read or correct it. No
- * method waits for the disk while it holds the lock, because event loops take it too.
+ * The in-memory hash tree over a store's objects, which replicas compare to find differences. The storage's writer
+ * thread updates it with each batch, and any thread may read or correct it. No method waits for the disk while it holds
+ * the lock, because event loops take the lock too.
  */
 final class StoredTree {
 
     /**
-     * A snapshot of the database, with the hashes of some slots at that moment.
+     * A RocksDB snapshot, with the hashes that some leaves of the hash tree had at that moment. The snapshot may
+     * already contain the batch that was being written, so the hashes come in two versions.
      *
      * @param before the hashes after the batch {@code lastBatch}
-     * @param after the hashes after the next batch. RocksDB may have written it just before the snapshot was taken
+     * @param after the hashes after the next batch
      */
     record Moment(Snapshot snapshot, long lastBatch, List<Long> before, List<Long> after) {}
 
@@ -32,7 +34,8 @@ final class StoredTree {
     private final boolean wasUnknown;
 
     /**
-     * The hash changes of the batch that is being built. Until {@link #seal}, only the committer's thread touches them.
+     * The hash changes of the write batch that is being built. Until {@link #seal} ends the batch, only the storage's
+     * writer thread touches them.
      */
     private final WireWriter changes = new WireWriter();
 
@@ -59,7 +62,7 @@ final class StoredTree {
         }
     }
 
-    /** A tree of random hashes, for a store that has none. With zeros, two such replicas would seem equal. */
+    /** A tree of random hashes, for a store whose tree is missing. With zeros, two such replicas would seem equal. */
     private static HashTree unknown() {
         HashTree tree = new HashTree();
         SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
@@ -83,7 +86,10 @@ final class StoredTree {
         TreeRecords.add(changes, slot, change);
     }
 
-    /** Adds the changes that make the hashes of these slots 0, after those that the batch has so far. */
+    /**
+     * Makes the current write batch reset the hashes of these slots to 0, because their objects are deleted. This also
+     * cancels the changes that the batch has made to them so far.
+     */
     synchronized void reset(int first, int end) {
         HashTree batch = new HashTree();
         TreeRecords.apply(new WireReader(changes.array(), 0, changes.size()), batch);
@@ -92,7 +98,10 @@ final class StoredTree {
         }
     }
 
-    /** Ends the batch, and returns what it must contain about the tree. */
+    /**
+     * Ends the collection of hash changes for this write batch. Returns the records that the batch must store: a
+     * journal entry with the changes, and sometimes a checkpoint of the whole tree.
+     */
     synchronized Change seal(long batch) {
         isSealed = true;
         if (owesCheckpoint || batch % TreeRecords.JOURNAL_BATCHES == 0) {
@@ -113,7 +122,7 @@ final class StoredTree {
         lastBatch = batch;
     }
 
-    /** Applies the sealed batch to the tree; a second call takes it out again. */
+    /** XORs the hash changes of the batch that is being written into the tree. A second call undoes that. */
     private void toggleSealed() {
         if (isSealed) {
             TreeRecords.apply(new WireReader(changes.array(), 0, changes.size()), tree);
@@ -122,7 +131,7 @@ final class StoredTree {
 
     // ---- checks
 
-    /** The caller must release the snapshot. */
+    /** Takes a RocksDB snapshot together with the hashes of these slots. The caller must release the snapshot. */
     synchronized Moment moment(RocksDB database, SlotRange slots) {
         List<SlotRange> leaves = slots.split(slots.size());
         List<Long> before = tree.hashes(leaves);

@@ -16,7 +16,7 @@ import org.rocksdb.RocksDBException;
  */
 final class TreeRecords {
 
-    /** After so many batches a checkpoint is written, and the keys of the journal are used again. */
+    /** After this many write batches the whole hash tree is stored, and the journal's keys are reused. */
     static final int JOURNAL_BATCHES = 1_024;
 
     private static final byte[] CHECKPOINT_KEY = {'c'};
@@ -49,7 +49,10 @@ final class TreeRecords {
         }
     }
 
-    /** The tree after this batch. Empty if a batch has no entry, because a build without hash trees wrote it. */
+    /**
+     * Restores the hash tree as of {@code lastBatch} from its checkpoint and journal. Empty if a batch has no journal
+     * entry, because an older release without hash trees wrote it.
+     */
     static Optional<HashTree> read(RocksStore store, long lastBatch) throws RocksDBException {
         HashTree tree = new HashTree();
         byte[] checkpoint = store.get(Family.TREE, CHECKPOINT_KEY);

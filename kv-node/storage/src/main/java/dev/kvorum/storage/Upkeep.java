@@ -13,11 +13,15 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 
 /**
- * Background work on the files of an open volume: verifies table files one at a time, and deletes the store that this
- * one replaced. All methods block, and may be called from any thread, also after the storage was closed.
+ * Background work on the files of an open storage: verifies table files one at a time, frees the space of deleted data,
+ * and deletes a replaced store. All methods block, and may be called from any thread, also after the storage was
+ * closed.
  */
 public final class Upkeep {
-    /** Sizes are estimated by blocks, so an empty range can seem to be as large as a few of them. */
+    /**
+     * A deleted key range up to this size is not compacted. RocksDB estimates sizes in whole blocks, so even an empty
+     * range can seem to be a few blocks large.
+     */
     private static final int NEGLIGIBLE_BYTES = 32 << 10;
 
     private final OpenStore open;
@@ -46,11 +50,11 @@ public final class Upkeep {
     }
 
     /**
-     * Reads a table and compares its checksums. Damage is only returned, so that the caller can choose when to {@link
-     * #giveUp} the volume.
+     * Reads a table file and verifies its checksums. Damage is returned but not recorded, because recording it with
+     * {@link #giveUp} takes the node out of service, and the caller chooses when.
      *
      * @return empty if the table is intact, or no longer in use
-     * @throws IOException when the disk does not answer, which proves no damage
+     * @throws IOException on an I/O error, which does not prove damage
      */
     public Optional<Damage> verify(Table table) throws IOException {
         Optional<String> flaw;
@@ -85,7 +89,10 @@ public final class Upkeep {
         }
     }
 
-    /** Bypasses the page cache where the file system allows it, because a cached page says nothing about the disk. */
+    /**
+     * Verifies a table file's checksums. Bypasses the page cache where the file system allows it, because a cached page
+     * says nothing about the disk.
+     */
     private static void read(Path file) throws RocksDBException {
         try (Options options = new Options()) {
             try {
@@ -106,7 +113,7 @@ public final class Upkeep {
         }
     }
 
-    /** Records damage as if a read had met it: the next open returns {@link Recovery.Amnesia}. */
+    /** Records damage as if a read had found it. The next open then reports lost data ({@link Recovery.Amnesia}). */
     public void giveUp(Damage damage) {
         if (gate.enter()) {
             try {
@@ -117,7 +124,7 @@ public final class Upkeep {
         }
     }
 
-    /** Deletes the store that this one replaced, and returns whether there was one. */
+    /** Deletes {@code store.former}, where a replaced store is kept. Returns whether it existed. */
     public boolean deleteFormer() throws IOException {
         if (!gate.enter()) {
             return false;
@@ -132,7 +139,7 @@ public final class Upkeep {
         }
     }
 
-    /** Gives the volume the newest format, so that older releases refuse it. Durable on return. */
+    /** Marks the data directory with the newest format number, so that older releases refuse it. Durable on return. */
     public void raiseFormat() throws IOException {
         if (!gate.enter()) {
             throw new IOException("the storage is closed");
@@ -157,8 +164,9 @@ public final class Upkeep {
     }
 
     /**
-     * Gives back the disk space of deleted slots. Without writes, RocksDB would keep their logs and tables for ever.
-     * Only tables that still hold such data are compacted, so a table with many of these ranges is rewritten once.
+     * Frees the disk space of deleted ranges of hash slots by flushing and compacting. Without further writes, RocksDB
+     * would keep their logs and tables for ever. A range that no longer takes space is skipped, so a table file with
+     * many of these ranges is rewritten only once.
      *
      * @return how many of the ranges needed a compaction
      */

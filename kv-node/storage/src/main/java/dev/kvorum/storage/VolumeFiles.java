@@ -12,8 +12,9 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The small files of an open volume: its owner, its count of starts, and the number of the last acknowledged batch.
- * Each change is durable on return. Safe for use from any thread.
+ * The small files beside RocksDB in an open data directory. They hold the ids of node and directory, how often the node
+ * has started on it, and the number of the last acknowledged write batch. Each change is durable on return. Safe for
+ * use from any thread.
  */
 final class VolumeFiles implements AutoCloseable {
 
@@ -28,10 +29,10 @@ final class VolumeFiles implements AutoCloseable {
     }
 
     /**
-     * Opens the files of a volume that was checked and whose start was counted. Afterwards all of them name the same
-     * owner.
+     * Opens the files {@code identity} and {@code commit}, and updates them to the ids in {@code starts}. The caller
+     * has already checked the data directory and written the file {@code starts}.
      *
-     * @param starts the count, this start included, and the owner
+     * @param starts how often the node has started on the directory, this time included, with the ids of both
      */
     static VolumeFiles open(StoreFiles names, Starts starts, CommitMark mark) throws IOException {
         Identity owner = starts.owner();
@@ -58,8 +59,9 @@ final class VolumeFiles implements AutoCloseable {
     }
 
     /**
-     * Gives the volume another node id. Two files are changed now, one after the other, the third at the next open. If
-     * files disagree after a crash, the id that was given last counts; so the first write decides.
+     * Gives the data directory another node id. The files {@code starts} and {@code identity} are changed now, in this
+     * order, and {@code commit} at the next open. If they disagree after a crash, the newest id counts, so the change
+     * holds as soon as the first file is written.
      */
     synchronized void become(NodeId node) throws IOException {
         if (!starts.owner().nodeId().equals(node)) {
@@ -75,7 +77,7 @@ final class VolumeFiles implements AutoCloseable {
         }
     }
 
-    /** Records damage. From now on each open returns {@link Recovery.Amnesia}. */
+    /** Records damage. From now on each open reports lost data ({@link Recovery.Amnesia}). */
     synchronized void note(Damage damage) throws IOException {
         DamageNote.write(names, damage);
         keep(new Starts(starts.owner(), starts.boot(), Trust.FORSAKEN));

@@ -13,13 +13,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Remembers, for each volume of another node, the highest number of a synced batch that the volume has shown. If it
- * later shows a lower one, it is an old copy. Any thread may raise a number, without waiting. The committer stores
- * raised numbers with the next batch that it writes anyway.
+ * Remembers the highest number of a synced write batch that each other node has reported, by the id of its data
+ * directory. A node that later reports a lower number runs on an old copy of its data. Any thread may raise a number,
+ * without waiting. The storage's writer thread stores raised numbers with the next batch that it writes anyway.
  */
 final class Witnesses {
 
-    /** The first byte of the key in the meta family; the volume's 16 bytes follow. The value is the number as a u64. */
+    /**
+     * Begins the key of each remembered batch number in the column family {@code meta}. The 16-byte id of the other
+     * node's data directory follows. The value is the number as a u64.
+     */
     private static final byte PREFIX = 'w';
 
     private static final int VOLUME_BYTES = 16;
@@ -35,7 +38,7 @@ final class Witnesses {
         return new byte[] {PREFIX + 1};
     }
 
-    /** Loads a number that an earlier process stored. Called only while the storage is opened. */
+    /** Loads another node's batch number as an earlier process stored it. Called only while the storage is opened. */
     void load(byte[] key, byte[] value) {
         long commit = ByteBuffer.wrap(value).getLong();
         String volumeId = HexFormat.of().formatHex(key, 1, key.length);
@@ -58,15 +61,15 @@ final class Witnesses {
     void forget(String volumeId) {
         Seen seen = byVolume.remove(volumeId);
         if (seen != null) {
-            // A batch that is being filled now may still store the number. Because the deletion is queued after the
-            // removal, it comes later.
+            // The write batch that is being built may still store this entry. The deletion is queued after the removal
+            // from the map, so it is written later and wins.
             forgotten.add(seen.key);
         }
     }
 
     /**
-     * The numbers that were raised or forgotten since the last call, as changes to write. Called by the committer's
-     * thread only, which must write them.
+     * Returns puts and deletes for the other nodes' batch numbers that were raised or forgotten since the last call.
+     * Only the storage's writer thread calls this, and it must write the changes.
      */
     List<Change> changes() {
         List<Change> changes = List.of();
@@ -104,7 +107,7 @@ final class Witnesses {
     private static final class Seen {
         private final byte[] key;
         private final AtomicLong highest;
-        /** The number that is stored or about to be. Used by the committer's thread only. */
+        /** The batch number that is on the disk or about to be. Only the storage's writer thread uses it. */
         private long kept;
 
         Seen(byte[] key, long kept) {

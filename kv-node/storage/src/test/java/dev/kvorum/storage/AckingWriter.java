@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
 
 /**
- * Writes numbered objects for ever and prints the number of each acknowledged batch's last one. Every third operation
- * is only handed to the operating system. Ends when it is killed.
+ * A child process for {@code KillIT} that writes numbered objects until it is killed. For each acknowledged batch it
+ * prints the number of the last object. Every third write asks for no sync.
  */
 final class AckingWriter implements CommitListener {
 
@@ -25,7 +25,7 @@ final class AckingWriter implements CommitListener {
 
     private AckingWriter() {}
 
-    /** Arguments: the directory of the {@link Volume}, the first number. */
+    /** Takes two arguments: the directory of the test's {@link Volume}, and the number of the first object to write. */
     public static void main(String[] arguments) {
         Volume volume = Volume.ofRunningKernel(Path.of(arguments[0]));
         new AckingWriter().write(volume.open(), Long.parseLong(arguments[1]));

@@ -55,7 +55,7 @@ class BatchBytesTest {
         }
     }
 
-    /** From empty to long enough for a length of three bytes. */
+    /** Random bytes of random length: from empty to so long that the length takes three bytes as a varint. */
     private byte[] bytes() {
         byte[] bytes = new byte[random.nextInt(1 << random.nextInt(17))];
         random.nextBytes(bytes);

@@ -14,7 +14,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A close that came too early would end this JVM with a segmentation fault, and the test run with it. */
+/**
+ * Closes the storage while other threads read, scan and write. If it freed RocksDB's native handles too early, this JVM
+ * would end with a segmentation fault, and the test run with it.
+ */
 class CloseUnderLoadIT {
 
     private static final int ROUNDS = 25;

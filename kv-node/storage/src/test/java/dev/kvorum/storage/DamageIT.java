@@ -23,9 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDBException;
 
 /**
- * Damages every kind of file in every way, at several places. Either the open reports it and changes nothing, or a read
- * reports it, or data, identity and count of starts are intact. After a report by the open, an empty store must be able
- * to replace the damaged one.
+ * Damages every kind of file in a data directory in every way, at several places, and opens the directory. Either the
+ * open reports the damage and changes nothing, or a read reports it, or all data and metadata are intact. After a
+ * report by the open, an empty store must be able to replace the damaged one.
  */
 class DamageIT {
 
@@ -52,7 +52,7 @@ class DamageIT {
         Volume template = new Volume(directory.resolve("template"));
         Path older = directory.resolve("older");
         makeTemplate(template, older, ADOPTED);
-        // The volume of another node with the same name and the same history of writes.
+        // A source of foreign files: the data directory of another node with the same name and the same writes.
         makeTemplate(new Volume(directory.resolve("foreign")), directory.resolve("earlier"), new NodeId(8, 8, 8));
         long content = content(template);
         assertThat(files(template).stream().map(DamageIT::kind))
@@ -72,8 +72,9 @@ class DamageIT {
     }
 
     /**
-     * Whether this damage must be reported. In the small files all must, except where a redundant copy covers it: a
-     * flipped bit in {@code commit}, or an old {@code identity}.
+     * Whether the described damage must be reported. That holds for all damage to the files {@code identity}, {@code
+     * commit} and {@code starts}, except where a redundant copy covers it: a flipped bit in {@code commit}, or an old
+     * {@code identity}.
      */
     private static boolean mustBeSeen(String what) {
         return Stream.of("identity", "commit", "starts").anyMatch(file -> what.contains("of store/" + file + " "))
@@ -84,7 +85,8 @@ class DamageIT {
     private record Case(Path file, Harm harm, long at, long content, String what) {}
 
     /**
-     * Builds the volume to damage: two runs with flushes, older copies of most files, and an unflushed log at the end.
+     * Builds the data directory to damage, in three runs of the storage. The first two leave table files, and each is
+     * copied to {@code older} as a source of outdated files. The third leaves an unflushed log.
      */
     private static void makeTemplate(Volume template, Path older, NodeId node) throws IOException {
         try (NodeStorage storage = open(template)) {
@@ -150,8 +152,8 @@ class DamageIT {
     }
 
     /**
-     * Checks a volume that opens but must fetch missing writes from other replicas. An older commit file, a lost log or
-     * a shortened MANIFEST can cause that.
+     * Checks a data directory that opens, but reports that writes may be missing and must be fetched from other
+     * replicas. An older file {@code commit}, a lost log or a shortened MANIFEST can cause that.
      */
     private static void judgeMerging(Volume volume, Case harmed) throws RocksDBException {
         assertThat(kind(harmed.file())).as(harmed.what()).isIn("commit", "log", "MANIFEST");
@@ -168,7 +170,8 @@ class DamageIT {
     }
 
     /**
-     * Checks that the report of a flipped bit names the file. For missing data it may name a file that refers to it.
+     * Checks that the damage report names the file in which a bit was flipped. Other kinds of damage are not checked,
+     * because a report of missing data may name the file that refers to them.
      */
     private static void assertNamed(Damage damage, Case harmed) {
         if (harmed.harm() == Harm.FLIP && !kind(harmed.file()).equals("CURRENT")) {
@@ -261,7 +264,10 @@ class DamageIT {
         return place == 0 ? size - 1 : random.nextLong(size);
     }
 
-    /** The file as it was; where it did not exist yet, another of its kind, as from another volume. */
+    /**
+     * Finds an outdated version of the file in the earlier copies of the data directory. If none differs, returns
+     * another file of the same kind, or as a last resort the file itself.
+     */
     private static Path olderCopy(Path older, Volume template, Path file) throws IOException {
         for (String life : List.of("1", "0")) {
             Path copy = older.resolve(life).resolve(file);

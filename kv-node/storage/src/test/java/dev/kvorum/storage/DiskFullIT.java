@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A volume of 64 MiB in memory that gets full. Needs the right to mount; skipped, with that reason, without it. */
+/** Tests the storage on a tmpfs of 64 MiB that gets full. The tests are skipped if the process may not mount. */
 class DiskFullIT {
 
     private static final int MIB = 1 << 20;
@@ -70,7 +70,7 @@ class DiskFullIT {
         }
     }
 
-    /** A good part of the volume is live, and every key is written again and again: compactions have much to do. */
+    /** Live data fill about a third of the disk and are overwritten again and again, so compactions have much to do. */
     @Test
     void compactionsLeaveTheReserveToVotesAndMakeRoomForWritesAgain() throws Exception {
         Volume volume = new Volume(mounted);
@@ -89,7 +89,7 @@ class DiskFullIT {
         assertThat(leastFree).as("bytes left").isGreaterThan(4L * MIB);
     }
 
-    /** Writes some of the keys anew, and waits for room whenever there is none; returns how often. */
+    /** Overwrites some random keys, and waits for space whenever a write is refused. Returns the number of refusals. */
     private int overwrite(NodeStorage storage, SplittableRandom random) {
         int refused = 0;
         for (int accepted = 0; accepted < TOGETHER; ) {
@@ -174,7 +174,7 @@ class DiskFullIT {
                 NodeStorage.open(volume.config().with(reserve).with(new StorageConfig.Memory(8 * MIB, MIB, 8 * MIB))));
     }
 
-    /** Takes up so many MiB, or all that are left. */
+    /** Creates a file of this many MiB, or as large as fits, to use up disk space. */
     private Path fill(int mebibytes) throws IOException {
         Path ballast = mounted.resolve("ballast");
         try (var out = Files.newOutputStream(ballast)) {
@@ -192,7 +192,7 @@ class DiskFullIT {
         long giveUpNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).as("10 s are over").isLessThan(giveUpNanos);
-            // Compactions, which are often waited for, need the cores.
+            // Sleep instead of spinning: the condition often waits for a compaction, which needs the CPU.
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
         }
     }

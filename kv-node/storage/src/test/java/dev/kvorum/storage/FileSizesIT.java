@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.MutableColumnFamilyOptions.MutableColumnFamilyOptionsBuilder;
 
-/** Tests that RocksDB uses smaller, slower file sizes only on a volume that is getting full. */
+/** Tests that RocksDB uses smaller, slower file sizes only on a disk that is getting full. */
 class FileSizesIT {
 
     private static final long MIB = 1 << 20;
     private static final long GIB = 1 << 30;
 
-    /** The space that stays free on a volume of 10 GiB. */
+    /** The space that client writes must leave free on a disk of 10 GiB. */
     private static final long RESERVE = 512 * MIB;
 
     private static final FileSizes SMALL = FileSizes.within(RESERVE);

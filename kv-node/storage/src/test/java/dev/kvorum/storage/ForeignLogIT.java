@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * RocksDB tells its logs apart by number, size and sequence numbers. All of these are equal on two volumes that have
- * taken the same writes in the same batches.
+ * Tests that an open notices a write-ahead log that was copied from another data directory. RocksDB alone would not: it
+ * checks a log's number, size and sequence numbers, which are equal in two directories that took the same batches.
  */
 class ForeignLogIT {
 
@@ -41,7 +41,10 @@ class ForeignLogIT {
         }
     }
 
-    /** Each flush of the data begins a new log. The old ones stay, because the other families were not flushed. */
+    /**
+     * Creates a data directory with several write-ahead logs. Each flush of the objects' memtable begins a new log, and
+     * the old logs stay because the other column families were not flushed.
+     */
     private Volume filled(String name) throws IOException {
         Volume volume = new Volume(directory.resolve(name));
         try (NodeStorage storage =

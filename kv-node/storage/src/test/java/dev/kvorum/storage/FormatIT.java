@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.RocksDBException;
 
-/** Tests that a volume written by a newer release is refused and left unchanged, so that release can still use it. */
+/** Tests that a data directory of a newer release is refused and left unchanged, so that release can still use it. */
 class FormatIT {
 
     private final Volume volume;
@@ -28,7 +28,7 @@ class FormatIT {
     void aNewerFormatIsRefusedBeforeAnythingElseIsReadAndLeftAsItIs() throws IOException {
         Identity identity = written();
         IdentityFile.write(volume.dataDir().resolve(StoreFiles.IDENTITY), identity, IdentityFile.FORMAT + 1);
-        // In another format this file may mean anything.
+        // An empty file "commit" is damage in this format. It may be valid in a newer one, so it must not be judged.
         Harm.EMPTY.to(volume.dataDir().resolve(StoreFiles.COMMIT), volume.directory(), 0);
         assertRefused("it has format 3, the newest one known here is 2");
     }

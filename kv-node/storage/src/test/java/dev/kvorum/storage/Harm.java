@@ -68,8 +68,8 @@ enum Harm {
     /**
      * Damages the file.
      *
-     * @param other what the file was some time before, or what another node has in its place
-     * @param at where, in bytes from the start
+     * @param other the replacement for the kinds of damage that swap the file: an older version, or another node's file
+     * @param at the offset of the damage, in bytes
      */
     abstract void to(Path file, Path other, long at) throws IOException;
 

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real process, really killed in the middle of writing, again and again. */
+/** Kills a real process again and again in the middle of writing, and checks that no acknowledged write is lost. */
 class KillIT {
 
     private static final int ROUNDS = 8;
@@ -34,7 +34,10 @@ class KillIT {
         }
     }
 
-    /** Returns the last number that the process acknowledged before it died. */
+    /**
+     * Starts a writing process, and kills it after this many acknowledgements. Returns the number of the last object
+     * that it acknowledged.
+     */
     private static long writeUntilKilled(Volume volume, long from, int acknowledgements) throws IOException {
         Process writer = new ProcessBuilder(command(volume, from))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)

@@ -75,7 +75,7 @@ class RecoveryIT {
     void aCommitFileThatFellBehindTheLogOwesAMergeAndLosesNothing() throws IOException {
         Path commit = volume.dataDir().resolve(StoreFiles.COMMIT);
         NodeStorage writing = volume.open();
-        // Restored below, as if the file system shut down after disk errors before it wrote this file's updates.
+        // Restored below, to simulate a file system that failed before it wrote back the updates of this file.
         byte[] onDisk = Files.readAllBytes(commit);
         Volume.write(writing, 1, 300, Durability.FSYNC);
         volume.kill(writing);
@@ -168,7 +168,10 @@ class RecoveryIT {
         assertThat(volume.recover()).isInstanceOf(Recovery.Amnesia.class);
     }
 
-    /** RocksDB begins a log with each memtable, and keeps it for as long as any family has not flushed its part. */
+    /**
+     * Writes objects until RocksDB has this many write-ahead logs, and returns the last object's number. RocksDB begins
+     * a log with each new memtable, and keeps it until every column family has flushed its part.
+     */
     private long writeUntilThereAreLogs(int count) throws IOException {
         StorageConfig small = volume.config()
                 .with(new StorageConfig.Memory(8 << 20, 1 << 20, 8 << 20))
@@ -318,7 +321,10 @@ class RecoveryIT {
         return damaged;
     }
 
-    /** Fifty synced batches, fifty unsynced; returns the length of the log when the last sync returned. */
+    /**
+     * Writes fifty synced and fifty unsynced batches, then simulates a kill. Returns the length of the write-ahead log
+     * after the last sync.
+     */
     private long writeSyncedThenUnsynced() throws IOException {
         try (NodeStorage storage = volume.open()) {
             Volume.write(storage, 1, 50, Durability.FSYNC);
@@ -329,7 +335,7 @@ class RecoveryIT {
         }
     }
 
-    /** The volume as the disk has it after a power cut: all of it, but its newest log ends at {@code logEnd}. */
+    /** Copies the data directory as a power cut would leave it: with the newest log cut off at {@code logEnd}. */
     private Volume copyAfterPowerCut(int number, long logEnd) throws IOException {
         Path copied = volume.directory().resolve("cut" + number);
         Tree.copy(volume.dataDir(), copied.resolve("data"));

@@ -39,7 +39,7 @@ class RenewalIT {
         this.former = Identity.mint("nobody");
     }
 
-    /** Prepares a damaged volume: it is started twice, and then its log is truncated. */
+    /** Prepares a damaged data directory: it is opened twice, and then RocksDB's file {@code CURRENT} is deleted. */
     @BeforeEach
     void damage() throws IOException {
         volume.open().close();

@@ -117,7 +117,10 @@ class StartsIT {
         }
     }
 
-    /** An old copy of a whole directory looks intact. Only the higher numbers that other nodes remember reveal it. */
+    /**
+     * An old copy of a whole data directory looks intact. It is noticed only because its count of node starts and its
+     * last batch number are behind those that other nodes remember.
+     */
     @Test
     void anOlderCopyOfTheWholeDirectoryIsBehindWhatOthersHeard(@TempDir Path elsewhere) throws IOException {
         Volume copied = new Volume(elsewhere);

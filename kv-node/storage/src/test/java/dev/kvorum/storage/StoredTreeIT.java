@@ -18,7 +18,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The hash tree of a store matches its objects. A close writes nothing about it, so a kill leaves the same. */
+/**
+ * Tests that the stored hash tree matches the objects, also after restarts. A close writes nothing about the tree, so
+ * these tests cover a killed process as well.
+ */
 class StoredTreeIT {
 
     private static final List<SlotRange> PARTS = SlotRange.ALL.split(64);
@@ -61,7 +64,10 @@ class StoredTreeIT {
         }
     }
 
-    /** A check that raced with a write would store a false correction, which would show here as a sync. */
+    /**
+     * Recomputes a hash again and again during unsynced writes. If a race made it store a false correction, that would
+     * be the only synced batch, so the test expects no sync.
+     */
     @Test
     void checksBesideWritesFindNothingToCorrect() {
         try (NodeStorage storage = volume.open()) {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Copies and fingerprints of directories. */
+/** Copies, deletes and checksums directory trees for tests. */
 final class Tree {
 
     private Tree() {}

@@ -14,7 +14,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests how a volume stores what other nodes report: its node id, that it has lost data, and their commit numbers. */
+/**
+ * Tests how the storage keeps facts that it learns from other nodes. These are its proper node id, that it has lost
+ * data, and the numbers of the other nodes' last synced batches.
+ */
 class TrustIT {
 
     private static final NodeId ADOPTED = new NodeId(1, 2, 3);

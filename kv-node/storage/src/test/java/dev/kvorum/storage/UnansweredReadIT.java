@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A disk that does not answer for a while. Nothing on it is damaged, and nothing of it may be given up. */
+/** Tests that temporary I/O errors are not taken for damage: the open fails for now, and later finds all data. */
 class UnansweredReadIT {
 
     private static final String NEEDED =
@@ -34,7 +34,7 @@ class UnansweredReadIT {
         for (Path file : needed()) {
             Path aside = volume.directory().resolve("aside");
             Files.move(file, aside);
-            // A link to itself: the kernel answers with an error, and does not say that nothing is there.
+            // A symbolic link to itself makes every access fail with an I/O error other than "no such file".
             Files.createSymbolicLink(file, file);
             assertThat(volume.recover()).as("without %s", file).isInstanceOf(Recovery.Unavailable.class);
             Files.delete(file);

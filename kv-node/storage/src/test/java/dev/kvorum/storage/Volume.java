@@ -18,7 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/** A data directory as the tests use it, with a kernel of its own that can be restarted. */
+/** A data directory for tests, with a fake kernel boot id and mount, so that reboots and remounts can be simulated. */
 final class Volume {
 
     static final StorageConfig.Memory SMALL = new StorageConfig.Memory(8 << 20, 6 << 20, 8 << 20);
@@ -31,12 +31,12 @@ final class Volume {
         show("mount", "1");
     }
 
-    /** A new volume, with a new boot id of the kernel. */
+    /** Uses this directory under a new, random boot id, as after a reboot. */
     Volume(Path directory) {
         this(directory, UUID.randomUUID());
     }
 
-    /** An existing volume, as another process sees it under the same boot id. */
+    /** Uses an existing test directory under the boot id that it has, as a second process on the same host would. */
     static Volume ofRunningKernel(Path directory) {
         return new Volume(directory, BootId.read(directory.resolve("boot_id")));
     }
@@ -61,17 +61,17 @@ final class Volume {
         show("boot_id", UUID.randomUUID().toString());
     }
 
-    /** The file system is mounted anew, under the same kernel. */
+    /** Simulates a remount of the file system without a reboot. */
     void mountAgain() {
         show("mount", String.valueOf(pageCache(directory).mount() + 1));
     }
 
-    /** The kernel does not say how long the file system has been mounted. */
+    /** Simulates a file system on which one mount cannot be told from the next. */
     void hideMount() {
         show("mount", String.valueOf(PageCache.UNKNOWN));
     }
 
-    /** What the files hold now, in a directory of its own under the same kernel. */
+    /** Copies the data directory as it is now. The copy has the same simulated boot id. */
     Volume copy(String name) {
         try {
             Path copy = directory.resolve(name);
@@ -82,7 +82,7 @@ final class Volume {
         }
     }
 
-    /** Ends the process as a kill does: nothing of an orderly close reaches the files. */
+    /** Simulates a kill: closes the storage, then restores the files to their state before the close. */
     void kill(NodeStorage storage) {
         try {
             Path killed = directory.resolve("killed");
@@ -120,7 +120,7 @@ final class Volume {
         }
     }
 
-    /** Opens the volume, and simulates a crash right after the given step. */
+    /** Opens the data directory, and simulates a crash right after the given step. */
     Recovery recoverUntil(Passage.Step last) {
         try {
             return new Opening(config(), cutOffAfter(last)).open();
@@ -154,7 +154,7 @@ final class Volume {
         };
     }
 
-    /** Opens the volume and expects a storage, whatever the verdict. */
+    /** Opens the data directory, and fails the test unless that yields a usable storage. */
     NodeStorage open() {
         return storage(recover());
     }
@@ -196,7 +196,7 @@ final class Volume {
         assertThat(answers.failed()).isEmpty();
     }
 
-    /** Writes the numbered objects in as few batches as come about, and waits for them. */
+    /** Submits all the numbered objects at once, so that they can share batches, and waits until they are written. */
     static void writeTogether(NodeStorage storage, long from, long to) {
         RecordedAnswers answers = new RecordedAnswers();
         for (long number = from; number <= to; number++) {

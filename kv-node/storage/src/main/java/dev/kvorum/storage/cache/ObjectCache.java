@@ -4,34 +4,34 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded map from stored keys to stored bytes. Not thread-safe: each event loop has its own.
+ * A bounded cache from RocksDB keys to the stored bytes of their objects. Not thread-safe: each event loop has its own.
  *
- * <p>Records are appended to a {@link RecordLog} that overwrites its oldest part. A table of 64-bit words says where
- * the newest record of each key begins. A record that is read when it will soon be overwritten is appended once more.
- * So objects in use stay, and a long scan does not push them out.
+ * <p>Records are appended to a {@link RecordLog}, a ring buffer that overwrites its oldest part. A hash table of 64-bit
+ * words says where the newest record of each key begins. A record that is read when it will soon be overwritten is
+ * appended once more. So objects in use stay, and a long scan does not push them out.
  */
 public final class ObjectCache {
 
     /**
-     * The word of a key may stand in any of this many neighbouring places of the table. When all are in use, the oldest
-     * word is replaced.
+     * The associativity of the hash table: a key's entry may be in any of this many neighbouring places. When all are
+     * in use, the entry of the oldest record is replaced.
      */
     private static final int WAYS = 8;
 
     /**
-     * The table has one word for each 128 bytes of the log. Records are rarely shorter, so the table is rarely the
-     * limit.
+     * The hash table has one entry for each 128 bytes of cache capacity. Cached records are rarely shorter, so the
+     * table rarely fills up before the memory for records does.
      */
     private static final int BYTES_PER_WORD = 128;
 
-    /** A record larger than this part of the log (one 64th) is not cached, because it would push too much out. */
+    /** A record larger than one 64th of the cache's capacity is not cached, because it would evict too many others. */
     private static final int LARGEST_SHARE = 64;
 
     private static final int COUNTERS = 1024;
 
     /**
-     * The part of a word that holds the record's position. The bits above it are the highest bits of the key's hash,
-     * which tell most other keys apart without a look at the log.
+     * The low 48 bits of a hash table entry hold the position of the cached record. The bits above are the highest bits
+     * of the key's hash, so a look-up can skip most other keys without reading their records.
      */
     private static final long POSITION_MASK = (1L << 48) - 1;
 
@@ -39,7 +39,10 @@ public final class ObjectCache {
     private final long[] words;
     private final int[] writes = new int[COUNTERS];
     private final int largestBytes;
-    /** For each slot, the position before which its records are void. Empty until {@link #forgetSlots}. */
+    /**
+     * For each hash slot, the log position before which cached records are invalid. Empty until {@link #forgetSlots}
+     * first drops a range of slots.
+     */
     private long[] validFrom = new long[0];
 
     private long hits;
@@ -104,14 +107,17 @@ public final class ObjectCache {
         }
     }
 
-    /** Empties the cache. What reads under way return will not be cached. */
+    /** Empties the cache. Disk reads that began before this call will not be able to {@link #fill} it again. */
     public void clear() {
         Arrays.fill(words, 0);
         Arrays.fill(validFrom, 0);
         voidTickets();
     }
 
-    /** Forgets the keys whose first two bytes, their slot, are in this range. Takes no longer in a large cache. */
+    /**
+     * Drops all keys in this range of hash slots; a key's first two bytes are its slot. The records are only marked as
+     * invalid, so the time does not depend on the size of the cache.
+     */
     public void forgetSlots(int first, int end) {
         validFrom = Arrays.copyOf(validFrom, Math.max(end, validFrom.length));
         Arrays.fill(validFrom, first, end, log.end());
@@ -140,7 +146,7 @@ public final class ObjectCache {
         return misses;
     }
 
-    /** How many bytes of memory the records take so far. The table is not counted. */
+    /** How many bytes of memory are allocated for cached records so far, without the hash table that indexes them. */
     public long sizeBytes() {
         return log.sizeBytes();
     }
@@ -168,7 +174,7 @@ public final class ObjectCache {
         return !log.isAging(position) && log.replace(position, value);
     }
 
-    /** The index in the table of the word for this key; −1 if the key is not cached. */
+    /** The index of this key's entry in the hash table; −1 if the key is not cached. */
     private int find(long hash, byte[] key) {
         int first = first(hash);
         long tag = hash & ~POSITION_MASK;

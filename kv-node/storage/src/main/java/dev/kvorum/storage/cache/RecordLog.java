@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records of one key and one value each, appended to chunks of memory outside the heap. The newest overwrite the
- * oldest. A position counts units of 8 bytes and only grows. So no two records have the same position, and its distance
- * from the end tells whether the record is still there. No record crosses the border of a chunk. Form of a record: key
- * length (u32), value length (u32), key, value, padded to a multiple of 8 bytes.
+ * A ring buffer of key-value records, in chunks of memory outside the heap. The newest records overwrite the oldest. A
+ * position counts units of 8 bytes and only grows. So no two records have the same position, and its distance from the
+ * end tells whether the record is still there. No record crosses the border of a chunk. Form of a record: key length
+ * (u32), value length (u32), key, value, padded to a multiple of 8 bytes.
  */
 final class RecordLog {
 
@@ -48,7 +48,7 @@ final class RecordLog {
         return end;
     }
 
-    /** Lets positions begin again. The caller must have dropped all positions that it knows. */
+    /** Starts again at the first position, which discards all records. The caller must forget all earlier positions. */
     void rewind() {
         end = FIRST;
     }

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The ids of the operations in the current batch that must be answered, in one growing array per listener. A node has a
- * handful of listeners.
+ * The ids of the operations in the current write batch, grouped by the listener that must be told their result. A node
+ * has only a handful of listeners.
  */
 final class Answers {
 
@@ -25,8 +25,8 @@ final class Answers {
     }
 
     /**
-     * Tells one listener after the other that its operations are durable. If a listener throws, those behind it are
-     * answered by the next call.
+     * Tells one listener after the other that its operations are durable. If a listener throws, the remaining ones stay
+     * queued for the next call.
      */
     void committed() {
         while (!owed.isEmpty()) {
@@ -35,7 +35,7 @@ final class Answers {
         }
     }
 
-    /** Tells one listener after the other that the write failed; otherwise like {@link #committed}. */
+    /** Tells each listener that its operations failed. If one throws, the others stay queued for the next call. */
     void failed(Throwable cause) {
         while (!owed.isEmpty()) {
             Owed answer = take();
@@ -49,7 +49,7 @@ final class Answers {
         return taken;
     }
 
-    @SuppressWarnings("ReferenceEquality") // the listener that submitted is answered, not an equal one
+    @SuppressWarnings("ReferenceEquality") // two equal listeners must still get separate answers
     private Owed owedTo(CommitListener listener) {
         for (int at = owed.size() - 1; at >= 0; at--) {
             Owed candidate = owed.get(at);

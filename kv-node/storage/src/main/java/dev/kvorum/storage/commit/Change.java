@@ -20,7 +20,9 @@ public sealed interface Change {
         }
     }
 
-    /** Stores an object under its {@code StoredKey}, and changes the hash of its slot in the store's hash tree. */
+    /**
+     * Stores an object under its {@code StoredKey}, and XORs {@code hashChange} into the key's leaf of the hash tree.
+     */
     record PutObject(byte[] key, byte[] value, long hashChange) implements Change {
         @Override
         public int sizeBytes() {
@@ -28,7 +30,7 @@ public sealed interface Change {
         }
     }
 
-    /** Removes an object, and takes it out of the hash of its slot. */
+    /** Removes an object, and XORs {@code hashChange} into the key's leaf of the hash tree to take the object out. */
     record DeleteObject(byte[] key, long hashChange) implements Change {
         @Override
         public int sizeBytes() {
@@ -36,7 +38,10 @@ public sealed interface Change {
         }
     }
 
-    /** Removes all objects of these slots, and resets their hashes. */
+    /**
+     * Removes all objects of the hash slots from {@code first} to before {@code end}, and zeroes their hash tree
+     * leaves.
+     */
     record DeleteSlots(int first, int end) implements Change {
         @Override
         public int sizeBytes() {
@@ -52,7 +57,7 @@ public sealed interface Change {
         }
     }
 
-    /** All of these changes, in order, or none of them. */
+    /** Applies several changes in order and atomically: after a crash all of them are there, or none. */
     record Together(List<Change> changes) implements Change {
         public Together {
             changes = List.copyOf(changes);

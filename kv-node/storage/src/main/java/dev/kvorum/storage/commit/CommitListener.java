@@ -1,18 +1,19 @@
 package dev.kvorum.storage.commit;
 
 /**
- * Receives the answers to the operations that it was submitted with, such as those of one event loop, a batch at a
- * time. It is called on the committer's thread, so it must pass the answers on and return. The array belongs to the
- * listener; only its first {@code count} entries are operation ids, in the order of submission.
+ * Receives the results of the write operations that were submitted with it, one call for each batch. Typically each
+ * event loop has one listener. The storage's only writer thread calls it, so it must pass the results on and return
+ * quickly. The array belongs to the listener; only its first {@code count} entries are operation ids, in the order of
+ * submission.
  */
 public interface CommitListener {
 
-    /** These operations are as durable as each asked for. */
+    /** Reports that these operations were written, and synced if they asked for that. */
     void committed(long[] opIds, int count);
 
     /**
-     * The disk failed under these operations. Whether they are in the log is unknown until the next open: a write that
-     * failed to sync may well be there.
+     * Reports that writing these operations failed. Whether they are in the write-ahead log is unknown until the next
+     * open: a write whose sync failed may well be there.
      */
     void failed(long[] opIds, int count, Throwable cause);
 }

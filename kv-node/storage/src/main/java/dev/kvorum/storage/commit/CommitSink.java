@@ -4,8 +4,9 @@ import dev.kvorum.core.ring.Durability;
 import java.io.IOException;
 
 /**
- * The disk as the committer sees it. Only the committer's thread calls these methods, and they may block. After an
- * exception nothing more is added or written: nobody knows what became of the batch under way.
+ * The database to which the group commit writes its batches. Only the {@link Committer}'s thread calls these methods,
+ * and they may block. After an exception it adds and writes nothing more, because nobody knows how much of the current
+ * batch reached the disk.
  */
 public interface CommitSink {
 
@@ -13,19 +14,19 @@ public interface CommitSink {
     void add(Change change) throws IOException;
 
     /**
-     * Writes the current batch as one, with its number, and begins the next. On return it has the durability asked for,
-     * and so has every earlier batch.
+     * Writes the current batch atomically, with its number, and begins the next. On return this batch and all earlier
+     * ones have the requested durability.
      *
      * @param number one more than that of the batch before
      */
     void commit(long number, Durability durability) throws IOException;
 
-    /** Called about ten times a second with the free space of the volume. */
+    /** Reports the free disk space about ten times a second, so that the database can size its compactions to fit. */
     void hasRoom(long freeBytes);
 
     /**
-     * Records outside the log that batch {@code number} was written; called after {@link #commit} and before its
-     * operations are answered.
+     * Records in a file outside the write-ahead log that batch {@code number} was written, so that a later open notices
+     * a truncated log. Called after {@link #commit}, and before the batch's operations are acknowledged.
      */
     void reached(long number, Durability durability);
 }

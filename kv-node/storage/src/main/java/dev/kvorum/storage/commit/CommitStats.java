@@ -3,15 +3,16 @@ package dev.kvorum.storage.commit;
 import dev.kvorum.core.ring.Durability;
 
 /**
- * What the committer has done since it started. Immutable; replaced with each batch.
+ * Statistics of the batches that the storage's writer thread has written since it started. Immutable; replaced with
+ * each batch.
  *
  * @param commits batches written
- * @param operations operations in them
- * @param bytes keys and values in them
- * @param largestBatch operations in the largest one
+ * @param operations operations in all batches
+ * @param bytes size of the keys and values in all batches
+ * @param largestBatch operations in the largest batch
  * @param syncs batches written with a sync
- * @param syncNanosSum time that all of those took, log write and memtable included
- * @param syncNanosMax time that the slowest of those took
+ * @param syncNanosSum time that all synced batches took, log write and memtable included
+ * @param syncNanosMax time that the slowest synced batch took
  */
 public record CommitStats(
         long commits, long operations, long bytes, int largestBatch, long syncs, long syncNanosSum, long syncNanosMax) {

@@ -10,13 +10,14 @@ import org.jctools.queues.varhandle.MpscUnboundedVarHandleArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one thread that writes to the database. It takes whatever the event loops have queued, writes it as one batch
- * with at most one sync, and answers each loop with one array; while the disk is idle it never waits for more. So one
- * outstanding write costs one sync, and a thousand cost one sync too.
+ * The one thread that writes to the database, by group commit. It takes all operations that the event loops have
+ * queued, writes them as one batch with at most one sync, and answers each loop with one array. While the disk is idle
+ * it never waits for more. So one outstanding write costs one sync, and a thousand cost one sync too.
  *
- * <p>After a failed write nothing is written any more: that batch, what is queued and what still arrives is answered
- * {@code failed}, since after a failed sync nobody knows what the disk holds. An {@link Error} counts as a failed write
- * too: the commit file is mapped, and the JVM throws {@link InternalError} if a mapped page cannot be read or written.
+ * <p>After a failed write nothing is written any more, because after a failed sync nobody knows what the disk holds.
+ * That batch and all operations that are still queued are answered with {@code failed}. An {@link Error} counts as a
+ * failed write too. Each batch updates a memory-mapped file, and the JVM throws {@link InternalError} if a mapped page
+ * cannot be read or written.
  */
 public final class Committer implements AutoCloseable {
 
@@ -68,8 +69,8 @@ public final class Committer implements AutoCloseable {
     }
 
     /**
-     * Queues an operation like {@link #submit}, for a caller that has more of them at hand: after the last one it calls
-     * {@link #wake}, so that all of them share a batch.
+     * Queues an operation like {@link #submit}, but does not wake the writer thread. A caller with several operations
+     * calls {@link #wake} after the last one, so that they can share a batch.
      */
     public Submitted queue(WriteOp op) {
         if (!submitting.enter()) {
@@ -83,9 +84,9 @@ public final class Committer implements AutoCloseable {
     }
 
     /**
-     * Queues an operation like {@link #submit}, but refuses it neither for a full queue nor for a full disk. This is
-     * for votes and the like, which a node must be able to write when clients no longer may. The caller must limit how
-     * much it submits.
+     * Queues an operation like {@link #submit}, but accepts it even if the queue is full or the disk nearly so. This is
+     * for internal writes such as Raft votes, which a node must be able to store when clients are refused. The caller
+     * must limit how much it submits.
      */
     public Submitted submitAnyway(WriteOp op) {
         if (!submitting.enter()) {
@@ -99,9 +100,9 @@ public final class Committer implements AutoCloseable {
         }
     }
 
-    /** Makes the committer write what is queued. From any thread. */
+    /** Wakes the writer thread if it is parked, so that it writes the queued operations. Any thread may call this. */
     public void wake() {
-        // The committer sets parked before it looks at the queue for the last time. With this fence, either it sees the
+        // The writer thread sets parked before its last look at the queue. With this fence, either it sees the
         // operation that was just queued, or this thread sees that it is parked.
         VarHandle.fullFence();
         if (parked) {
@@ -160,7 +161,7 @@ public final class Committer implements AutoCloseable {
             try {
                 turn();
             } catch (Throwable failure) {
-                // The JVM may throw the error of a mapped page later than where the page was touched.
+                // Catch everything: the JVM may throw the error of a memory-mapped page long after the access.
                 breakWith(failure);
                 answer();
             }
@@ -190,7 +191,7 @@ public final class Committer implements AutoCloseable {
      * batches; where a core is idle this returns at once. Measured with three nodes on two cores at 256 outstanding
      * writes: 12.7 k/s without, 17.5 k/s with it, at 14.0 and 10.3 s of processor time for 100,000 writes.
      */
-    @SuppressWarnings("ThreadPriorityCheck") // a hint is enough: any order is correct
+    @SuppressWarnings("ThreadPriorityCheck") // the yield only improves batching; correctness does not depend on it
     private static void letOthersQueue() {
         Thread.yield();
     }

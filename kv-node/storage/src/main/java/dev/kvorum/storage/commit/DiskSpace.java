@@ -6,8 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Whether the volume still has its reserve of free space. The committer checks that regularly, also when it is idle. So
- * {@link #full} costs one volatile read, and turns false by itself once space was freed.
+ * Tracks whether the disk still has the minimum of free space that client writes must leave. The storage's writer
+ * thread refreshes the figures regularly, also when it is idle. So {@link #full} costs one volatile read, and turns
+ * false by itself once space was freed.
  */
 public final class DiskSpace {
 
@@ -23,9 +24,9 @@ public final class DiskSpace {
     private volatile boolean full;
 
     /**
-     * @param directory any directory on the volume
-     * @param reserveBytes full below this many free bytes
-     * @param reservePerMille and full below this share of the volume
+     * @param directory any directory on the file system to watch
+     * @param reserveBytes the disk counts as full when fewer bytes are free
+     * @param reservePerMille it also counts as full when fewer thousandths of its size are free
      */
     public DiskSpace(Path directory, long reserveBytes, int reservePerMille) throws IOException {
         this.volume = Files.getFileStore(directory);
@@ -34,24 +35,24 @@ public final class DiskSpace {
         look();
     }
 
-    /** Whether writes of clients must be refused, because less than the reserve is free. */
+    /** Whether client writes must be refused, because free disk space is below the configured minimum. */
     public boolean full() {
         return full;
     }
 
-    /** Bytes that this process may still use on the volume, when last looked at. */
+    /** The disk space that this process may still use, as of the last refresh. */
     public long freeBytes() {
         return freeBytes;
     }
 
-    /** Size of the volume, when last looked at. */
+    /** The size of the file system, as of the last refresh. */
     public long volumeBytes() {
         return volumeBytes;
     }
 
     /**
-     * Looks at the free space again if the last look is older than 100 ms, and says whether it did. Only one thread may
-     * call this.
+     * Refreshes the free space if the figure is older than 100 ms, and returns whether it did. Only one thread may call
+     * this.
      */
     boolean lookAgain(long nowNanos) throws IOException {
         boolean isDue = nowNanos - lookedAtNanos >= LOOK_AGAIN_NANOS;
@@ -62,7 +63,7 @@ public final class DiskSpace {
         return isDue;
     }
 
-    /** The number of free bytes below which the volume counts as full. */
+    /** The number of free bytes below which the disk counts as full. */
     public long reserveBytes() {
         return Math.max(reserveBytes, volumeBytes / PER_MILLE * reservePerMille);
     }

@@ -9,16 +9,16 @@ import java.util.Locale;
  * from the first start on.
  */
 public enum Family {
-    /** Objects, by slot, bucket and key. */
+    /** The clients' keys with their values and versions, sorted by hash slot, bucket and key. */
     DATA,
     /**
-     * The notes of the replication machines: hints for nodes that are away, and each shard's cut-off time of tombstone
-     * removal.
+     * Writes kept for absent replicas (hinted handoff), and the time up to which each shard's tombstones may have been
+     * removed.
      */
     HINTS,
     /** Log entries, votes and applied state of Raft groups. */
     RAFT,
-    /** What the node knows of itself and of its cluster, and the number of the last batch. */
+    /** Metadata about the node and its cluster, and the number of the last write batch. */
     META,
     /** The hash tree that replicas compare in the background. */
     TREE;

@@ -14,7 +14,10 @@ import java.util.concurrent.locks.LockSupport;
 public final class Gate implements AutoCloseable {
 
     private static final int STRIPES = 32;
-    /** Longs between two stripes: two cache lines, because processors fetch them in pairs. */
+    /**
+     * The distance between two threads' counters in the array, in longs. Two cache lines avoid false sharing, because
+     * processors fetch lines in pairs.
+     */
     private static final int SPACING = 16;
 
     private static final long LOOK_AGAIN_NANOS = 100_000;

@@ -3,10 +3,10 @@ package dev.kvorum.storage.commit;
 import dev.kvorum.core.ring.Durability;
 
 /**
- * One operation on its way to the committer.
+ * One write that is queued for the storage's writer thread.
  *
- * @param opId given back in the answer; its meaning is the listener's
- * @param listener gets the answer, on the committer's thread
+ * @param opId chosen by the caller, and passed to the listener with the result
+ * @param listener is told the result, on the writer thread
  */
 public record WriteOp(Change change, Durability durability, long opId, CommitListener listener) {
 

@@ -17,8 +17,9 @@ public final class BootId {
     private BootId() {}
 
     /**
-     * The boot id in {@code source}. If the kernel shows none, a new one is made up each time, so that every start
-     * counts as the first after a kernel restart. The node then votes later than it could, but never wrongly.
+     * Reads the kernel's boot id from {@code source}. If there is none, returns a random id, so that every start of the
+     * node looks like the first after a reboot. The node then fetches possibly lost writes from other replicas before
+     * it serves reads, which is slow but safe.
      */
     public static UUID read(Path source) {
         try {

@@ -15,11 +15,13 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The number of the last acknowledged batch, in a small mapped file. Updating it costs only a store to memory per
- * batch, and the kernel keeps it when the process is killed.
+ * A small memory-mapped file with the number of the last acknowledged write batch, by which an open notices a truncated
+ * write-ahead log. Updating it costs only a store to memory per batch, and the kernel keeps it when the process is
+ * killed.
  *
- * <p>The first sector names the owner of the volume. The mark is written to the other two in turn, so that a kill in
- * the middle of one write leaves the other intact. If a sector is lost, the mark that is left is one batch older.
+ * <p>The first sector identifies the node and its data directory. The batch number is written to the other two in turn,
+ * as a {@link CommitMark}, so that a kill during one write leaves the other intact. If one of them is lost, the other
+ * is at most one batch older.
  */
 public final class CommitFile implements AutoCloseable {
 
@@ -31,8 +33,9 @@ public final class CommitFile implements AutoCloseable {
     private static final int FILE_BYTES = SECTORS * Sector.BYTES;
 
     /**
-     * Finds the newest mark. Two marks with equal numbers differ if a kill came while the mark's flag for possibly lost
-     * writes was changed. Then the more careful one counts, which says that the node has to merge.
+     * Orders the file's two records of the last acknowledged batch, the newest last. Their numbers can be equal and
+     * their flags for possibly lost writes differ, if the process was killed while it changed the flag. Then the record
+     * that says that writes may be lost wins, which is the safe choice.
      */
     private static final Comparator<CommitMark> NEWEST = Comparator.comparingLong(CommitMark::committed)
             .thenComparingLong(CommitMark::synced)
@@ -68,7 +71,9 @@ public final class CommitFile implements AutoCloseable {
         DurableFiles.replace(file, content.flip());
     }
 
-    /** The owner and the newest mark in the file; empty when the file is missing or damaged. */
+    /**
+     * Reads the node's identity and the newest record of acknowledged batches; empty if the file is missing or damaged.
+     */
     public static Optional<Content> read(Path file) throws IOException {
         return DurableFiles.read(file)
                 .filter(bytes -> bytes.length == FILE_BYTES)
@@ -86,10 +91,10 @@ public final class CommitFile implements AutoCloseable {
     }
 
     /**
-     * Replaces the file by one that holds {@code start} in both mark sectors, syncs and maps it. After an open all
-     * batches are on the disk, so the mark says that none of them is in the page cache only.
+     * Replaces the file by one that holds {@code start} in both of its alternating sectors, then syncs and maps it.
+     * Opening RocksDB has put all batches on the disk, so the file records that none is only in the page cache.
      *
-     * @param start with the page cache that the directory has now
+     * @param start the last batch, with the kernel boot and the mount under which the directory is used now
      */
     public static CommitFile open(Path file, Identity owner, CommitMark start) throws IOException {
         CommitMark synced = start.heldBy(start.cache().holding(PageCache.NOTHING));
@@ -109,17 +114,17 @@ public final class CommitFile implements AutoCloseable {
     }
 
     /**
-     * Moves the mark forward to a batch that was synced. The new mark survives a kill of the process at once. It
-     * survives a crash of the kernel only when the kernel has written it back.
+     * Records that the batch with this number was written and synced. The record itself is not synced: it survives a
+     * kill of the process at once, but a kernel crash only after the kernel has written it back.
      */
     public synchronized void reach(long synced) {
         write(mark.reached(synced, synced));
     }
 
     /**
-     * Moves the mark forward to a batch that was not synced. Before the first such batch is acknowledged, the mark is
-     * synced once, with the page cache that holds the batch. If the kernel then drops this page cache, it drops the
-     * later marks as well, and only the synced one shows that batches are lost.
+     * Records that the batch with this number was written without a sync. For the first such batch this file is synced,
+     * with the ids of the current kernel boot and mount. If the page cache is lost later, the unsynced updates of this
+     * file are lost with it. Only those synced ids then tell the next open that batches may be missing.
      */
     public synchronized void reachUnsynced(long committed) {
         CommitMark next = mark.reached(committed, mark.synced());
@@ -130,22 +135,24 @@ public final class CommitFile implements AutoCloseable {
         }
     }
 
-    /** Whether a batch was acknowledged that is not synced yet. */
+    /** Whether a write batch was acknowledged without a sync since the open or the last {@link #catchUp}. */
     public synchronized boolean isAhead() {
         return mark.cache().mount() != PageCache.NOTHING;
     }
 
-    /** Records that everything up to the mark is synced by now. Durable on return. */
+    /** Records that all acknowledged batches are synced by now. Durable on return. */
     public synchronized void catchUp() {
         writeDurably(mark.reached(mark.committed(), mark.committed()).heldBy(cache.holding(PageCache.NOTHING)));
     }
 
-    /** Records whether the volume is complete; durable on return. */
+    /** Records whether acknowledged writes may still be missing from this node's data; durable on return. */
     public synchronized void stand(Completeness completeness) {
         writeDurably(mark.judged(completeness));
     }
 
-    /** Writes the mark to both sectors and syncs after each, so that no older mark can come back. */
+    /**
+     * Writes the record to both alternating sectors and syncs after each, so that no crash brings an older one back.
+     */
     private void writeDurably(CommitMark durable) {
         write(durable);
         mapped.force();

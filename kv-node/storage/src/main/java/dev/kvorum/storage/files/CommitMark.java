@@ -1,12 +1,12 @@
 package dev.kvorum.storage.files;
 
 /**
- * Up to which batch the log was acknowledged, and up to which it was synced.
+ * Says up to which write batch RocksDB's write-ahead log was acknowledged, and up to which it was synced.
  *
  * @param committed number of the last acknowledged batch; the log must reach it unless the page cache was lost
  * @param synced number of the last synced batch; the log must reach it in any case
- * @param cache the page cache that holds the batches between the two
- * @param boot the start of the volume in which this was written, as {@link Starts#boot} counts them
+ * @param cache identifies the page cache that holds the batches between the two
+ * @param boot how often the node had started on this data directory when this was written
  */
 public record CommitMark(long committed, long synced, PageCache cache, Completeness completeness, long boot) {
 

@@ -1,12 +1,14 @@
 package dev.kvorum.storage.files;
 
 /**
- * Whether a volume holds everything that it ever acknowledged. Stored in the commit file, so that a further restart
- * does not forget it.
+ * Whether a node's data directory is known to hold every write that it ever acknowledged. Stored in the file
+ * {@code commit}, so that a further restart does not forget a possible loss.
  */
 public enum Completeness {
-    /** Holds everything that it ever acknowledged. */
+    /** No acknowledged write is missing. */
     COMPLETE,
-    /** Acknowledged writes may be missing since a kernel restart, until the node has merged other replicas. */
+    /**
+     * Acknowledged writes may be missing, as after a power cut, until the node has fetched them from other replicas.
+     */
     OWES_MERGE
 }

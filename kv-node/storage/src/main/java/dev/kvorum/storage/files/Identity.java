@@ -7,28 +7,28 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /**
- * The identity of a volume and of the node that owns it.
+ * Identifies the content of a data directory, called a volume, and the node that owns it.
  *
- * @param nodeId a random id, made when the volume was created, or the one that the volume was given since
- * @param volumeId identifies the content of the volume: 32 random hex digits, made when it was created
- * @param name the configured name of the node that used it first
- * @param adoptions how many times the volume was given another node id; if its files name different ids, the one with
+ * @param nodeId a random id, made when the volume was created, or the one that the node was given since
+ * @param volumeId 32 random hex digits, made when the volume was created
+ * @param name the configured name of the node that used the volume first
+ * @param adoptions how many times the node id was changed; if the directory's files name different ids, the one with
  *     the highest number counts
  */
 public record Identity(NodeId nodeId, String volumeId, String name, int adoptions) {
 
-    /** The longest name, in UTF-8, for which the sector of {@link IdentityFile} has room. */
+    /** The longest node name, in bytes of UTF-8, that fits into the single 512-byte sector of {@link IdentityFile}. */
     static final int NAME_MOST_BYTES = 454;
 
     private static final int VOLUME_ID_BYTES = 16;
 
-    /** A new identity for an empty volume of a new node. */
+    /** Creates the identity for the empty data directory of a new node: both ids are random. */
     public static Identity mint(String name) {
         SecureRandom random = new SecureRandom();
         return mint(name, new NodeId(random.nextLong(), random.nextLong(), random.nextInt()));
     }
 
-    /** A new identity for an empty volume of a known node. */
+    /** Creates the identity for the empty data directory of a known node: only the directory's id is new. */
     public static Identity mint(String name, NodeId nodeId) {
         int nameBytes = name.getBytes(StandardCharsets.UTF_8).length;
         if (nameBytes > NAME_MOST_BYTES) {
@@ -40,7 +40,7 @@ public record Identity(NodeId nodeId, String volumeId, String name, int adoption
         return new Identity(nodeId, HexFormat.of().formatHex(volume), name, 0);
     }
 
-    /** The same volume under another node id. */
+    /** This identity with another node id. The id of the data directory stays, and the change is counted. */
     public Identity becoming(NodeId other) {
         return new Identity(other, volumeId, name, adoptions + 1);
     }

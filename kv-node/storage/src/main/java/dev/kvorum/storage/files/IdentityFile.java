@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The file with the volume's identity: one checksummed sector, which also contains the number of the format in which
- * the whole store is written. A release that changes the format so that older ones would misread it raises the number,
- * and those then refuse the volume.
+ * The file with the ids of a node and its data directory, in one checksummed sector. It also contains the number of the
+ * format in which the whole directory is written. A release that writes what older ones would misread raises the
+ * number, and those then refuse the directory.
  */
 public final class IdentityFile {
 
@@ -18,10 +18,10 @@ public final class IdentityFile {
      */
     public static final int FORMAT = 2;
 
-    /** The format of a new volume, which stays until the cluster uses features that need a later one. */
+    /** The format of a new data directory. It is raised only when the cluster uses features that need a later one. */
     private static final int FIRST = 1;
 
-    /** What a volume of the first release has in place of a number. It counts as format 1. */
+    /** The first release wrote no format number, so its files have zeros in that place. This counts as format 1. */
     private static final int NONE = 0;
 
     private static final long MAGIC = 0x6b766f72756d6964L;
@@ -48,8 +48,8 @@ public final class IdentityFile {
     }
 
     /**
-     * The format of the volume. If the file is missing or damaged, the first format is returned, because
-     * {@link #read} reports such a file.
+     * The format number of the data directory. If the file is missing or damaged, returns format 1, so that the open
+     * goes on and {@link #read} reports the damage.
      */
     public static int format(Path file) throws IOException {
         return DurableFiles.read(file)

@@ -10,9 +10,9 @@ import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
 /**
- * Reads files in RocksDB's log format: blocks of 32 KiB, each with a row of fragments that carry a masked CRC-32C,
- * length and type. RocksDB itself silently stops at the first damaged record. This class finds that place, and shows
- * which batches a log holds.
+ * Reads files in RocksDB's log format: blocks of 32 KiB, each with a sequence of fragments that carry a masked CRC-32C,
+ * length and type. RocksDB itself silently stops at the first damaged record. This class finds that place, and lets
+ * callers see which write batches a log holds.
  */
 public final class LogScan {
 

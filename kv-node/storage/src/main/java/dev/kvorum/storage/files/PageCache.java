@@ -16,29 +16,29 @@ import java.util.UUID;
  */
 public record PageCache(UUID kernel, long mount) {
 
-    /** Every write was synced, so nothing depends on the page cache. */
+    /** In place of a mount's id: every write was synced, so losing the page cache loses nothing. */
     public static final long NOTHING = -1;
 
-    /** The kernel does not tell one mount from another, so each counts as a different one. */
+    /** In place of a mount's id: the mount cannot be identified, so every start must assume a remount. */
     public static final long UNKNOWN = -2;
 
-    /** The mark was written by a release that recorded only the run of the kernel. */
+    /** In place of a mount's id: an older release wrote the record, and stored only the kernel's boot id. */
     public static final long UNTOLD = 0;
 
     private static final Path DEVICES = Path.of("/sys/dev/block");
     private static final Path FILE_SYSTEMS = Path.of("/sys/fs");
 
-    /** Tells which page cache a directory has now. */
+    /** Identifies the kernel boot and the mount under which a directory is used now. Tests replace it. */
     @FunctionalInterface
     public interface Source {
 
-        /** Asks the kernel. */
+        /** Reads the real boot id and mount from {@code /proc} and {@code /sys}. */
         Source KERNEL = directory -> new PageCache(BootId.read(BootId.KERNEL), mountOf(directory));
 
         PageCache of(Path directory);
     }
 
-    /** Whether the writes in this page cache are still there, if the directory now has the page cache {@code now}. */
+    /** Whether unsynced writes that were made under this kernel boot and mount have survived until {@code now}. */
     public boolean isKeptIn(PageCache now) {
         return kernel.equals(now.kernel)
                 && (mount == UNTOLD || mount == NOTHING || (mount == now.mount && mount != UNKNOWN));
@@ -49,10 +49,10 @@ public record PageCache(UUID kernel, long mount) {
     }
 
     /**
-     * The inode number of the directory in which ext4, XFS and F2FS show a mounted device. Each mount creates a new
-     * one, and the kernel does not use its numbers again. All containers of a host see the same number. A mount id
-     * would not do: each start of a container gets another one, and the next mount of the file system may get the old
-     * one again.
+     * Identifies the current mount of a directory's file system, by the inode number of the device's directory in
+     * {@code /sys/fs} (ext4, XFS and F2FS have one). Each mount creates a new one, and the kernel does not reuse its
+     * numbers. All containers of a host see the same number. The kernel's mount id would not do: each start of a
+     * container gets another one, and the next mount may get the old one again.
      */
     private static long mountOf(Path directory) {
         try {

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * 512 bytes, the unit that a disk writes whole: magic, content, and the CRC-32C of all before it in the last four
- * bytes.
+ * Encodes and checks blocks of 512 bytes, the unit that a disk writes atomically. Each has a magic number, the content,
+ * and in its last four bytes the CRC-32C of all before.
  */
 final class Sector {
 
@@ -27,7 +27,7 @@ final class Sector {
         return sector.putInt(CRC_AT, crc(sector));
     }
 
-    /** The content of a sealed sector, after its magic; empty when magic or checksum do not match. */
+    /** Verifies a sector and returns its content after the magic number; empty when magic or checksum do not match. */
     static Optional<ByteBuffer> open(ByteBuffer sector, long magic) {
         if (sector.remaining() != BYTES) {
             return Optional.empty();

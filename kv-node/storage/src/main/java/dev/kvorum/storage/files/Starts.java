@@ -1,22 +1,22 @@
 package dev.kvorum.storage.files;
 
-/** How many times a volume was started, and whether damage to it was recorded. */
+/** How many times a node has started on its data directory, and whether damage to the data was recorded. */
 public record Starts(Identity owner, long boot, Trust trust) {
 
-    /** Whether damage was recorded that the other files need not show. */
+    /** Whether the data directory was marked as damaged. The flag is needed because an open may not see the damage. */
     public enum Trust {
         /** No damage was recorded. */
         BELIEVED,
-        /** Damage was found here or reported by other nodes. A note in the volume says what it is. */
+        /** Damage was found here or reported by other nodes. The file {@code damage} describes it. */
         FORSAKEN
     }
 
-    /** The starts of a volume that was just created. */
+    /** The record of a data directory that was just created: no start yet, and no damage. */
     public static Starts none(Identity owner) {
         return new Starts(owner, 0, Trust.BELIEVED);
     }
 
-    /** The count after one more start, which follows {@code boots} earlier ones. */
+    /** This record with its count of node starts set to one more than {@code boots}. */
     public Starts after(long boots) {
         return new Starts(owner, boots + 1, trust);
     }

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** A disk in memory that writes one batch per permit and can fail. */
+/**
+ * A fake database for tests of the group commit. Each batch waits for a permit from the test, and can be made to fail.
+ */
 final class MemorySink implements CommitSink {
 
     /** What one commit wrote. */

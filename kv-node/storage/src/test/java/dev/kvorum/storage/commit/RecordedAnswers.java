@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Remembers every answer it got, batch by batch. */
+/** A listener for tests that records which operations were committed or failed, batch by batch. */
 public final class RecordedAnswers implements CommitListener {
 
     private final List<List<Long>> committed = new ArrayList<>();

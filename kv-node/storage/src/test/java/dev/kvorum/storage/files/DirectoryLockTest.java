@@ -44,7 +44,7 @@ class DirectoryLockTest {
         return said.strip();
     }
 
-    /** Another process that wants the directory. */
+    /** A child process that tries to take the directory's lock, and prints whether it got it. */
     static final class Other {
 
         private Other() {}
