@@ -167,7 +167,7 @@ public final class Main implements Callable<Integer> {
         return clean ? 0 : FAILED;
     }
 
-    /** Reports one row of results, and returns whether its requests had no errors. */
+    /** Prints and saves the result of one measurement. Returns whether it had answers, and no errors or misses. */
     private boolean report(Row row) {
         System.out.println(row.line());
         if (!row.isClean()) {

@@ -140,10 +140,14 @@ final class Subject {
                 hasDefaultJit);
     }
 
-    /** @param outstanding the most requests that a closed loop will have open */
+    /**
+     * Creates the client that the command-line options have chosen.
+     *
+     * @param outstanding the most requests that a closed loop will have in flight
+     */
     Client client(Clients clients, int outstanding) {
         if (client != null) {
-            // A closed loop must fit into the client's queue, and an open loop may fall behind by some seconds.
+            // A high limit, so the client refuses nothing even if a fixed-rate load falls some seconds behind.
             int open = Math.max(1_000_000, outstanding);
             return clients.kvorum(
                     ClientOptions.defaults().withConnections(client).withOpenRequests(open));
@@ -160,17 +164,17 @@ final class Subject {
         };
     }
 
-    /** The first column of the table. */
+    /** The name of the measured client library or server, for the column "target" of the result table. */
     String name() {
         return client != null ? "client" : Objects.requireNonNullElse(library, target);
     }
 
-    /** The second column of the table. */
+    /** The name of an operation for the column "op" of the result table; "-one" marks reads from a single replica. */
     String nameOf(Operation operation) {
         return operation.word() + (readLevel() == ReadLevel.ONE && operation != Operation.PUT ? "-one" : "");
     }
 
-    /** The options that a JSON line needs to tell its cluster from others. Those that were not given are null. */
+    /** The options that describe the measured cluster, for the JSON output. Those that were not given are null. */
     JsonObject json() {
         return new JsonObject().put("nodes", nodes).put("loops", loops).put("jar", jar == null ? null : jar.toString());
     }

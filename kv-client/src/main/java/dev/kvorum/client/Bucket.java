@@ -11,8 +11,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Reads and writes the keys of one bucket over HTTP/2, with contexts, siblings and a level for each request. A write
- * without a context replaces what the key's coordinating replica has. Any thread may use it.
+ * Reads and writes the keys of one bucket, a named key space, over HTTP/2. Each request can choose its consistency
+ * level. Concurrent writes may leave several values (siblings); a read returns them with a causal context, and a write
+ * with that context replaces them. A write without a context replaces the values that the key's coordinating replica
+ * has. Any thread may use a bucket.
  */
 public final class Bucket {
 
@@ -41,14 +43,14 @@ public final class Bucket {
         return get(Key.of(key), options);
     }
 
-    /** The entry, or nothing if the key has no live value. */
+    /** Reads the key's values and version. The result is empty if the key is absent, deleted or expired. */
     public Future<Optional<Entry>> get(Key key, ReadOptions options) {
         return lookUp(key, options).map(entry -> entry.siblings().isEmpty() ? Optional.empty() : Optional.of(entry));
     }
 
     /**
-     * The entry, also if it has no value. Two clients that create the key with the context of such an entry leave
-     * siblings, instead of overwriting each other.
+     * Reads a key like {@code get}, but returns an entry with a causal context even if the key has no value. If two
+     * clients create the key with that context, both values are kept as siblings, and neither overwrites the other.
      */
     public Future<Entry> lookUp(Key key, ReadOptions options) {
         return call(HttpMethod.GET, key, options.parameters, NO_BODY, Entry::of);
@@ -75,7 +77,7 @@ public final class Bucket {
         return delete(Key.of(key), options);
     }
 
-    /** Succeeds also if the key has no value. */
+    /** Deletes the key. Succeeds also if the key has no value. */
     public Future<Written> delete(Key key, WriteOptions options) {
         return call(HttpMethod.DELETE, key, options.parameters, NO_BODY, Written::of);
     }

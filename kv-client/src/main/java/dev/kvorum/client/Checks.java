@@ -5,7 +5,7 @@ import dev.kvorum.client.error.KvorumException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Checks of what an application passes to the client. */
+/** Validates the arguments that an application passes to the client. */
 final class Checks {
 
     private static final int KEY_MOST_BYTES = 1_024;
@@ -39,7 +39,10 @@ final class Checks {
         return header("a context", context, 4_096);
     }
 
-    /** The failure that a node would answer for these sizes, or null. Refusing here bounds the memory of the queue. */
+    /**
+     * The error with which a node would refuse a key or value of this size, or null if both are allowed. Checking in
+     * the client keeps oversized requests out of its queue, and so bounds the queue's memory.
+     */
     static @Nullable KvorumException refusal(Key key, int valueBytes) {
         int keyBytes = key.shared().length;
         if (keyBytes == 0 || keyBytes > KEY_MOST_BYTES) {

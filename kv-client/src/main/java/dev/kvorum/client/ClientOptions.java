@@ -6,12 +6,13 @@ import java.time.Duration;
  * The settings of a client.
  *
  * @param timeout how long a request may take, with all its waiting and its retries
- * @param silence how long a connection with open requests may be silent before it is closed. Keep it above the nodes'
- *     {@code requestTimeoutMs}, and below {@code timeout} so that a read has time for another node
- * @param openRequests how many requests may be open; further ones fail at once
- * @param connections how many connections to a node share its reads, and how many its writes. One gives the largest
+ * @param silence how long a connection with unanswered requests may be silent before it is closed. Keep it above the
+ *     nodes' {@code requestTimeoutMs}, and below {@code timeout} so that a read has time to try another node
+ * @param openRequests how many requests may be unfinished at once; further ones fail immediately
+ * @param connections how many connections to each node carry reads; as many again carry writes. One gives the largest
  *     batches; more can reach more of the node's event loops
- * @param httpPort the HTTP port of all nodes, which they do not name over RESP
+ * @param httpPort the HTTP port of all nodes. It must be set here, because the client discovers nodes over the Redis
+ *     protocol (RESP), which reports no HTTP port
  */
 public record ClientOptions(Duration timeout, Duration silence, int openRequests, int connections, int httpPort) {
 

@@ -1,6 +1,6 @@
 package dev.kvorum.client;
 
-/** How safe a write must be on a replica before that replica counts. */
+/** How durable a write must be on a replica before that replica counts towards the write quorum. */
 public enum Durability {
     /** The operating system has the write. It survives a crash of the node, but not a power cut. */
     OS,

@@ -10,10 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a read has found under a key.
+ * The result of reading a key.
  *
- * @param siblings the live values, the newest first; more than one after concurrent writes
- * @param context a write with this context replaces exactly these values
+ * @param siblings the values that are neither deleted nor expired, the newest first; more than one after concurrent
+ *     writes
+ * @param context an opaque causal context; a write that passes it back replaces exactly these values
  * @param etag the version, for {@link WriteOptions#ifMatch}; empty if there is no value
  * @param replicas how many replicas answered
  */
@@ -48,7 +49,10 @@ public record Entry(List<Value> siblings, String context, String etag, int repli
                 Integer.parseInt(answer.header("kvorum-replicas")));
     }
 
-    /** Reads a node's {@code multipart/mixed}. Unlike the JSON form, it has each value byte for byte. */
+    /**
+     * Parses the {@code multipart/mixed} body in which a node returns a key's concurrent values. The client uses this
+     * form because, unlike the JSON form, it keeps each value byte for byte.
+     */
     private static List<Value> parts(byte[] body) {
         List<Value> values = new ArrayList<>();
         String text = new String(body, ISO_8859_1);
@@ -60,7 +64,7 @@ public record Entry(List<Value> siblings, String context, String etag, int repli
             head.region(to + 2, body.length);
             values.add(new Value(type, Arrays.copyOfRange(body, from, to)));
         }
-        // The context covers all siblings, so a write with it would delete one that was skipped here.
+        // Fail rather than skip a malformed value: a later write with this read's context would delete it unseen.
         if (!text.substring(head.regionStart()).matches("--\\S+--\r\n")) {
             throw new IllegalArgumentException("sibling " + (values.size() + 1) + " is malformed");
         }

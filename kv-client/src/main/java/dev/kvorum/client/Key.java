@@ -17,7 +17,7 @@ public final class Key {
         this.bytes = bytes;
     }
 
-    /** The text in UTF-8. */
+    /** A key that consists of the UTF-8 bytes of this text. */
     public static Key of(String text) {
         return new Key(text.getBytes(UTF_8));
     }

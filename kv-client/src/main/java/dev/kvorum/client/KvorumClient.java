@@ -10,10 +10,9 @@ import io.vertx.core.Vertx;
 import java.util.regex.Pattern;
 
 /**
- * A client of one cluster, which sends each request to the home of its key, the replica that coordinates its writes.
- * Any thread may use it. Its futures complete on the caller's Vert.x context, or else on the client's event loop, and
- * fail with a {@link dev.kvorum.client.error.KvorumException}. Requests that are open at the same time take effect in
- * any order.
+ * A client of one cluster, which sends each request to the replica that coordinates the writes of its key. Any thread
+ * may use it. Its futures complete on the caller's Vert.x context, or else on the client's event loop, and fail with a
+ * {@link dev.kvorum.client.error.KvorumException}. Concurrent requests take effect in any order.
  */
 public final class KvorumClient implements AutoCloseable {
 
@@ -32,9 +31,10 @@ public final class KvorumClient implements AutoCloseable {
     }
 
     /**
-     * Returns at once and connects in the background. Requests wait for that, within their timeout.
+     * Creates a client, which connects in the background. Requests wait for the connection, within their timeout.
      *
-     * @param uri {@code kvorum://HOST[:PORT],…} with the RESP address of one or more nodes, or of their Service
+     * @param uri {@code kvorum://HOST[:PORT],…} with the Redis-protocol (RESP) address of one or more nodes, or of
+     *     their Kubernetes Service
      */
     public static KvorumClient connect(Vertx vertx, String uri, ClientOptions options) {
         long silenceMs = options.silence().toMillis();
@@ -46,7 +46,10 @@ public final class KvorumClient implements AutoCloseable {
         return new KvorumClient(loop, options.timeout().toMillis());
     }
 
-    /** A bucket with contexts, siblings and levels. If the cluster has none of this name, its requests fail. */
+    /**
+     * Gives access to the bucket (key space) of this name over HTTP, with versions, concurrent values and a consistency
+     * level for each request. If the cluster has no such bucket, the requests fail.
+     */
     public Bucket bucket(String name) {
         if (!BUCKET_NAME.matcher(name).matches()) {
             throw new IllegalArgumentException("the bucket is \"" + name + "\"; use 1 to 63 of a-z, 0-9 and -");
@@ -54,7 +57,7 @@ public final class KvorumClient implements AutoCloseable {
         return new Bucket(loop, name, timeoutMs);
     }
 
-    /** The default bucket without contexts, as Redis clients see it. */
+    /** Gives access to the default bucket as Redis clients see it: one value per key, and no versions. */
     public PlainBucket plain() {
         return new PlainBucket(loop, timeoutMs);
     }

@@ -12,7 +12,7 @@ record Parameters(Map<String, String> query, Map<String, String> headers) {
 
     static final Parameters NONE = new Parameters(Map.of(), Map.of());
 
-    /** The node checks the number against the replicas that the cluster really has. */
+    /** A loose upper bound for counts of replicas or zones. The node checks them against the real cluster. */
     private static final int REPLICAS_MOST = 99;
 
     Parameters withQuery(String name, String value) {

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Reads and writes the default bucket over pipelined RESP, at the levels of the bucket's settings. There are no
- * contexts: a read returns the newest value, and a write replaces what the key's home (its coordinating replica) has.
- * Any thread may use it. Arrays are copied, so the caller may reuse them at once.
+ * Reads and writes the default bucket over the Redis protocol (RESP), pipelined, at the consistency levels configured
+ * for the bucket. Versions are hidden: a read returns the newest value, and a write replaces the values that the key's
+ * coordinating replica has. Any thread may use it. Arrays are copied, so the caller may reuse them at once.
  */
 public final class PlainBucket {
 
@@ -71,7 +71,7 @@ public final class PlainBucket {
         return write("SET", key, PlainBucket::isOk, value.clone(), word("XX"));
     }
 
-    /** Writes, and returns the value before. */
+    /** Writes the value, and returns the key's previous value. */
     public Future<Optional<byte[]>> getAndPut(Key key, byte[] value) {
         return write("GETSET", key, PlainBucket::value, value.clone());
     }
@@ -81,7 +81,7 @@ public final class PlainBucket {
         return write("DEL", key, PlainBucket::isOne);
     }
 
-    /** Deletes, and returns the value before. */
+    /** Deletes the key, and returns its previous value. */
     public Future<Optional<byte[]>> getAndDelete(Key key) {
         return write("GETDEL", key, PlainBucket::value);
     }
@@ -96,7 +96,7 @@ public final class PlainBucket {
         return write("APPEND", key, PlainBucket::number, tail.clone());
     }
 
-    /** Lets the value expire, and tells whether there is one. */
+    /** Sets the key's time to live, and tells whether the key has a value. */
     public Future<Boolean> expire(Key key, Duration ttl) {
         return write("PEXPIRE", key, PlainBucket::isOne, millis(ttl));
     }
@@ -108,7 +108,8 @@ public final class PlainBucket {
 
     /**
      * Lists the keys that match a pattern such as {@code user:*}, in pages and in no order. The timeout applies to each
-     * page. Fails with {@code HOMES_CHANGED} if the homes are seen to change meanwhile.
+     * page. Each node lists the keys that it coordinates. So the scan fails with {@code HOMES_CHANGED} if it sees keys
+     * get another coordinator meanwhile, because it could miss them.
      *
      * @param reader takes a page; the next one is fetched when the future that it returns has succeeded
      */
@@ -120,7 +121,7 @@ public final class PlainBucket {
         return call(key, 0, new Request.Resp(Request.Purpose.READ, word(command), key.shared()), decoder);
     }
 
-    /** If the command has a value, that is the first of the arguments. */
+    /** Sends a write command for the key. A value must be the first of the arguments, whose size is checked. */
     private <T> Future<T> write(String command, Key key, Function<Reply, T> decoder, byte[]... arguments) {
         byte[][] words = new byte[arguments.length + 2][];
         words[0] = word(command);

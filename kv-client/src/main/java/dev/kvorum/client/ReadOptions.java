@@ -9,7 +9,7 @@ public final class ReadOptions {
         this.parameters = parameters;
     }
 
-    /** As many replicas as the settings of the bucket say. */
+    /** Waits for as many replicas as the bucket's settings prescribe for reads. */
     public static ReadOptions defaults() {
         return new ReadOptions(Parameters.NONE);
     }
@@ -30,7 +30,11 @@ public final class ReadOptions {
         return new ReadOptions(Parameters.NONE.withCount("r", count));
     }
 
-    /** Accepts only a state that covers this context, which comes from an earlier read or write of the same key. */
+    /**
+     * Makes the read see at least all writes that an earlier read or write of the same key saw.
+     *
+     * @param context the causal context which that earlier request returned
+     */
     public ReadOptions withContext(String context) {
         return new ReadOptions(parameters.withHeader("kvorum-context", Checks.context(context)));
     }

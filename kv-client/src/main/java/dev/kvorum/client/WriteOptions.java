@@ -5,7 +5,8 @@ import java.util.Locale;
 
 /**
  * How many replicas a write waits for, which values it replaces, and under which condition. Immutable. A write whose
- * condition does not hold fails with {@code PRECONDITION_FAILED}. Conditions are advisory during a partition.
+ * condition does not hold fails with {@code PRECONDITION_FAILED}. Only the coordinating replica checks the condition,
+ * so during a network partition it is not a guarantee.
  */
 public final class WriteOptions {
 
@@ -15,7 +16,7 @@ public final class WriteOptions {
         this.parameters = parameters;
     }
 
-    /** As many replicas as the settings of the bucket say. */
+    /** Waits for as many replicas as the bucket's settings prescribe for writes. */
     public static WriteOptions defaults() {
         return new WriteOptions(Parameters.NONE);
     }
@@ -36,12 +37,15 @@ public final class WriteOptions {
         return new WriteOptions(Parameters.NONE.withCount("w", count));
     }
 
-    /** Replaces only the values that this context covers; others stay as siblings. */
+    /**
+     * Replaces only the values known to the earlier request that returned this causal context. Values that were written
+     * concurrently stay beside the new one, as siblings.
+     */
     public WriteOptions withContext(String context) {
         return new WriteOptions(parameters.withHeader("kvorum-context", Checks.context(context)));
     }
 
-    /** Lets the value expire. Not for a deletion. */
+    /** Makes the written value expire after this time. Not for a deletion. */
     public WriteOptions withTtl(Duration ttl) {
         return new WriteOptions(parameters.withHeader("kvorum-ttl", Checks.millis("ttl", ttl) + "ms"));
     }

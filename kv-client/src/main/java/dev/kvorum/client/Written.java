@@ -5,14 +5,15 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * What an acknowledged write has achieved.
+ * The result of an acknowledged write.
  *
- * @param context covers this write; for the next write of the key, or for a read that must see this one
+ * @param context a causal context that includes this write; pass it to the next write of the key, or to a read that
+ *     must see this one
  * @param etag the new version; empty after a deletion
  * @param created whether a value was put where there was none
  * @param replicas how many replicas held the write when it was acknowledged
- * @param zones in how many zones they are
- * @param sloppy whether other nodes stood in for replicas of the shard
+ * @param zones in how many zones those replicas are
+ * @param sloppy whether other nodes took the write in place of unreachable replicas (sloppy quorum)
  */
 public record Written(
         String context, String etag, boolean created, int replicas, int zones, Durability durability, boolean sloppy) {

@@ -31,7 +31,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client against three real nodes. It is given only the first, which the last test stops. */
+/**
+ * Tests the client against three real nodes. It gets only the first node's address, and the last test stops that node.
+ */
 @Timeout(240)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KvorumClientIT {
@@ -222,7 +224,10 @@ class KvorumClientIT {
         });
     }
 
-    /** For what holds only while the homes stand still. A pause of the machine can move them at any time. */
+    /**
+     * Retries an assertion that holds only while no key gets another coordinating node. A pause of the test host can
+     * cause such a change at any time.
+     */
     private static void eventually(Runnable assertion) {
         Awaitility.await()
                 .atMost(ThreeNodes.PATIENCE)

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Faults that a real node cannot show on demand. The fake answers probes, and leaves other requests to the test. */
+/**
+ * Tests the client against a fake node, for faults that a real node cannot show on demand. The fake answers the
+ * client's health and topology probes, and each test decides what happens to the other requests.
+ */
 @Timeout(120)
 class ScriptedNodeIT {
 

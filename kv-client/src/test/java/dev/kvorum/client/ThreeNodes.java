@@ -18,7 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
-/** Three whole nodes in this JVM. Their time limits are so long that a slow machine does not look like a fault. */
+/**
+ * A cluster of three real nodes in this JVM. Their timeouts are so long that a slow host does not look like a fault.
+ */
 final class ThreeNodes {
 
     static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -55,12 +57,12 @@ final class ThreeNodes {
                         servers.stream().allMatch(server -> server.process().liveReplicas(0) == 3));
     }
 
-    /** The home of a key, as the last node sees it. */
+    /** The index of the node that coordinates the key's writes, according to the last of the three nodes. */
     int home(Key key) {
         return ids.indexOf(servers.getLast().process().home(Slots.of(key.bytes()) * SHARDS / 16_384));
     }
 
-    /** How many requests have come through the doors of a node. Those forwarded by other nodes do not count. */
+    /** How many requests a node has received directly from clients. Those forwarded by other nodes do not count. */
     long requests(int node) {
         return servers.get(node)
                 .metrics()
@@ -71,7 +73,10 @@ final class ThreeNodes {
                 .sum();
     }
 
-    /** The result is no future of Vert.x, because the node's event loops end with the node. */
+    /**
+     * Stops a node. Returns a JDK future, because the event loops on which a Vert.x future calls back end with the
+     * node.
+     */
     CompletableFuture<Void> stop(int node) {
         return servers.get(node).stop().toCompletionStage().toCompletableFuture();
     }

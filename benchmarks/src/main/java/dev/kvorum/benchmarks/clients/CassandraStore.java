@@ -45,7 +45,7 @@ final class CassandraStore implements Store {
                 .setConsistencyLevel(ConsistencyLevel.QUORUM));
     }
 
-    /** Blocks until it is connected and the table exists. */
+    /** Connects to Cassandra and creates the benchmark's table. Blocks until both are done. */
     static Store connect(Vertx vertx, List<SocketAddress> nodes, ReadLevel read) {
         CqlSession session = CqlSession.builder()
                 .addContactPoints(nodes.stream()

@@ -15,7 +15,10 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Makes a {@link Client} of each library. RESP servers get their keys over plain connections, whatever the library. */
+/**
+ * Creates the benchmark's {@link Client} for each supported client library. Servers that speak the Redis protocol
+ * (RESP) are filled with keys over plain connections, whichever library is measured afterwards.
+ */
 public final class Clients {
 
     private interface Opener {

@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Talks to etcd over gRPC. All requests go to the leader, because a follower would forward them, and that costs CPU
- * which the members share.
+ * Talks to etcd over gRPC. All requests go to the leader. A follower would forward them, which costs CPU time on the
+ * one host that all members share.
  */
 final class EtcdStore implements Store {
 
@@ -40,7 +40,7 @@ final class EtcdStore implements Store {
         this.read = read;
     }
 
-    /** Blocks until it has found the leader. */
+    /** Connects to the leader among these etcd members. Blocks until it has found the leader. */
     static Store connect(Vertx vertx, List<SocketAddress> members, ReadLevel read) {
         for (SocketAddress member : members) {
             ManagedChannel channel = NettyChannelBuilder.forAddress(new InetSocketAddress(member.host(), member.port()))

@@ -19,8 +19,9 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
 /**
- * Sends a closed loop through the cluster client of Jedis. Jedis blocks, so many outstanding requests need either a
- * thread each, or pipelines. A pipeline returns when all its requests are answered, and they all count with that time.
+ * Sends a closed-loop load through the cluster client of Jedis. Jedis blocks, so many outstanding requests need either
+ * a thread each, or pipelines. A pipeline returns when all its requests are answered, so each of them is recorded with
+ * the latency of the whole pipeline.
  */
 final class JedisSender implements Sender {
 
@@ -31,10 +32,13 @@ final class JedisSender implements Sender {
     private final Recorder recorder;
     private final SplittableRandom random;
 
-    /** The requests that one thread sends together. */
+    /** How many requests one thread sends in one pipeline; 1 without pipelines. */
     private final int depth;
 
-    /** A pipeline also uses it, to wait for several nodes at once. Otherwise each would start threads of its own. */
+    /**
+     * Runs the sending threads. Jedis's pipelines also use this pool to wait for several nodes at once; otherwise each
+     * pipeline would start threads of its own.
+     */
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
     private final AtomicInteger waiting = new AtomicInteger();
@@ -87,7 +91,7 @@ final class JedisSender implements Sender {
 
     @Override
     public void flush() {
-        // Each thread writes its own requests.
+        // Nothing to flush: each sending thread writes its own requests to the socket.
     }
 
     @Override
@@ -120,14 +124,16 @@ final class JedisSender implements Sender {
         waiting.addAndGet(-count);
     }
 
-    /** Returns the number of misses. */
+    /** Sends one request and waits for the answer. Returns 1 if a read found no value, else 0. */
     private int sendOne(Requests requests) {
         byte[] key = requests.drawKey();
         Object reply = requests.drawIsRead() ? jedis.get(key) : jedis.set(key, requests.value());
         return reply == null ? 1 : 0;
     }
 
-    /** Returns the number of misses. */
+    /**
+     * Sends {@code count} requests in one pipeline and waits for the answers. Returns how many reads found no value.
+     */
     private int sendPipeline(Requests requests, int count) {
         List<Supplier<?>> replies = new ArrayList<>(count);
         try (ClusterPipeline pipeline = jedis.pipelined(threads)) {

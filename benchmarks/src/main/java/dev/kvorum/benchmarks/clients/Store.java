@@ -3,11 +3,12 @@ package dev.kvorum.benchmarks.clients;
 import io.vertx.core.Completable;
 
 /**
- * An asynchronous client library that is connected to a store. Called on the load's event loop, where it also answers.
+ * Adapts the asynchronous client library of one database for the benchmark. Its methods are called on the load
+ * generator's event loop, and must deliver their answers there.
  */
 interface Store {
 
-    /** Answers whether the key has a value. */
+    /** Reads the key, and completes {@code answer} with whether it has a value. */
     void get(byte[] key, Completable<Boolean> answer);
 
     void put(byte[] key, byte[] value, Completable<Object> answer);

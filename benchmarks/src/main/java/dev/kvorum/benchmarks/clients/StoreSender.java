@@ -80,7 +80,7 @@ final class StoreSender implements Sender {
         if (failure == null) {
             next(nowNs);
         } else {
-            // Without a connection a library fails each request inside the call, which would overflow the stack.
+            // Send later: a disconnected library fails requests synchronously, so direct calls overflow the stack.
             vertx.runOnContext(later -> next(nowNs));
         }
     }

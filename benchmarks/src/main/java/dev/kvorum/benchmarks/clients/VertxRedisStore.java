@@ -15,13 +15,13 @@ import java.util.List;
 /** The Redis client of Vert.x in cluster mode. Its connection has one socket to each node, and pipelines on each. */
 record VertxRedisStore(Redis redis, RedisConnection connection) implements Store {
 
-    /** An open loop may fall behind by some seconds. */
+    /** The limit of queued requests. It is high, because a load at a fixed rate may fall some seconds behind. */
     private static final int MOST_WAITING = 1_000_000;
 
     static Future<Store> connect(Vertx vertx, List<SocketAddress> servers) {
         RedisOptions options =
                 new RedisOptions().setType(RedisClientType.CLUSTER).setMaxWaitingHandlers(MOST_WAITING);
-        // When a node becomes a home later, every request for it waits in the pool until one connection is open.
+        // If hash slots move to a node that has no connection yet, all its requests queue in the pool until one opens.
         options.setMaxPoolWaiting(MOST_WAITING);
         servers.forEach(server -> options.addConnectionString("redis://" + server.host() + ':' + server.port()));
         Redis redis = Redis.createClient(vertx, options);

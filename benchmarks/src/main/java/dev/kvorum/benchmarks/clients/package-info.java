@@ -1,4 +1,4 @@
-/** Sends the load through client libraries. It depends only on {@code load}. */
+/** Sends the benchmark's requests through client libraries. It depends only on the package {@code load}. */
 @NullMarked
 package dev.kvorum.benchmarks.clients;
 

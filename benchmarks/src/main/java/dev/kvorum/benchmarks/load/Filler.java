@@ -9,9 +9,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Writes a part of all keys over one connection, so that later measurements find every key. New nodes on a busy machine
- * let full batches time out again and again. So batches grow from one key, and after a failure and a pause they start
- * at one key again.
+ * Writes a share of the benchmark's keys over one connection, so that later reads find every key. Newly started nodes
+ * on a busy host let large batches time out again and again. So batches grow from one key, and after a failure and a
+ * pause they start at one key again.
  */
 final class Filler implements Replies.Listener {
 

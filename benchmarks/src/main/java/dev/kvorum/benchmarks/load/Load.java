@@ -28,7 +28,7 @@ public final class Load {
         Recorder recorder = new Recorder();
         SplittableRandom random = new SplittableRandom(workload.hashCode());
         Future<List<Sender>> opened = client.open(workload, recorder, random);
-        // A client that blocks while it connects completes its future on this thread, not on the event loop.
+        // Switch to the event loop first: a client that connects by blocking completes "opened" on this thread.
         return after(0).compose(onLoop -> opened).compose(senders -> {
             long schedule = begin(workload, senders);
             return after(warmUpSeconds)
@@ -46,7 +46,7 @@ public final class Load {
         });
     }
 
-    /** Returns the id of the timer of an open loop, or -1 for a closed loop. */
+    /** Starts the load. Returns the id of the timer that sends at a fixed rate, or -1 for a closed loop. */
     private long begin(Workload workload, List<Sender> senders) {
         if (workload.perSecond() > 0) {
             return schedule(workload, senders);

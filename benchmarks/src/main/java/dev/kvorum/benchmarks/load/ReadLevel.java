@@ -4,7 +4,7 @@ package dev.kvorum.benchmarks.load;
 public enum ReadLevel {
     /** A majority, so that a read sees every acknowledged write. In etcd this is a linearizable read. */
     QUORUM,
-    /** One, which may be behind. In etcd this is a serializable read. */
+    /** One replica, which may return a stale value. In etcd this is a serializable read. */
     ONE;
 
     public static ReadLevel parse(String word) {

@@ -3,8 +3,8 @@ package dev.kvorum.benchmarks.load;
 import org.HdrHistogram.Histogram;
 
 /**
- * Records the latencies of answers while a measurement runs, and counts misses and errors. Senders with threads of
- * their own hold its lock while they record.
+ * Records the latencies of answers while a measurement runs, and counts errors and reads that found no value. Senders
+ * with threads of their own must synchronize on the recorder while they use it.
  */
 public final class Recorder {
 

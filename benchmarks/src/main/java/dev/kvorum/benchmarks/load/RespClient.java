@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Plain RESP connections, spread evenly over the servers. Each carries any key, whichever node is its home. */
+/**
+ * Sends the load over plain Redis-protocol (RESP) connections, spread evenly over the servers. Requests are not routed
+ * by key, so a Kvorum node forwards those for keys that another node coordinates.
+ */
 public final class RespClient implements Client {
 
     private static final int FILL_CONNECTIONS = 32;

@@ -12,7 +12,7 @@ public interface Sender {
      */
     void start(long dueNs);
 
-    /** Writes the requests that were started to the network. */
+    /** Writes the requests that {@link #start} has buffered to the network. */
     void flush();
 
     /** Ends the closed loop: answers start no more requests. */

@@ -17,17 +17,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Many independent clients that write. Each command takes a connection of its own from a pool, so that no answer waits
- * behind another one. Runs on the calling thread.
+ * Simulates many independent clients that write. Each command takes a connection of its own from a pool, so that no
+ * answer waits behind another one. Runs on the calling thread.
  */
 final class Crowd implements AutoCloseable {
 
     private static final long SECOND_NS = 1_000_000_000L;
 
-    /** A later answer counts as a failure, because a client with the default timeout has given up by then. */
+    /** An answer that takes longer counts as a failure, because a client with the default timeout has given up. */
     private static final long PATIENCE_NS = 2 * SECOND_NS;
 
-    /** A sender that has fallen behind still reads answers after this many commands. */
+    /** The most commands that are sent before answers are read again, even when sending is behind schedule. */
     private static final int BURST = 64;
 
     private static final long REST_NS = 500_000;
@@ -68,7 +68,10 @@ final class Crowd implements AutoCloseable {
         }
     }
 
-    /** A node closes connections that waited too long to be accepted, as thousands that are opened at once would. */
+    /**
+     * Waits with a PING until the server has accepted the connection. If thousands were opened at once, some would wait
+     * too long to be accepted, and the node would close them.
+     */
     private static void awaitAccepted(SocketChannel socket) throws IOException {
         socket.write(StandardCharsets.US_ASCII.encode("PING\r\n"));
         socket.socket().getInputStream().skipNBytes("+PONG\r\n".length());
@@ -96,7 +99,7 @@ final class Crowd implements AutoCloseable {
                 dueNs += SECOND_NS / perSecond;
             }
             if (dueNs > nowNs) {
-                // Waking for each answer would take processor time from the nodes on the same machine.
+                // Sleep and read answers in bulk: waking for each would take CPU time from the nodes on this host.
                 LockSupport.parkNanos(REST_NS);
             }
             selector.selectNow(this::receive);

@@ -11,8 +11,9 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 
 /**
- * The mode {@code ./kvorum bench --overload}. It finds the peak rate of writes with closed loops. Then an open loop
- * offers half of the peak, a multiple of it, and half of it again.
+ * The mode {@code ./kvorum bench --overload}, which measures how servers behave under too many writes. It first finds
+ * their peak rate with closed loops. Then it sends at three fixed rates in turn: half of the peak, a multiple of the
+ * peak, and half again to see them recover.
  */
 public final class Overload {
 
@@ -29,14 +30,19 @@ public final class Overload {
     private final Workload workload;
     private final int batch;
 
-    /** @param batch the keys that each command writes */
+    /**
+     * @param batch how many keys each command writes
+     */
     public Overload(Servers servers, Workload workload, int batch) {
         this.servers = servers;
         this.workload = workload;
         this.batch = batch;
     }
 
-    /** Prints the table. Returns whether the load was offered, and goodput, refusals and recovery met their goals. */
+    /**
+     * Runs all phases of the overload test and prints their results. Returns whether the intended load was sent, and
+     * goodput, the latency of refusals and the recovery time met their goals.
+     */
     public boolean run(int factor, int warmUpSeconds) throws IOException {
         Requests requests = new Requests(workload, new SplittableRandom(1));
         try (Crowd crowd = new Crowd(() -> {
@@ -82,8 +88,9 @@ public final class Overload {
     }
 
     /**
-     * Seconds until errors have ended for good, and the median latency is within twice that before the overload.
-     * A later slow second does not count, because compactions cause those at any time.
+     * Measures how many seconds the servers need to recover from the overload. They have recovered when errors have
+     * ended for good, and the median latency is at most twice that before the overload. A later slow second does not
+     * count, because compactions cause those at any time.
      */
     private int recoverySeconds(Crowd crowd, long perSecond, Period before) throws IOException {
         int last = 0;

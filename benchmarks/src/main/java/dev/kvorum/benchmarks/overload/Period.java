@@ -3,7 +3,7 @@ package dev.kvorum.benchmarks.overload;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
 
-/** The answers that a {@link Crowd} got within some seconds. Latencies are in nanoseconds. */
+/** The counts and latencies of the answers in one phase of the overload test. Latencies are in nanoseconds. */
 final class Period {
 
     static final String HEAD =
@@ -16,7 +16,7 @@ final class Period {
     long failed;
     String lastError = "";
 
-    /** Commands that were due while every connection waited for an answer. */
+    /** How many commands were due but not sent, because every connection to their server was waiting for an answer. */
     long unsent;
 
     void add(Period other) {

@@ -33,10 +33,10 @@ public final class CassandraCluster {
     }
 
     /**
-     * Returns when every node accepts clients.
+     * Starts the cluster, and returns when every node accepts clients.
      *
-     * @param home the checkout
-     * @param java the program that runs the nodes; null for the one on the PATH
+     * @param home the root directory of this repository
+     * @param java the {@code java} program that runs the nodes; null for the one on the PATH
      */
     public static Servers start(Path home, @Nullable Path java) {
         String program = java == null ? Programs.find("java", NEEDS_17) : java.toString();
@@ -100,7 +100,10 @@ public final class CassandraCluster {
                 "org.apache.cassandra.service.CassandraDaemon");
     }
 
-    /** With a token of its own, no node has to wait for the others to choose theirs. */
+    /**
+     * The lines of {@code cassandra.yaml} that differ by node: addresses and token. With fixed tokens, no node has to
+     * wait for the others to choose theirs.
+     */
     private static String place(int node) {
         long token = (node - 1) * (Long.MAX_VALUE / NODES * 2);
         return "listen_address: " + host(node) + "\nrpc_address: " + host(node) + "\ninitial_token: " + token + "\n";

@@ -14,12 +14,15 @@ public final class EtcdCluster {
     private static final int PEER_PORT = 2380;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** The most that etcd recommends. It keeps old revisions, and refuses writes when they fill the quota. */
+    /**
+     * The largest database size that etcd recommends. It keeps old revisions, and refuses writes when they fill this
+     * quota.
+     */
     private static final long QUOTA_BYTES = 8L << 30;
 
     private EtcdCluster() {}
 
-    /** Returns when every member is healthy. */
+    /** Starts the etcd cluster, and returns when every member is healthy. */
     public static Servers start() {
         String program = Programs.find("etcd", "install it (Debian: etcd-server, conda-forge: etcd)");
         Http http = new Http();

@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts Kvorum nodes in three zones, each on a loopback address of its own, and founds a cluster of them through the
- * admin API, as the operator does.
+ * Starts Kvorum nodes in three zones, each on a loopback address of its own. Then it bootstraps a cluster of them
+ * through the admin API, as the Kubernetes operator does.
  */
 public final class KvorumCluster {
 
@@ -23,15 +23,16 @@ public final class KvorumCluster {
      *
      * @param jar the server's runnable jar
      * @param loops event loops of each node; null leaves the choice to the node
-     * @param read the read level of the default bucket, since RESP has no way to choose one for a request
-     * @param hasDefaultJit whether the nodes run without the limits of inlining that their image sets
+     * @param read the consistency level of reads in the default bucket, since the Redis protocol cannot choose one for
+     *     a request
+     * @param hasDefaultJit whether the nodes run without the JIT inlining limits that their container image sets
      */
     public record Shape(Path jar, int nodes, @Nullable Integer loops, String read, boolean hasDefaultJit) {}
 
     private static final List<String> INLINING =
             List.of("-XX:MaxInlineLevel=5", "-XX:InlineSmallCode=1000", "-XX:FreqInlineSize=150");
 
-    /** Also the number of replicas, and of voters. */
+    /** The number of zones. It is also the replication factor, and the number of voters in the cluster's Raft group. */
     private static final int ZONES = 3;
 
     private static final int RESP_PORT = 6379;
@@ -47,7 +48,7 @@ public final class KvorumCluster {
         this.shape = shape;
     }
 
-    /** Returns when every node is ready. */
+    /** Starts the nodes, bootstraps the cluster, and returns when every node is ready. */
     public static Servers start(Shape shape) {
         if (!Files.isRegularFile(shape.jar())) {
             throw new IllegalArgumentException(
@@ -102,7 +103,10 @@ public final class KvorumCluster {
         return builder;
     }
 
-    /** The node's entry in the bootstrap document. */
+    /**
+     * Waits until the node answers. Returns its id, zone and addresses, as the cluster's initial configuration lists
+     * them.
+     */
     private JsonObject awaitIdentity(int node) {
         processes.await(node, patience(), () -> identity(node).isPresent());
         JsonObject seen = identity(node).orElseThrow(() -> new IllegalStateException("node " + node + " has gone"));

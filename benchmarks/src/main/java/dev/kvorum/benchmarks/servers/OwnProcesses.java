@@ -31,7 +31,7 @@ final class OwnProcesses implements Servers {
     private final List<Process> processes = new ArrayList<>();
     private final List<SocketAddress> addresses = new ArrayList<>();
 
-    /** The servers, and the tools that ran to prepare them. */
+    /** Every process that was started and must be stopped: the servers, and the tools that ran to prepare them. */
     private final List<Process> children = new ArrayList<>();
 
     private Consumer<Process> stop = Process::destroy;
@@ -47,7 +47,7 @@ final class OwnProcesses implements Servers {
         Runtime.getRuntime().addShutdownHook(new Thread(this::close, "bench-cleanup"));
     }
 
-    /** Lets {@code starter} start the servers and wait for them. If it fails, nothing is left. */
+    /** Lets {@code starter} start the servers and wait for them. If it throws, all processes and files are removed. */
     static Servers startAll(String name, Consumer<OwnProcesses> starter) {
         OwnProcesses processes = new OwnProcesses(name);
         try {
@@ -68,7 +68,10 @@ final class OwnProcesses implements Servers {
         }
     }
 
-    /** For servers that take long to stop in order, saving data that is deleted anyway. */
+    /**
+     * Makes {@link #close} kill the servers instead of asking them to stop. This is for servers whose orderly shutdown
+     * is slow because it saves data, which are deleted anyway.
+     */
     synchronized void killAtTheEnd() {
         stop = Process::destroyForcibly;
     }
@@ -118,7 +121,10 @@ final class OwnProcesses implements Servers {
         return tail(logOf(addresses.get(index)));
     }
 
-    /** Otherwise a server that is already there would answer, and be measured in place of the new one. */
+    /**
+     * Fails if the address is in use. Otherwise the server that listens there would be measured in place of the new
+     * one.
+     */
     private static void requireFree(SocketAddress address) {
         try (ServerSocket probe = new ServerSocket()) {
             probe.setReuseAddress(true);
@@ -130,7 +136,8 @@ final class OwnProcesses implements Servers {
     }
 
     /**
-     * After Ctrl-C the main thread goes on beside the shutdown hook, and must not start a process that nobody stops.
+     * Fails if the cleanup has run. After Ctrl-C the main thread goes on beside the shutdown hook, and must not start a
+     * process that nobody stops.
      */
     private synchronized void requireOpen() {
         if (closed) {

@@ -11,7 +11,11 @@ final class Programs {
 
     private Programs() {}
 
-    /** @param remedy what the user should do if the program is missing */
+    /**
+     * Returns the absolute path of a program on the PATH, or fails.
+     *
+     * @param remedy what the user should do if the program is missing, for the error message
+     */
     static String find(String name, String remedy) {
         return find(name, remedy, Objects.requireNonNullElse(System.getenv("PATH"), ""));
     }

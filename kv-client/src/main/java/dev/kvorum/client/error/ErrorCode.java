@@ -24,7 +24,7 @@ public enum ErrorCode {
     UNREACHABLE,
     /** The connection broke or fell silent after the request was sent. */
     CONNECTION_LOST,
-    /** The client has as many open requests as its options allow. */
+    /** The client already has as many unfinished requests as its option {@code openRequests} allows. */
     QUEUE_FULL,
     /** The client was closed. */
     CLOSED,
@@ -33,7 +33,7 @@ public enum ErrorCode {
     /** The client does not understand the answer. It may be an error that a later release has added. */
     UNEXPECTED;
 
-    /** The code that nodes write as this word, or {@link #UNEXPECTED}. */
+    /** Parses an error code as nodes send it, such as {@code bad_request}. An unknown one gives {@link #UNEXPECTED}. */
     public static ErrorCode of(String word) {
         return Stream.of(values())
                 .filter(code -> code.name().equalsIgnoreCase(word))

@@ -1,6 +1,6 @@
 package dev.kvorum.client.error;
 
-/** What a failed request may have left behind. */
+/** Whether a failed request may still have changed data. */
 public enum Outcome {
     /** The request had no effect and will have none, so it is safe to repeat. Every failed read has this outcome. */
     NOT_APPLIED,

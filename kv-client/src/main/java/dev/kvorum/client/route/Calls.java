@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The open requests of a client, each with its deadline and at most one attempt at a time. Used by one thread. */
+/**
+ * Tracks a client's unfinished requests: sends each to a node, retries it, and fails it at its deadline. A request has
+ * at most one attempt in flight. Used by one thread.
+ */
 final class Calls {
 
     private final Network network;
@@ -23,7 +26,7 @@ final class Calls {
     private final LongSupplier clockMs;
     private final Retries retries = new Retries();
 
-    /** In no order. One sweep of this list per tick replaces a timer for each request. */
+    /** The unfinished requests, in no order. Each tick scans them for deadlines and retries, so none needs a timer. */
     private final List<Call> open = new ArrayList<>();
 
     private boolean closed;
@@ -34,7 +37,7 @@ final class Calls {
         this.clockMs = clockMs;
     }
 
-    /** The receiver gets exactly one reply, at the latest in the first tick after the deadline. */
+    /** Starts a request. The receiver gets exactly one reply, at the latest in the first tick after the deadline. */
     void begin(Target target, Request request, long deadlineMs, Consumer<Reply> receiver) {
         Call call = new Call(target, request, deadlineMs, receiver);
         call.index = open.size();
@@ -153,7 +156,7 @@ final class Calls {
             end(new Reply.Failed(withOutcome(new KvorumException(code, outcome, detail, 0))));
         }
 
-        /** Only a write can have an unknown outcome. */
+        /** Reports the failure of anything but a write as "not applied", because only a write can have changed data. */
         private KvorumException withOutcome(KvorumException failure) {
             return request.purpose() == Request.Purpose.WRITE
                     ? failure

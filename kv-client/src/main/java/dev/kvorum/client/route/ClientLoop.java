@@ -22,8 +22,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Takes requests from any thread to the client's event loop, and their results back to the caller's context. It counts
- * a request before the hand-over, so that the limit also bounds the task queue of the loop.
+ * Passes requests from any thread to the client's event loop, and their results back to the caller's Vert.x context. A
+ * request is counted before it is passed on, so that the limit on unfinished requests also bounds the loop's task
+ * queue.
  */
 public final class ClientLoop {
 
@@ -53,7 +54,7 @@ public final class ClientLoop {
 
     /** Sends a request. If it succeeds, {@code decoder} makes the result from the reply. */
     public <T> Future<T> call(Target target, Request request, long timeoutMs, Function<Reply, T> decoder) {
-        // Counting comes first. Otherwise the loop could see no open request and stop while this one is on its way.
+        // Count before checking "closing", or a shutdown could see no request and stop the loop ahead of this one.
         if (open.incrementAndGet() > openMost || closing) {
             return refuse();
         }
@@ -125,7 +126,10 @@ public final class ClientLoop {
         }
     }
 
-    /** Vert.x cancels the timers of a verticle that ends. Open requests would then never reach their deadlines. */
+    /**
+     * Fails the unfinished requests when the verticle or Vert.x instance that created the client closes. Vert.x cancels
+     * the client's timer then, so the requests would never time out.
+     */
     private void onOwnerClosed(Completable<Void> done) {
         closing = true;
         context.runOnContext(onLoop -> stop());
@@ -136,7 +140,7 @@ public final class ClientLoop {
         if (!stopped) {
             stopped = true;
             calls.close();
-            // A socket closes only after its last bytes have left, which a frozen node can put off for ever.
+            // Limit the wait: a socket closes only after its last bytes have left, which a frozen node prevents.
             links.close().timeout(1, TimeUnit.SECONDS).onComplete(closed -> ended.complete());
         }
     }

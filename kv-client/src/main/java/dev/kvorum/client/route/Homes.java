@@ -8,16 +8,22 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** All nodes of the ring and the home (write coordinator) of each slot, as one node has seen them at one moment. */
+/**
+ * The cluster's topology as one node saw it at one moment: all nodes, and for each hash slot the node that coordinates
+ * its writes, its "home".
+ */
 public record Homes(List<Address> nodes, List<Range> ranges) {
 
-    /** Unlike {@code CLUSTER SLOTS}, this command also names the nodes that are the home of nothing just now. */
+    /**
+     * Asks a node for the topology. {@code CLUSTER SLOTS} would not do, because it omits the nodes that coordinate no
+     * hash slot at the moment.
+     */
     public static final Request QUESTION = Request.Resp.of(Request.Purpose.PROBE, "CLUSTER", "NODES");
 
     private static final Pattern LINE = Pattern.compile("\\S+ (\\S+):(\\d+)@\\S+(?: \\S+){6}([-\\d ]*)");
     private static final Pattern RANGE = Pattern.compile("(\\d+)(?:-(\\d+))?");
 
-    /** The slots from {@code first} to {@code last}, both included. */
+    /** The hash slots from {@code first} to {@code last}, both included, and the node that coordinates their writes. */
     public record Range(int first, int last, Address home) {
 
         public Range {
@@ -28,7 +34,7 @@ public record Homes(List<Address> nodes, List<Range> ranges) {
     }
 
     /**
-     * Reads the answer to {@link #QUESTION}.
+     * Parses a node's answer to {@code CLUSTER NODES}.
      *
      * @throws IllegalArgumentException if the text is something else
      */
@@ -51,7 +57,7 @@ public record Homes(List<Address> nodes, List<Range> ranges) {
         return new Homes(List.copyOf(nodes), List.copyOf(ranges));
     }
 
-    /** Whether every slot has a home. */
+    /** Whether every hash slot has a node that coordinates its writes. */
     public boolean isComplete() {
         return ranges.stream()
                         .mapToInt(range -> range.last() - range.first() + 1)

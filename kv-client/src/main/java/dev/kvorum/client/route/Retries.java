@@ -6,8 +6,8 @@ import dev.kvorum.client.error.Outcome;
 import java.util.SplittableRandom;
 
 /**
- * Decides whether and when a failed attempt is repeated. A budget limits retries to a tenth of the requests, after a
- * small reserve. Without it, clients would multiply the load on a cluster that is overloaded already.
+ * Decides whether and when a failed attempt is repeated. A budget limits retries to a tenth of the requests, beyond a
+ * burst of 100. Without it, clients would multiply the load on a cluster that is overloaded already.
  */
 final class Retries {
 
@@ -30,7 +30,7 @@ final class Retries {
         }
         ErrorCode code = failure.code();
         if (code == ErrorCode.UNREACHABLE || code == ErrorCode.CONNECTION_LOST) {
-            // These cost no credit: one broken connection fails a whole pipeline, and the router then avoids the node.
+            // Not charged to the retry budget: one broken connection fails many requests, and they retry elsewhere.
             return nowMs;
         }
         int waitMs = Math.max(0, failure.retryAfterMs());

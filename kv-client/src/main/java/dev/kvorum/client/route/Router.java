@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows the homes (write coordinators) of the slots and the health of the nodes, and chooses the node for each attempt.
- * Nodes forward a request instead of redirecting it, so the router learns of new homes only by asking. For the same
- * reason, outdated homes cost one hop and never a wrong answer.
+ * Chooses the node for each attempt of a request. It tracks the health of the nodes, and which node coordinates the
+ * writes of each hash slot (the slot's "home"). Nodes forward a request instead of redirecting it, so the router learns
+ * of changes only by polling. For the same reason, an outdated table costs one more hop and never a wrong answer.
  */
 final class Router {
 
@@ -37,7 +37,7 @@ final class Router {
 
     private enum Health {
         SERVING,
-        /** The node answers, but cannot serve all slots. It may be on the small side of a partition. */
+        /** The node answers, but cannot serve all keys. It may be on the minority side of a network partition. */
         IMPAIRED,
         /** The node gets no requests until it has answered a probe. */
         UNREACHABLE
@@ -66,7 +66,7 @@ final class Router {
         seeds.forEach(seed -> nodes.put(seed, new Node(seed)));
     }
 
-    /** The home of the slot, unless another node is in better health. Null if no node is reachable. */
+    /** The node that coordinates this hash slot, unless another node is in better health. Null if none is reachable. */
     @Nullable
     Address choose(int slot) {
         Node home = homeOfSlot[slot];
@@ -81,12 +81,12 @@ final class Router {
         return best.isEmpty() ? null : best.get(slot % best.size()).address;
     }
 
-    /** Why a node last became unreachable. */
+    /** The most recent reason for which any node was marked unreachable, for error messages. */
     String lastTrouble() {
         return lastTrouble;
     }
 
-    /** Avoids the node if the failure suggests that another one would do better. */
+    /** Marks the node as unreachable or impaired if the failure suggests that another node would do better. */
     void onFailure(Address address, KvorumException failure) {
         Node node = nodes.get(address);
         if (node == null) {
@@ -100,7 +100,10 @@ final class Router {
         }
     }
 
-    /** Probes the serving nodes in turn, one in each round, and all other nodes in every round. */
+    /**
+     * Polls nodes for their health and the topology, once a second or faster while a coordinator is unhealthy. Each
+     * time it asks one healthy node, in rotation, and all unhealthy ones.
+     */
     void tick(long nowMs) {
         long earlyMs = isInTrouble() ? PROBE_MS - PROBE_IN_TROUBLE_MS : 0;
         if (nowMs + earlyMs < nextProbeMs) {
@@ -148,7 +151,7 @@ final class Router {
     private void onProbed(Node node, String state, String lines) {
         node.probing = false;
         node.health = state.contains("cluster_state:ok") ? Health.SERVING : Health.IMPAIRED;
-        // A node that is cut off takes the others for dead. Its view counts only if there is no better one.
+        // A partitioned node thinks the others are dead, so use its topology only if no healthy node is known.
         if (node.health == Health.SERVING || nodesThatAre(Health.SERVING).isEmpty()) {
             try {
                 adopt(Homes.parse(lines));
@@ -163,7 +166,7 @@ final class Router {
             return;
         }
         homes = next;
-        // Seeds stay, because their names still lead to the cluster after all nodes have got new addresses.
+        // Keep the seed addresses: their DNS names still reach the cluster after all nodes have got new addresses.
         nodes.keySet()
                 .removeIf(address -> !seeds.contains(address) && !next.nodes().contains(address));
         next.nodes().forEach(address -> nodes.putIfAbsent(address, new Node(address)));

@@ -5,12 +5,12 @@ import dev.kvorum.client.wire.Address;
 /** Where a request should go. */
 public sealed interface Target {
 
-    /** For a request that every node answers alike. */
+    /** The target of a request that any node can answer. It is routed like a key of hash slot 0. */
     Target ANY = new HomeOf(0);
 
-    /** The home (write coordinator) of this slot, or another node while the home does not serve. */
+    /** The node that coordinates the writes of this hash slot, or another node while that one is unhealthy. */
     record HomeOf(int slot) implements Target {}
 
-    /** This node and no other. */
+    /** Sends the request to exactly this node, without failing over to another. */
     record Only(Address node) implements Target {}
 }

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A host and a port. The client knows each node by the address of its RESP door. */
+/** A host and a port. The client identifies each node by the address of its Redis-protocol (RESP) port. */
 public record Address(String host, int port) {
 
     private static final String SCHEME = "kvorum://";

@@ -5,12 +5,17 @@ public interface Exchange {
 
     Request request();
 
-    /** Whether the caller has given up. Then the request must not be sent: the caller was told it had no effect. */
+    /**
+     * Whether the request has ended already, as by a timeout. Then it must not be sent any more, because the caller was
+     * told that it had no effect.
+     */
     default boolean isOver() {
         return false;
     }
 
-    /** From now on the request may reach the node. */
+    /**
+     * Called when the request leaves the queue for the socket. From then on a failure may leave its outcome unknown.
+     */
     default void onSent() {}
 
     void onReply(Reply reply);

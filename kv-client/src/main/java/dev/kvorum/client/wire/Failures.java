@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Reads the errors of both doors. An error that does not prove that nothing was applied has an unknown outcome. */
+/**
+ * Turns the error replies of a node, over RESP or HTTP, into exceptions. The outcome is "unknown" unless the error
+ * proves that the request had no effect.
+ */
 final class Failures {
 
     private static final Set<String> REFUSING_PREFIXES = Set.of("CLUSTERDOWN", "LOADING", "READONLY", "BUSY");
@@ -20,11 +23,13 @@ final class Failures {
             ErrorCode.BUCKET_UNKNOWN,
             ErrorCode.SIBLING_LIMIT);
 
-    /** Nodes word these refusals as Redis does, without a code. */
+    /** Matches the errors for invalid arguments that nodes word exactly as Redis does, without a Kvorum error code. */
     private static final Pattern BAD_REQUEST =
             Pattern.compile("ERR (value is not an integer|increment or decrement would overflow|invalid expire)");
 
-    /** RESP has no field for the time to wait. These are the times that a node names over HTTP. */
+    /**
+     * How long to wait before a retry, by error code. A node sends these times over HTTP, but RESP has no such field.
+     */
     private static final Map<ErrorCode, Integer> RETRY_AFTER_MS = Map.of(
             ErrorCode.QUORUM_UNAVAILABLE, 200,
             ErrorCode.SESSION_BEHIND, 200,

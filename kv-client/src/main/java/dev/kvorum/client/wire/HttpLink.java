@@ -51,7 +51,7 @@ final class HttpLink extends Link {
         if (leaving && sent.isEmpty()) {
             close(LEAVING);
         } else if (leaving) {
-            // The node still answers the streams that it has accepted.
+            // After a GOAWAY the node still answers accepted streams, so fail only the unsent requests.
             refuseWaiting(LEAVING);
         }
         while (!leaving && connection != null && sent.size() < IN_FLIGHT_MOST && hasWaiting()) {

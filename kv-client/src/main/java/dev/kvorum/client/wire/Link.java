@@ -72,7 +72,7 @@ abstract sealed class Link permits RespLink, HttpLink {
         return !waiting.isEmpty();
     }
 
-    /** Returns the request that {@link #hasWaiting} has found, and counts it as sent. */
+    /** Moves the first waiting request to the sent ones, and returns it. Call {@link #hasWaiting} first. */
     final Exchange take() {
         Exchange next = waiting.remove();
         sent.add(next);
@@ -85,7 +85,10 @@ abstract sealed class Link permits RespLink, HttpLink {
         flushLater();
     }
 
-    /** Counts silence in ticks and not by the clock, so that a pause of the client is not blamed on the node. */
+    /**
+     * Closes the connection if the node has been silent for too long, or the connection unused. The time is counted in
+     * ticks and not by the clock, so that a pause of the client is not blamed on the node.
+     */
     final void tick(int tickMs) {
         waiting.removeIf(Exchange::isOver);
         silentMs += tickMs;

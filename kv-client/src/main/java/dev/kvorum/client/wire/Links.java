@@ -15,7 +15,10 @@ import java.util.SplittableRandom;
 /** All connections of a client. Each is opened when a request needs it, and replaced after it was closed. */
 public final class Links implements Network {
 
-    /** A node may read all its keys before it has one page for a pattern that few keys match. */
+    /**
+     * How long a scan's connection may be silent. It is long, because a node may have to read all its keys to fill one
+     * page if few of them match the pattern.
+     */
     private static final int SCAN_SILENCE_MS = 600_000;
 
     private final Map<Use, Link> links = new HashMap<>();
@@ -61,7 +64,7 @@ public final class Links implements Network {
                 ? new HttpLink(context, new Address(use.node().host(), httpPort), mostMs, http)
                 : new RespLink(context, use.node(), mostMs, resp);
         links.put(use, link);
-        // Connecting can fail at once. By then the request must be in the queue, or it would get no reply.
+        // Connect only after the caller has queued its request, or an immediate failure would leave it unanswered.
         context.runOnContext(later -> {
             if (!link.isClosed()) {
                 link.connect();

@@ -5,8 +5,8 @@ package dev.kvorum.client.wire;
 public interface Network {
 
     /**
-     * Queues a request without blocking. The exchange gets exactly one reply, unless it is over before it is sent.
-     * The reply never comes before this method has returned.
+     * Queues a request without blocking. The exchange gets exactly one reply, unless it times out or is aborted before
+     * it is sent. The reply never comes before this method has returned.
      */
     void send(Address node, Exchange exchange);
 }

@@ -31,7 +31,7 @@ public sealed interface Reply {
     /** An HTTP answer that reports success, or that the key has no value. */
     record Http(int status, MultiMap headers, byte[] body) implements Reply {
 
-        /** A header that the answer must have. */
+        /** Returns the value of a required header, and throws if the answer lacks it. */
         public String header(String name) {
             return Objects.requireNonNull(headers.get(name), () -> "header " + name + " is missing");
         }

@@ -6,10 +6,16 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import org.jspecify.annotations.Nullable;
 
-/** A pipelined RESP connection. A request that has timed out keeps its place, because replies are matched by order. */
+/**
+ * A pipelined connection in the Redis protocol (RESP). Replies are matched to requests by order, so a sent request
+ * stays in the queue until its reply comes, even after it has timed out.
+ */
 final class RespLink extends Link {
 
-    /** The default of a node's {@code respPipelineDepth}. More commands would only wait in the socket. */
+    /**
+     * The most unanswered commands on a connection. By default a node works on no more at once ({@code
+     * respPipelineDepth}), so further ones would only wait in the socket.
+     */
     private static final int IN_FLIGHT_MOST = 1_024;
 
     private static final int WRITE_BYTES = 32 << 10;
@@ -46,7 +52,7 @@ final class RespLink extends Link {
         }
     }
 
-    /** Encodes the commands for one write. Returns whether there are any. */
+    /** Encodes as many waiting commands as go into one write to the socket. Returns whether there are any. */
     private boolean collect() {
         while (writer.sizeBytes() < WRITE_BYTES && sent.size() < IN_FLIGHT_MOST && hasWaiting()) {
             Exchange next = take();
@@ -69,7 +75,7 @@ final class RespLink extends Link {
 
     private void onReply(Reply reply) {
         if (sent.isEmpty()) {
-            // A node with too many connections says so before it is asked anything.
+            // No request is waiting for this reply. A node with too many connections sends such an error unasked.
             close(reply instanceof Reply.Failed(var failure) ? failure.detail() : "a reply came without a request");
         } else {
             sent.remove().onReply(reply);

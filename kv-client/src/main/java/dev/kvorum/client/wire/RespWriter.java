@@ -6,7 +6,7 @@ import java.util.Arrays;
 /** Collects RESP commands, so that they leave in one write. */
 final class RespWriter {
 
-    /** Room for the type, the length and both line ends of one word. */
+    /** The most bytes that RESP adds around one argument: the type byte, the length and two line ends. */
     private static final int FRAME_MOST_BYTES = 16;
 
     private byte[] bytes = new byte[1_024];

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Routing, retries and deadlines, with two fake nodes and a clock that the test moves. */
+/** Tests routing, retries and deadlines, with two fake nodes and a clock that the test moves. */
 class CallsTest {
 
     private static final Address A = new Address("a", 1);
