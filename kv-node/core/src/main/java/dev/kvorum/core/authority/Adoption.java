@@ -12,9 +12,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows which ring and authority state the data path of this node uses, and so which barriers this node has passed and
- * which shards it has rebuilt. A node passes the barrier of a changed shard when it has finished all work under the
- * former epoch. The authority is the Raft group that decides nodes, shards and buckets.
+ * Hands the decisions of the cluster's Raft group (the authority) to the code that serves reads and writes on this
+ * node, and prepares this node's progress reports to that group.
+ *
+ * <p>There are two reports. {@link BarrierPassed} names changed shards for which the node has finished all work that it
+ * began before the change. {@link Rebuilt} names shards whose data it has copied or deleted as required.
  */
 final class Adoption {
 
@@ -35,9 +37,9 @@ final class Adoption {
     }
 
     /**
-     * What to tell the data path now that {@code state} is durable; null when it changes nothing there. Before the log
-     * has founded the cluster, the state comes from the bootstrap document, so that nodes can serve before there is a
-     * leader.
+     * Returns the ring and state that reads and writes must use now that {@code state} is durable; null if nothing
+     * changes for them. While the Raft log is still empty, both are derived from the cluster's initial configuration,
+     * so that nodes can serve before a leader is elected.
      */
     @Nullable
     RingChanged adopt(AuthorityState state) {
@@ -66,8 +68,8 @@ final class Adoption {
     }
 
     /**
-     * The command that reports the shards which this node has rebuilt but is still listed as incomplete for; null if
-     * there are none.
+     * The command that reports the shards which this node has finished copying or deleting, as long as the replicated
+     * state does not show that yet. Null if there is nothing to report.
      */
     @Nullable
     Rebuilt reportRebuilt(AuthorityState durable, NodeId self, VolumeId volume) {
@@ -86,7 +88,10 @@ final class Adoption {
                 : new Rebuilt(self, volume, reported);
     }
 
-    /** The report of the barriers that this node has passed and that still wait for it; null when there are none. */
+    /**
+     * The command that confirms, for each changed shard that still waits for this node, that the node has finished all
+     * work from before the change. Null if there is nothing to confirm.
+     */
     @Nullable
     BarrierPassed report(AuthorityState durable, NodeId self, VolumeId volume) {
         if (!durable.isCurrent(self, volume)) {

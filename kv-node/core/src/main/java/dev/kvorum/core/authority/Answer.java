@@ -7,29 +7,34 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.List;
 
 /**
- * The authority's answer to a command. If the command is remembered, each retry gets the same answer. The authority is
- * the Raft group that decides nodes, shards and buckets.
+ * The result of a {@link Command}, which the cluster's Raft group returns to the sender. If the command must not run
+ * twice, its result is stored, and each retry gets the same one.
  */
 public sealed interface Answer {
 
-    /** The command was carried out, or there was nothing to do. The ring has this epoch now. */
+    /** The command was carried out, or there was nothing to do. {@code epoch} is the version of the ring afterwards. */
     record Done(long epoch) implements Answer {}
 
     /**
-     * The node is registered and may act.
+     * The process that asked to register is accepted as a node of the cluster.
      *
-     * @param node its id from now on; differs from the id in its request when it was recognised by its name
-     * @param state active, or pending when its new volume lacks data
+     * @param node its id from now on. It differs from the id in the request if the node had lost its id and was
+     *     recognised by its name
+     * @param state {@code ACTIVE}, or {@code PENDING} if it came back with an empty disk and must still copy its shards
      */
     record Registered(NodeId node, VolumeId volume, NodeState state, long epoch) implements Answer {}
 
-    /** The operator may change the cluster under this session number until another operator opens a session. */
+    /**
+     * The Kubernetes operator may change the cluster with commands that carry this number, until another operator
+     * instance opens a session and gets a higher one.
+     */
     record SessionOpened(long number) implements Answer {}
 
     /**
-     * A possible loss of data was accepted, and the shard goes on with the replicas that are left.
+     * A person has accepted that the shard may have lost acknowledged writes. It serves requests again, from the
+     * replicas that still have their data.
      *
-     * @param without replicas whose acknowledgements no longer count
+     * @param without the replicas that lack data; writes that only they had acknowledged are given up
      */
     record LossAccepted(int shard, List<NodeId> without) implements Answer {
         public LossAccepted {

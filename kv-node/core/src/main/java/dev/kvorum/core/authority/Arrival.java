@@ -1,14 +1,19 @@
 package dev.kvorum.core.authority;
 
-/** What a starting process says of itself, and whether its volume still has the data of its node. */
+/**
+ * What a starting process knows about itself before it registers with the cluster: its identity, and whether the node's
+ * data directory (its volume) has survived.
+ */
 public sealed interface Arrival {
 
-    /** Which node, volume and build the process has. */
+    /** The identity that the process registers: its node, its data directory and the feature level of its build. */
     Start start();
 
-    /** The volume still has its data, or the node is new in the cluster and never had any. */
+    /** The node starts with the data that it had before, or is new in the cluster and never had any. */
     record Kept(Start start) implements Arrival {}
 
-    /** The volume is empty. The one that the node used before was wiped, damaged or an old copy. */
+    /**
+     * The node starts with an empty data directory, because its former one was wiped, damaged or found to be outdated.
+     */
     record Anew(Start start, Proof proof) implements Arrival {}
 }

@@ -43,15 +43,15 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's part of the authority (the cluster's Raft group). Brings commands to the leader, applies the committed
- * ones, makes the state durable and passes it to the data path. The leader also founds the cluster, chooses voters and
- * checks new volumes.
+ * One node's part of the authority, the Raft group that decides about nodes, shards and buckets. Forwards commands to
+ * the leader, applies the committed ones, stores the resulting state, and then lets reads and writes use it. On the
+ * leader it also initialises the cluster, chooses Raft voters and verifies nodes that return with an empty disk.
  *
  * <p>Only the control thread calls this class. Data requests never wait for it: they need only the ring.
  */
 public final class Authority implements Machine<AuthorityInput, AuthorityEffect> {
 
-    /** How often the shell (the server or the simulator) sends a {@link Tick}, in milliseconds. */
+    /** How often the server or the simulator must pass a {@link Tick} to {@link #step}, in milliseconds. */
     public static final int TICK_MS = 100;
 
     private static final int DUTY_MS = 1_000;
@@ -80,9 +80,9 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
     private Consumer<? super AuthorityEffect> out = effect -> {};
 
     /**
-     * @param document the bootstrap document that this node accepted; null when it joined later
-     * @param stored the authority's state in this node's store
-     * @param random used by this machine alone
+     * @param document the cluster's initial configuration; null if this node joined an existing cluster
+     * @param stored the replicated state as it was read from this node's disk
+     * @param random must not be shared with other code
      */
     public Authority(
             Arrival arrival,
@@ -103,7 +103,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         this.adoption = new Adoption(document);
     }
 
-    /** The latest applied state of the authority, which may not be durable yet. */
+    /** The replicated state after the last applied log entry. It may not be on this node's disk yet. */
     public AuthorityState state() {
         return keeper.newest().state();
     }
@@ -113,12 +113,12 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         return keeper.newest().index();
     }
 
-    /** The state that a restart finds. The log may drop its entries up to here, and send this state instead. */
+    /** The latest state on this node's disk. Raft may compact its log up to here, and send this snapshot instead. */
     public Snapshot durable() {
         return keeper.durable();
     }
 
-    /** The node that leads the authority, as far as this node knows; null when it knows of none. */
+    /** The Raft leader as far as this node knows; null when it knows of none. */
     public @Nullable NodeId leader() {
         return leader;
     }
@@ -132,7 +132,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         return submissions.size();
     }
 
-    /** The replicas that the log should have now; null when it has them, or when this node does not lead. */
+    /** The voters and learners that Raft should have; null if it has them already, or if this node is not leader. */
     public @Nullable LogMembers wantedMembers() {
         return isLeader() ? duties.members(state(), configuration) : null;
     }
@@ -371,8 +371,8 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
     }
 
     /**
-     * Reports the changed shards for which this node has finished all older work (passed the barrier), and the shards
-     * that it has rebuilt.
+     * Tells the leader which shards this node has copied or deleted, and for which changed shards it has finished all
+     * work from before the change.
      */
     private void report() {
         AuthorityState known = keeper.durable().state();

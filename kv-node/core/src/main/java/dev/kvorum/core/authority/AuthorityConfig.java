@@ -1,11 +1,11 @@
 package dev.kvorum.core.authority;
 
 /**
- * The timings and bounds of the authority (the cluster's Raft group) on one node.
+ * Timeouts and limits for the commands that one node sends to the cluster's Raft group.
  *
- * @param answerWithinMs how long a client's command is tried before the client is told that no answer came
+ * @param answerWithinMs how long a client's command is retried before the client is told that no answer came
  * @param retryMs the time between two attempts to bring a command to the leader
- * @param longestPauseMs the longest pause between two attempts to register; the pause doubles up to there
+ * @param longestPauseMs the cap of the exponential back-off between a starting node's attempts to register
  * @param mostWaiting how many commands may wait at one node, its own and those that other nodes forwarded
  */
 public record AuthorityConfig(int answerWithinMs, int retryMs, int longestPauseMs, int mostWaiting) {

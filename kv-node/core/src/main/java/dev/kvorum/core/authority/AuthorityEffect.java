@@ -5,29 +5,38 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.Ring;
 
-/** What {@link Authority} asks of its shell, and what it reports. */
+/**
+ * The outputs of {@link Authority}, which does no I/O itself: actions that its caller must carry out, such as sending a
+ * message or writing to disk, and events that it reports.
+ */
 public sealed interface AuthorityEffect {
 
     /** Send the message to another node. If that fails, drop it; a command is sent again after a timeout. */
     record Send(NodeId to, AuthorityMessage message) implements AuthorityEffect {}
 
-    /** Send the message to whichever process answers at this address. The message asks which node it is. */
+    /**
+     * Send the message to a network address instead of a node id. The leader uses this to find out which process is
+     * listening at a node's address.
+     */
     record Call(String host, Ports ports, AuthorityMessage message) implements AuthorityEffect {}
 
     // ---- to the log
 
-    /** Propose a log entry with the bytes of {@link Submission#encode}. As far as this node knows, it is the leader. */
+    /**
+     * Propose the command to the Raft log, encoded with {@link Submission#encode}. Emitted only while this node
+     * believes that it is the leader.
+     */
     record Propose(long opId, Submission submission) implements AuthorityEffect {}
 
     /**
-     * Change the voters and learners of the log, one at a time, until they are {@link Authority#wantedMembers}. Call
-     * that method again before each change, since a volume may have been declared lost meanwhile. The machine repeats
-     * this effect until the log has the right members.
+     * Change Raft's voters and learners, one at a time, until they equal {@link Authority#wantedMembers}. Call that
+     * method again before each change, since a node's disk may have been declared lost meanwhile. This effect is
+     * repeated until Raft has the wanted members.
      */
     record ChangeMembers() implements AuthorityEffect {}
 
     /**
-     * The state that came with {@link AuthorityInput.Install} is durable, so the log may bring the entries after it.
+     * The snapshot that came with {@link AuthorityInput.Install} is on disk, so Raft may deliver the entries after it.
      */
     record Installed(long index, long term) implements AuthorityEffect {}
 
@@ -39,21 +48,22 @@ public sealed interface AuthorityEffect {
      */
     record Store(long opId, StoreBatch batch) implements AuthorityEffect {}
 
-    /** The data path must use this ring and state from now on. Both are durable on this node. */
+    /** Reads and writes on this node must use this ring and state from now on. Both are already on this node's disk. */
     record RingChanged(Ring ring, AuthorityState state) implements AuthorityEffect {}
 
-    /** This process may act as the node that the answer names. */
+    /** The cluster has accepted this process's registration, so it may act as the node that the answer names. */
     record Registered(Answer.Registered answer) implements AuthorityEffect {}
 
     /**
-     * This process may not act, and asking again would not change that. After {@link RefusalCode#OLD_COPY} or
-     * {@link RefusalCode#VOLUME_LOST} the node takes a new volume id and registers with it, see {@link Arrival.Anew}.
+     * The cluster has refused for good to accept this process as a node. After {@link RefusalCode#OLD_COPY} or {@link
+     * RefusalCode#VOLUME_LOST} the node can start over with an empty data directory and register that, see {@link
+     * Arrival.Anew}.
      */
     record RegistrationRefused(RefusalCode code, String detail) implements AuthorityEffect {}
 
     /**
-     * The process is not registered yet and asks again later. The reason is shown to people who wonder why the node is
-     * not ready.
+     * The cluster has refused this process's registration for now, and the process will ask again. The reason is shown
+     * to people who want to know why the node is not ready.
      */
     record RegistrationWaits(RefusalCode code, String reason) implements AuthorityEffect {}
 
@@ -77,6 +87,6 @@ public sealed interface AuthorityEffect {
         OVERLOADED
     }
 
-    /** An event for logs, counters and the simulator's checks. The shell need not do anything. */
+    /** An event for logs, counters and the simulator's checks. It requires no action. */
     record Trace(AuthorityTrace event) implements AuthorityEffect {}
 }

@@ -8,23 +8,23 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the shell (the server or the simulator) passes to {@link Authority}: time, commands, messages, committed log
- * entries, and news of this node.
+ * The inputs that the server or the simulator passes to the state machine {@link Authority}: timer ticks, commands,
+ * messages, events of the Raft log, and progress reports from the rest of this node.
  */
 public sealed interface AuthorityInput {
 
-    /** Time has passed; the shell sends this input about every {@link Authority#TICK_MS} ms. */
+    /** A timer tick, which drives retries and timeouts. Expected about every {@link Authority#TICK_MS} ms. */
     record Tick() implements AuthorityInput {}
 
     /**
      * A client of this node sends a command.
      *
-     * @param ticket a number that comes back with the answer
-     * @param session the number of the operator's session; 0 for a person
+     * @param ticket a number that comes back with the answer, so that the caller can match the two
+     * @param session the fencing token of the Kubernetes operator that sends the command; 0 if a person sends it
      */
     record Submit(long ticket, long session, Command command) implements AuthorityInput {}
 
-    /** A message arrived from the authority of another node. */
+    /** A message has arrived from the {@link Authority} instance of another node. */
     record Received(NodeId from, AuthorityMessage message) implements AuthorityInput {}
 
     // ---- from the log
@@ -47,7 +47,9 @@ public sealed interface AuthorityInput {
      */
     record Agreed(long index, long term, @Nullable Submission submission) {}
 
-    /** The log did not accept a proposal. The command still waits, and is proposed again at its next try. */
+    /**
+     * Raft did not accept the proposal with this id. Its command stays queued and is proposed again at the next retry.
+     */
     record ProposalRefused(long opId) implements AuthorityInput {}
 
     /** The voters and learners of the log have changed, and are these now. */
@@ -59,8 +61,8 @@ public sealed interface AuthorityInput {
     }
 
     /**
-     * The log brought this node a whole state, because the entries before it are no longer kept. The shell has decoded
-     * it with {@link StateForm#decode}.
+     * The Raft leader has sent a snapshot, because it no longer has the log entries that this node lacks. The caller
+     * has decoded it with {@link StateForm#decode}.
      */
     record Install(StateForm.Snapshot snapshot) implements AuthorityInput {}
 
@@ -70,21 +72,27 @@ public sealed interface AuthorityInput {
     record Stored(long opId) implements AuthorityInput {}
 
     /**
-     * All replication machines of this node use the ring of this epoch, and have finished or refused what they had
-     * begun under an earlier ring.
+     * All code that serves reads and writes on this node uses this version of the ring now, and has finished or refused
+     * the work that it began under earlier versions.
      */
     record Settled(long epoch) implements AuthorityInput {}
 
-    /** This node has copied all data of a shard that it lacked, while the shard's entry was of this epoch. */
+    /**
+     * This node has finished copying a shard that it lacked, or deleting one that has moved away. {@code epoch} is the
+     * version of the shard's replica set for which it did so.
+     */
     record Rebuilt(int shard, long epoch) implements AuthorityInput {}
 
-    /** The nodes that membership considers alive now. */
+    /** The failure detector's view has changed: these are the nodes that it considers alive now. */
     record MembersChanged(SortedSet<NodeId> alive) implements AuthorityInput {
         public MembersChanged {
             alive = Collections.unmodifiableSortedSet(new TreeSet<>(alive));
         }
     }
 
-    /** These nodes may be asked for the leader, although this node's state may not name them. */
+    /**
+     * Further nodes that this node may ask who the Raft leader is. A node that has just joined needs them, because its
+     * copy of the replicated state lists no nodes yet.
+     */
     record Introduced(List<NodeId> nodes) implements AuthorityInput {}
 }

@@ -3,7 +3,10 @@ package dev.kvorum.core.authority;
 import dev.kvorum.core.ring.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** Messages between the authorities of two nodes. The packets of the Raft log are sent separately. */
+/**
+ * Messages that the {@link Authority} instances of two nodes exchange, to forward commands to the Raft leader and to
+ * check a node's identity. Raft's own packets are sent separately.
+ */
 public sealed interface AuthorityMessage {
 
     /** Asks the receiver to append this command to the log if it is the leader. */
@@ -19,9 +22,12 @@ public sealed interface AuthorityMessage {
      */
     record NotLeader(CommandId id, @Nullable NodeId leader) implements AuthorityMessage {}
 
-    /** Asks the process that answers at an address which node it is. */
+    /**
+     * Asks the process that listens at a network address which node it is. The reply repeats the number {@code
+     * question}.
+     */
     record WhoAreYou(long question) implements AuthorityMessage {}
 
-    /** Answers {@link WhoAreYou} with the node and the volume of the process. */
+    /** Answers {@link WhoAreYou} with the process's node id, and the id and start count of its data directory. */
     record IAm(long question, NodeId node, VolumeStart volume) implements AuthorityMessage {}
 }

@@ -19,15 +19,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that the authority (the cluster's Raft group) has decided; immutable. Equal logs give equal states in
- * every process.
+ * The replicated state of the cluster's Raft group: nodes, shards, buckets and settings. Immutable. Equal logs give
+ * equal states in every process.
  *
- * @param nodes every node there ever was, including retired ones
- * @param shards in order of their numbers; empty before the cluster is founded
- * @param epoch of the ring: grows with each change of a shard's entry, of the set of nodes, or of a node's address
- * @param voters the nodes that should vote in the log; empty only when the last of them was just lost
+ * @param nodes all nodes, including those that have left the cluster; these are forgotten only when the map is full
+ * @param shards in order of their numbers; empty before the cluster is initialised
+ * @param epoch the version of the ring: grows with each change of a shard's replicas, of the set of nodes, or of a
+ *     node's address
+ * @param voters the nodes that should be Raft voters; empty only when the last of them has just lost its disk
  * @param buckets by number; a bucket is never removed, since keys on disk carry its number
- * @param weakestWrite the lowest write level that any bucket ever had, as a number of replicas
+ * @param weakestWrite the smallest write quorum W that any bucket ever had
  */
 public record AuthorityState(
         Charter charter,
@@ -69,7 +70,9 @@ public record AuthorityState(
         settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
     }
 
-    /** The state after the bootstrap document was applied as the first command of the log. */
+    /**
+     * The state of a new cluster: its initial configuration, {@code document}, applied as the first command of the log.
+     */
     public static AuthorityState of(Bootstrap document) {
         Submission founding = new Submission(new CommandId(0, 0), 0, 0, new Command.Found(document));
         return Rules.standard().apply(EMPTY, 1, founding).state();
@@ -85,15 +88,17 @@ public record AuthorityState(
     }
 
     /**
-     * Whether this is the registered volume of the node, and the node is neither lost nor retired. Only then do reports
-     * from the volume count.
+     * Whether {@code volume} is the data directory that this node has registered, and the node was neither declared
+     * lost nor removed from the cluster. Progress reports from any other process must be ignored.
      */
     public boolean isCurrent(NodeId node, VolumeId volume) {
         NodeEntry entry = nodes.get(node);
         return entry != null && entry.isCurrent() && entry.isOn(volume);
     }
 
-    /** The replicas of the log that run on these nodes. Nodes without such a replica are left out. */
+    /**
+     * The Raft member ids of these nodes, each a pair of node id and data directory. Nodes that have none are left out.
+     */
     SortedSet<Seat> seats(Collection<NodeId> of) {
         TreeSet<Seat> seats = new TreeSet<>();
         for (NodeId id : of) {
@@ -110,20 +115,26 @@ public record AuthorityState(
         return settings.getOrDefault(setting, setting.standard());
     }
 
-    /** The replicas of each shard and their state, in order of their numbers. */
+    /**
+     * For each shard, in order of shard numbers: its replicas, which of them have all its data, and any move in
+     * progress.
+     */
     public List<Row> rows() {
         return shards.stream().map(ShardState::row).toList();
     }
 
     /**
-     * Whether this node lacks data of its shards and will get them back. While it does, no other node should be
-     * stopped, because too few complete replicas would be left.
+     * Whether this node has lost data of its shards and is copying it back from other replicas. Meanwhile no other node
+     * should be stopped, because too few replicas with all the data would be left.
      */
     public boolean rebuilds(NodeId node) {
         return featureLevel >= FeatureLevels.REBUILDS && shards.stream().anyMatch(shard -> shard.isLackedBy(node));
     }
 
-    /** The nodes among which the shards are divided, or are being divided by the running change. */
+    /**
+     * The nodes that hold the shards, with their weights. During a rebalance, these are the nodes that will hold them
+     * afterwards.
+     */
     public Weights owners() {
         if (!history.changes().isEmpty()) {
             TreeMap<NodeId, Integer> named =
@@ -140,12 +151,15 @@ public record AuthorityState(
                 .toList());
     }
 
-    /** The data protocols that all nodes know. */
+    /** The protocol features that are enabled, because the builds of all nodes support them. */
     public EnumSet<Feature> features() {
         return Feature.upTo(featureLevel);
     }
 
-    /** The shards whose barrier has not passed: some replica may still be working under an earlier epoch. */
+    /**
+     * The shards whose last change some replica has not confirmed yet. Such a replica may still be working on requests
+     * under the shard's former configuration.
+     */
     public SortedSet<Integer> unsettled() {
         TreeSet<Integer> unsettled = new TreeSet<>();
         for (ShardState shard : shards) {
@@ -157,7 +171,8 @@ public record AuthorityState(
     }
 
     /**
-     * Whether the data path of a node behaves the same under both states. They may differ in the remembered answers.
+     * Whether both states are equal in everything that a node needs to serve requests. Only the stored results of
+     * recent commands, which serve to detect retries, may differ.
      */
     boolean isEqualForNodes(AuthorityState other) {
         return epoch == other.epoch
@@ -172,7 +187,10 @@ public record AuthorityState(
                 && shards.equals(other.shards);
     }
 
-    /** Makes the ring for the data path. This computes the ring's hash, which is expensive, so do it once per epoch. */
+    /**
+     * Builds the {@link Ring} by which nodes route reads and writes. Computing its hash is expensive, so call this only
+     * once for each version of the ring.
+     */
     public Ring ring() {
         List<RingNode> places = nodes.values().stream()
                 .filter(node -> node.state() != NodeState.RETIRED)

@@ -3,25 +3,28 @@ package dev.kvorum.core.authority;
 import dev.kvorum.core.ring.NodeId;
 
 /**
- * Events in a node's part of the authority (the cluster's Raft group), for logs, counters and the simulator's checks.
+ * Events that {@link Authority} reports about the cluster's Raft group, for logs, counters and the simulator's checks.
  */
 public sealed interface AuthorityTrace {
 
     /** A log entry was applied; {@code state} is the state after it. */
     record Applied(long index, Submission entry, Answer answer, AuthorityState state) implements AuthorityTrace {}
 
-    /** This node received a whole state instead of log entries. */
+    /** This node has received a Raft snapshot instead of log entries. */
     record InstalledState(long index, AuthorityState state) implements AuthorityTrace {}
 
     /** This node sends a command on its own behalf, such as its registration. */
     record Asked(Command command) implements AuthorityTrace {}
 
-    /** This leader asks at the registered address of a node which process answers there. */
+    /**
+     * A process with an empty disk claims to be {@code node}. To verify that, the leader has asked which process
+     * listens at the node's registered address.
+     */
     record PlaceAsked(NodeId node, VolumeStart registered) implements AuthorityTrace {}
 
     /**
-     * A process answered at a registered address. The proof is {@link Proof.None} when it was not the process that
-     * wants to take over the node.
+     * The leader has asked who listens at a node's registered address, and got an answer. The proof is {@link
+     * Proof.None} unless the answer came from the process that wants to replace the node's disk with an empty one.
      */
     record PlaceAnswered(NodeId node, Proof proof) implements AuthorityTrace {}
 }

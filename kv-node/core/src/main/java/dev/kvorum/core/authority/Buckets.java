@@ -6,9 +6,9 @@ import dev.kvorum.core.ring.Feature;
 import java.util.List;
 
 /**
- * Declares and alters buckets. A bucket keeps its number, name, mode and conflict handling for ever. Its read level may
- * change freely; its write level may only fall. After a rise, reads and the rules about lost replicas would count on
- * more copies than earlier writes have.
+ * The rules for creating and altering buckets. A bucket keeps its number, name, mode and conflict handling for ever.
+ * Its read quorum may change freely, but its write quorum may only fall. If that rose, reads and the detection of data
+ * loss would assume more copies than earlier writes have.
  */
 final class Buckets {
 

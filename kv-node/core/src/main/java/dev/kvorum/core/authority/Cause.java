@@ -1,8 +1,8 @@
 package dev.kvorum.core.authority;
 
 /**
- * Why a volume was declared lost. A timeout is never a reason, because a node that cannot be reached may still have its
- * data. Stored by ordinal, so constants may only be appended.
+ * Why a node's disk was declared lost. A timeout is never a reason, because a node that cannot be reached may still
+ * have its data. Stored by ordinal, so constants may only be appended.
  */
 public enum Cause {
     /** The volume is known to be gone, for example because its Kubernetes volume claim was deleted. */

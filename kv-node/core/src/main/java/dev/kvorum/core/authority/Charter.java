@@ -7,11 +7,12 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 
 /**
- * What the bootstrap document fixes for the life of the cluster. Only the generation changes later.
+ * The properties that a cluster gets from its initial configuration and keeps for life. Only the generation changes
+ * later.
  *
- * @param generation grows by one when the authority (the cluster's Raft group) has lost most of its voters and is
- *     recovered by force
- * @param documentHash of the bootstrap document, to recognise the same document when it is sent again
+ * @param generation grows by one each time a person rebuilds the cluster's Raft group after most of its voters were
+ *     lost
+ * @param documentHash the hash of the initial configuration, to recognise it when it is sent again
  */
 public record Charter(
         String clusterId,
@@ -22,7 +23,7 @@ public record Charter(
         Durability durability,
         long documentHash) {
 
-    /** The charter in a log in which no cluster is founded yet. */
+    /** A placeholder for the time before the first log entry has initialised the cluster. */
     static final Charter NONE = new Charter("", 0, 0, Level.ONE, Level.ONE, Durability.FSYNC, 0);
 
     static Charter of(Bootstrap document) {

@@ -7,15 +7,19 @@ import dev.kvorum.core.ring.RingTarget;
 import java.util.List;
 
 /**
- * A command to the authority (the cluster's Raft group). {@link Rules} says what each one does.
+ * A request to change the state that the cluster's Raft group replicates. {@link Rules} says what each one does.
  *
  * <p>A sender that gets no answer tries again, so a command can be in the log twice. If it would do harm to carry it
- * out twice, the answer to the first copy is remembered by the command's id ({@link #isRemembered()}). The other
- * commands name the state that they expect, such as an epoch or the former voters, so the second copy changes nothing.
+ * out twice, the answer to the first copy is stored under the command's id ({@link #isRemembered()}). The other
+ * commands name the state that they expect, such as a shard's version or the former voters, so the second copy changes
+ * nothing.
  */
 public sealed interface Command {
 
-    /** Whether the answer is remembered, so that a retry of the command gets the same answer and changes nothing. */
+    /**
+     * Whether the replicated state stores the answer to this command, so that a retry gets the same answer instead of
+     * being carried out again.
+     */
     default boolean isRemembered() {
         return switch (this) {
             case Found ignored -> false;
@@ -38,23 +42,26 @@ public sealed interface Command {
         };
     }
 
-    /** Founds the cluster. If the same document was applied before, nothing changes. */
+    /**
+     * Initialises a new cluster from its first configuration. If the same document was applied before, nothing changes.
+     */
     record Found(Bootstrap document) implements Command {}
 
-    /** Registers a node that has started for the first time, or on a volume that still has its content. */
+    /** Registers a node that has started for the first time, or has restarted with its data intact. */
     record Register(Start start) implements Command {}
 
     /**
-     * Registers a node that has started on a new volume, without the content it had. The node is recognised by its id,
-     * or else by its name.
+     * Registers a node that has lost its data and restarted with an empty data directory. The node is recognised by its
+     * id or, if that is lost too, by its name.
      *
-     * @param proof why no process can use the former volume any more
+     * @param proof evidence that no process still runs on the former data directory
      */
     record NewVolume(Start start, Proof proof) implements Command {}
 
     /**
-     * A replica reports that it has durably adopted these shard entries, and has finished what it had begun before
-     * them.
+     * A replica confirms that it has stored the new configuration of these shards, and has finished all work that it
+     * began under the former one. The next step of a shard's move or rebuild waits for this confirmation from its
+     * replicas.
      */
     record BarrierPassed(NodeId node, VolumeId volume, List<ShardEpoch> shards) implements Command {
         public BarrierPassed {
@@ -63,8 +70,8 @@ public sealed interface Command {
     }
 
     /**
-     * A node reports that its data of these shards match their entries. As an incomplete replica it has copied all of
-     * them; after leaving a replica set it has deleted them. Nodes below feature level 2 do not know this command.
+     * A node reports that it has copied all data of shards that it lacked, or deleted the data of shards that have
+     * moved away from it. Builds below feature level 2 do not know this command.
      */
     record Rebuilt(NodeId node, VolumeId volume, List<ShardEpoch> shards) implements Command {
         public Rebuilt {
@@ -72,49 +79,57 @@ public sealed interface Command {
         }
     }
 
-    /** Declares a volume gone for good: nothing from it counts any more. */
+    /**
+     * Declares a node's disk gone for good. The cluster stops waiting for the node, and never accepts that disk's data
+     * again.
+     */
     record DeclareLost(NodeId node, VolumeId volume, Cause cause) implements Command {}
 
     /**
-     * A person accepts that acknowledged writes of the shard may be gone.
+     * A person accepts that acknowledged writes of the shard may be gone, so that the stopped shard serves requests
+     * again.
      *
-     * @param epoch of the shard's entry when the person saw the loss; a later loss must be accepted again
+     * @param epoch the shard's version when the person saw the loss; a later loss must be accepted again
      */
     record AcceptLoss(int shard, long epoch) implements Command {}
 
     /**
-     * Moves the shards to the replicas that the target names. Needs feature level 5.
+     * Starts a rebalance, which moves each shard to the nodes that {@code target} lists for it. Needs feature level 5.
      *
-     * @param supersedes the id of the running change that this one replaces; empty if none is running
+     * @param supersedes the id of the running rebalance that this one replaces; empty if none is running
      * @param askedAtMs wall clock of the node that took the request
      */
     record ChangeRing(String id, String supersedes, long askedAtMs, RingTarget target) implements Command {}
 
-    /** Doubles the number of shards to the given one. Needs feature level 5. */
+    /** Splits every shard in two; {@code shards} is the resulting number. Needs feature level 5. */
     record SplitShards(int shards) implements Command {}
 
     /** Takes a node that holds no shards out of the cluster for good. */
     record Retire(NodeId node, VolumeId volume) implements Command {}
 
-    /** An operator takes over. Commands with an earlier session number are refused from now on. */
+    /**
+     * An instance of the Kubernetes operator takes control of the cluster and gets a new session number as its fencing
+     * token. Commands that carry an earlier number are refused from now on.
+     */
     record OpenSession(String operator) implements Command {}
 
     /** Adds a bucket. If it exists with the same settings, nothing changes. */
     record DeclareBucket(BucketSettings settings) implements Command {}
 
-    /** Changes the read and write levels of a bucket. */
+    /** Changes the settings of an existing bucket, such as its read and write quorums. */
     record AlterBucket(BucketSettings settings) implements Command {}
 
     /** Sets a number that applies to the whole cluster. */
     record SetSetting(ClusterSetting setting, long value) implements Command {}
 
     /**
-     * Lets all nodes use the features of this level, which every node's build must know. The level never falls again.
+     * Enables the protocol features of this level in the whole cluster. Refused unless every node's build supports
+     * them. The level never falls again.
      */
     record RaiseFeatureLevel(int level) implements Command {}
 
     /**
-     * Changes which nodes should vote in the authority's log.
+     * Changes which nodes should be voters of the cluster's Raft group.
      *
      * @param from the present voters; the command is refused when they have changed meanwhile
      */
@@ -126,10 +141,10 @@ public sealed interface Command {
     }
 
     /**
-     * The first command after a recovery by force, when the majority of the voters is gone for good and a new group was
-     * made from one node's state.
+     * The first command of a Raft group that a person has rebuilt from one node's state, because the majority of the
+     * former group's voters is gone for good.
      *
-     * @param generation the present generation of the cluster plus one
+     * @param generation the cluster's present generation, a counter of such recoveries, plus one
      */
     record Recover(long generation, List<NodeId> voters) implements Command {
         public Recover {

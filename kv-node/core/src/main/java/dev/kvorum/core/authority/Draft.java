@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mutable copy of the authority's state, to which one command is applied. The authority is the Raft group that
- * decides nodes, shards and buckets.
+ * A mutable working copy of the replicated {@link AuthorityState}, to which one command is applied. If the command is
+ * refused, the copy is discarded.
  */
 final class Draft {
 
@@ -64,7 +64,10 @@ final class Draft {
                 history);
     }
 
-    /** The epoch of all changes by this command: one above the former epoch, however often this method is called. */
+    /**
+     * Raises the ring's version by one and returns it. Further calls return the same number, so that all changes of one
+     * command share a version.
+     */
     long nextEpoch() {
         epoch = epoch == formerEpoch ? epoch + 1 : epoch;
         return epoch;
@@ -82,7 +85,7 @@ final class Draft {
         nodes.put(node.id(), node);
     }
 
-    /** The node with this name that is not retired; null when there is none. */
+    /** The node with this name, ignoring nodes that were removed from the cluster; null when there is none. */
     @Nullable
     NodeEntry named(String name) {
         for (NodeEntry node : nodes.values()) {
@@ -93,7 +96,7 @@ final class Draft {
         return null;
     }
 
-    /** The node that uses this volume or used it before; null when there is none. */
+    /** The node that uses this data directory or used it before; null when there is none. */
     @Nullable
     NodeEntry holderOf(VolumeId volume) {
         for (NodeEntry node : nodes.values()) {
@@ -112,7 +115,7 @@ final class Draft {
         shards.set(shard.shard(), shard);
     }
 
-    /** The replicas of a shard that may still answer: those that are neither lost nor retired. */
+    /** The replicas of a shard that may still answer: all but those declared lost or removed from the cluster. */
     SortedSet<NodeId> members(ShardState shard) {
         TreeSet<NodeId> members = new TreeSet<>(shard.entry().replicas());
         members.removeIf(node -> !node(node).isCurrent());
@@ -123,7 +126,10 @@ final class Draft {
         voters = voters.stream().filter(voter -> !voter.equals(node)).toList();
     }
 
-    /** Gives the shard this row under a new epoch, with a barrier that waits for all its replicas. */
+    /**
+     * Publishes a shard's changed replica list under a new epoch (version number). Every replica that is not lost must
+     * then confirm that it has finished its work under the former epoch.
+     */
     void announce(Row row) {
         ShardState next = new ShardState(row.at(nextEpoch()), new TreeSet<>());
         put(next.awaiting(members(next)));

@@ -4,14 +4,13 @@ import dev.kvorum.core.authority.Command.RaiseFeatureLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the leader raises the cluster's feature level. Nodes use only the features of this level, which all of
- * them know. Once the level is raised, nodes with older builds that do not know it are refused. So the leader waits for
- * an hour after the last node was updated, and until then an update can be rolled back. In a new cluster it does not
- * wait.
+ * Decides when the Raft leader raises the cluster's feature level, the protocol version that all nodes use. After a
+ * raise, builds that do not support the new level are refused. So the leader waits for an hour after the last node was
+ * updated, and until then the update can be rolled back. In a new cluster it does not wait.
  */
 final class FeatureLevels {
 
-    /** The highest level that this build knows. */
+    /** The highest feature level (version of the cluster's protocols) that this build supports. */
     static final int KNOWN = 5;
 
     /** The first feature level at which nodes know {@link Command.Rebuilt}. */
@@ -23,16 +22,16 @@ final class FeatureLevels {
     private long sinceMs;
 
     /**
-     * Called when this node becomes the leader. It does not know how long the nodes have had their builds, so the hour
-     * begins again.
+     * Called when this node becomes the Raft leader. It cannot know how long ago the nodes were updated, so it restarts
+     * the one-hour wait before the feature level is raised.
      */
     void begin() {
         known = 0;
     }
 
     /**
-     * The command to propose now; null when there is none. Must be called regularly while this node leads, to notice
-     * new builds.
+     * The command that raises the feature level, if it is time for that; otherwise null. The leader must call this
+     * regularly, to notice when nodes have been updated.
      */
     @Nullable
     RaiseFeatureLevel due(long nowMs, AuthorityState state) {
@@ -49,7 +48,10 @@ final class FeatureLevels {
         return lowest > state.featureLevel() && isDue ? new RaiseFeatureLevel(lowest) : null;
     }
 
-    /** Whether every node runs for the first time, so that there is no former build to go back to. */
+    /**
+     * Whether every node has started only once. Such a cluster has no former build to roll back to, so its feature
+     * level can be raised at once.
+     */
     private static boolean isNew(AuthorityState state) {
         return state.nodes().values().stream()
                 .allMatch(node -> node.registered() != null

@@ -10,12 +10,12 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 
 /**
- * When a connection between two nodes opens, each sends a greeting and judges the other's. This is how they recognise a
- * node of another cluster, or one that runs on an older copy of its volume, before they rely on it.
+ * The handshake that two nodes exchange when a connection between them opens. By it they recognise a node of another
+ * cluster, or one that runs on an outdated copy of its data directory, before they rely on that node.
  *
- * @param ringHash of the ring at {@code epoch}
- * @param volume with the highest commit that it has synced by now
- * @param witnessed what the sender has seen of the receiver's volume, as far as it knows which volume that is
+ * @param ringHash the hash of the sender's ring, whose version is {@code epoch}
+ * @param volume the sender's data directory, with the number of the last write batch that it has synced by now
+ * @param witnessed the highest such number that the sender has seen from the receiver's data directory
  */
 public record Greeting(
         String clusterId,
@@ -27,10 +27,10 @@ public record Greeting(
         Witnessed witnessed) {
 
     /**
-     * The highest synced commit that the receiver's volume has ever shown to the sender. If the volume shows a lower
-     * one later, it has lost synced data.
+     * The number of the last write batch that the sender knows the receiver to have synced to this data directory. If
+     * the receiver is at a lower number later, it has lost synced data.
      *
-     * @param commit 0 when the sender has seen none
+     * @param commit the number of that batch; 0 when the sender knows of none
      */
     public record Witnessed(VolumeId volume, long commit) {
 
@@ -60,11 +60,11 @@ public record Greeting(
     }
 
     /**
-     * Judges a process again that was accepted before, this time without comparing commits. The process has synced more
-     * since its greeting, and this node has seen that; compared with the old greeting it would look like lost data. The
-     * authority is the Raft group that decides nodes, shards and buckets.
+     * Checks the handshake of an already accepted peer again, after the cluster's state has changed. The check for lost
+     * writes is skipped. This node has seen the peer sync more writes since the handshake, so the handshake's older
+     * count would look like data loss.
      *
-     * @param known the authority's state that this node uses
+     * @param known the replicated state that this node uses now
      */
     public GreetingVerdict judgeAgain(Greeting other, AuthorityState known) {
         var nothing = new Witnessed(witnessed.volume(), 0);
@@ -72,9 +72,9 @@ public record Greeting(
     }
 
     /**
-     * Judges the greeting of the node at the other end of the connection.
+     * Decides whether to trust the node at the other end of a connection, by comparing its handshake with this one.
      *
-     * @param known the authority's state that this node uses
+     * @param known the replicated state that this node uses now, which lists each node's registered data directory
      */
     public GreetingVerdict judge(Greeting other, AuthorityState known) {
         if (!clusterId.equals(other.clusterId)) {

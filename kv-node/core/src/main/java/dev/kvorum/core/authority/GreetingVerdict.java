@@ -1,20 +1,20 @@
 package dev.kvorum.core.authority;
 
-/** What a node concludes from the greeting of the node at the other end of a connection. */
+/** The result of checking the handshake of the node at the other end of a connection. */
 public sealed interface GreetingVerdict {
 
-    /** The other node is accepted, and its messages count. */
+    /** The handshake is in order, and this node trusts the other node's messages. */
     record Welcome() implements GreetingVerdict {}
 
     /**
-     * The other node is accepted. It has a later ring than this one, so it is judged again once this node has that
-     * ring.
+     * The other node is accepted for now. It has a later version of the ring than this node, so its handshake is
+     * checked again once this node has caught up.
      */
     record Behind() implements GreetingVerdict {}
 
     /**
-     * The cluster was recovered by force to a later generation. This node must not act before it has the state of that
-     * generation.
+     * The other node's handshake shows that a person has rebuilt the cluster's Raft group, and this node still belongs
+     * to the former group. This node must not act until it has the new group's state.
      */
     record Superseded(long generation) implements GreetingVerdict {}
 
@@ -22,8 +22,8 @@ public sealed interface GreetingVerdict {
     record Refused(RefusalCode code, String detail) implements GreetingVerdict {}
 
     /**
-     * The other node has seen a later commit of this node's volume than the volume has now. So synced data is gone, and
-     * this node gives up its vote, its volume id and its data.
+     * This node's own disk has lost data: the other node has seen it sync more writes than it holds now. This node must
+     * give up its Raft vote and its data, and start over with an empty data directory.
      */
     record OwnAmnesia(String detail) implements GreetingVerdict {}
 }

@@ -6,9 +6,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the authority's newest applied state, and the newest one that is durable on this node. Only one write to the
- * store is under way at a time; the next one includes all that was applied meanwhile. The authority is the Raft group
- * that decides nodes, shards and buckets.
+ * Writes the replicated state to this node's disk, and holds both the newest applied state and the newest durable one.
+ * Only one write is under way at a time; the next one includes everything that was applied meanwhile.
  */
 final class Keeper {
 
@@ -31,7 +30,7 @@ final class Keeper {
         return newest;
     }
 
-    /** The state that a restart finds. */
+    /** The newest state that is on disk, and so would survive a restart. */
     Snapshot durable() {
         return durable;
     }
@@ -42,8 +41,8 @@ final class Keeper {
     }
 
     /**
-     * Called when a write is durable. Returns whether it is the one under way, so that {@link #durable} is a later
-     * state now.
+     * Called when the disk write with the id {@code answered} has finished. Returns true if that is the write in
+     * progress, in which case {@link #durable} has advanced.
      */
     boolean onStored(long answered, Consumer<? super AuthorityEffect> out) {
         StoreBatch done = underWay;

@@ -15,9 +15,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the leader of the authority does without being asked: found the cluster, choose voters, make the chosen nodes
- * the voters of the log, raise the feature level. The authority is the Raft group that decides nodes, shards and
- * buckets.
+ * The tasks that the leader of the cluster's Raft group performs on its own initiative. It initialises a new cluster,
+ * chooses the voters, brings Raft's membership in line with that choice, and raises the feature level after an update.
  */
 final class LeaderDuties {
 
@@ -27,7 +26,9 @@ final class LeaderDuties {
     /** A command that the leader should propose now. */
     record Due(Purpose purpose, Command command) {}
 
-    /** @param document the bootstrap document that this node accepted; null when it joined later */
+    /**
+     * @param document the cluster's initial configuration; null if this node joined an existing cluster
+     */
     LeaderDuties(@Nullable Bootstrap document) {
         this.document = document;
     }
@@ -38,9 +39,9 @@ final class LeaderDuties {
     }
 
     /**
-     * The next command that the leader should propose; null when there is none.
+     * The next command that the Raft leader should propose on its own initiative; null when there is none.
      *
-     * @param answering the nodes that membership considers alive, the leader among them
+     * @param answering the nodes that the failure detector considers alive, the leader among them
      */
     @Nullable
     Due due(long nowMs, AuthorityState state, @Nullable ConfigurationChanged log, SortedSet<NodeId> answering) {
@@ -60,7 +61,10 @@ final class LeaderDuties {
         return raise == null ? null : new Due(Purpose.FEATURE_LEVEL, raise);
     }
 
-    /** The replicas that the log should have; null when it has them, or when no voters were chosen yet. */
+    /**
+     * The voters and learners that the Raft group should have according to {@code state}. Null if it has them already,
+     * if its present members are unknown, or if no voters are chosen.
+     */
     @Nullable
     LogMembers members(AuthorityState state, @Nullable ConfigurationChanged log) {
         List<NodeId> others = new ArrayList<>();
@@ -75,7 +79,7 @@ final class LeaderDuties {
         return there || voters.isEmpty() ? null : new LogMembers(voters, learners);
     }
 
-    /** Why the leader must keep this command out of the log; null if it need not. */
+    /** The refusal for a command that the leader must not even append to the Raft log; null if it may be appended. */
     static @Nullable Answer veto(Submission submission, AuthorityState state, @Nullable ConfigurationChanged log) {
         int sizeBytes = submission.encode().length;
         if (sizeBytes > Submission.MOST_BYTES) {
@@ -84,7 +88,7 @@ final class LeaderDuties {
         Command command = submission.command();
         boolean changesRing = command instanceof Command.ChangeRing || command instanceof Command.SplitShards;
         if (changesRing && state.featureLevel() < Feature.RING_CHANGES.level()) {
-            // An older build could not read the log entry.
+            // Some node may still run an older build, which could not decode this command from the Raft log.
             return new Answer.Refused(RefusalCode.BUILD_TOO_OLD, "ring changes need feature level 5; update all nodes");
         }
         if (command instanceof Command.Retire retire && isLosingVote(retire.node(), state, log)) {
@@ -94,7 +98,10 @@ final class LeaderDuties {
         return null;
     }
 
-    /** Whether other voters were chosen, but the log still counts this one. Stopping it could cost the majority. */
+    /**
+     * Whether this node holds no shards and should no longer vote, but Raft may still count it as a voter. It must not
+     * leave the cluster yet, because stopping it could cost the majority.
+     */
     private static boolean isLosingVote(NodeId node, AuthorityState state, @Nullable ConfigurationChanged log) {
         return !state.voters().contains(node)
                 && !state.owners().has(node)

@@ -5,8 +5,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The replicas that should vote in the authority's log, and those that should only receive it. The authority is the
- * Raft group that decides nodes, shards and buckets.
+ * The membership that the cluster's Raft group should have: voters, and learners, which receive the log without voting.
  */
 public record LogMembers(SortedSet<Seat> voters, SortedSet<Seat> learners) {
 

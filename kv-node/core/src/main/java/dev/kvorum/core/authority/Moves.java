@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Carries out the running ring change. After each command, every shard takes the next step towards its target if it
- * can. That depends only on the replicated state, so a change goes on after any crash, under any leader.
+ * Drives the running rebalance. After each applied command, every shard takes the next step towards its planned
+ * replicas if it can. The steps depend only on the replicated state, so a rebalance goes on after any crash, under any
+ * leader.
  *
- * <p>Each stage of a move begins with a new epoch of the shard and a barrier: the next one waits until all replicas
- * have finished what they began before. So no two replicas are ever more than one stage apart.
+ * <p>Each stage of a shard's move gets a new epoch (version number). The next stage waits until all replicas have
+ * confirmed that epoch and finished their earlier work. So no two replicas are ever more than one stage apart.
  */
 final class Moves {
 
@@ -75,7 +76,11 @@ final class Moves {
         }
     }
 
-    /** A move is cancelled without waiting for its target, which answers no reads and may be the reason for it. */
+    /**
+     * Handles a move whose target node is copying the shard: switches reads when the copy is done, or cancels a move
+     * that is no longer wanted. Cancelling does not wait for the target to confirm anything. The target serves no reads
+     * yet, and its silence may be the very reason for cancelling.
+     */
     private void goOnCopying(ShardState shard, Move move) {
         Row row = shard.row();
         if (row.isComplete(move.target())) {
@@ -108,7 +113,11 @@ final class Moves {
         }
     }
 
-    /** A replica that stays is rebuilt first: each new epoch would make it start again. */
+    /**
+     * Whether the shard may begin a move: a destination node has capacity, and no data loss awaits a person's decision.
+     * A replica that stays and is still copying lost data goes first, because each stage of a move would restart its
+     * copy.
+     */
     private boolean mayMove(Row row) {
         boolean hasFreeTarget = false;
         for (NodeId node : wanted(row)) {
@@ -130,7 +139,10 @@ final class Moves {
         busy.merge(move.target(), 1, Integer::sum);
     }
 
-    /** A node on a new volume lacks nothing any more if the shards that it lacked have moved away. */
+    /**
+     * Marks nodes that came back with an empty disk as active once they lack no shard. That can happen without any
+     * copying, when the shards that they lacked have moved to other nodes.
+     */
     private void activateRelievedNodes() {
         for (NodeEntry node : List.copyOf(draft.nodes.values())) {
             if (node.state() == NodeState.PENDING

@@ -10,12 +10,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node as the authority (the cluster's Raft group) knows it.
+ * The record that the cluster's Raft group keeps about one node. A volume is the content of the node's data directory,
+ * and gets a new id whenever the node starts over with an empty one.
  *
- * @param registered the latest start that registered; null while the node is {@link NodeState#EXPECTED}
- * @param featureLevel the highest level that the node's build knew at its latest start; 0 before it registers
- * @param seat the volume by which the log names the node's replica ({@link Seat}); null while it has none
- * @param former volumes that the node used before, the latest {@value #MOST_FORMER}; they are never accepted again
+ * @param registered the latest process start that the node has registered; null before the first
+ * @param featureLevel the highest protocol version that the node's build supported at its latest start; 0 before the
+ *     first
+ * @param seat the volume id in the node's Raft member id ({@link Seat}); null while it has none
+ * @param former the last {@value #MOST_FORMER} volumes that the node used before; they are never accepted again
  */
 public record NodeEntry(
         RingNode node,
@@ -39,12 +41,15 @@ public record NodeEntry(
         return node.id();
     }
 
-    /** Whether the node is neither lost nor retired. Only then may its data, acknowledgements and messages count. */
+    /**
+     * Whether the node was neither declared lost nor removed from the cluster. Only then may other nodes rely on its
+     * data, acknowledgements and messages.
+     */
     public boolean isCurrent() {
         return state != NodeState.LOST && state != NodeState.RETIRED;
     }
 
-    /** Whether {@code volume} is the volume with which this node is registered. */
+    /** Whether {@code volume} is the id of the data directory with which this node is registered. */
     public boolean isOn(VolumeId volume) {
         return registered != null && registered.volume().equals(volume);
     }
@@ -61,7 +66,10 @@ public record NodeEntry(
         return new NodeEntry(node, state, start, seat == null ? start.volume() : seat, level, former);
     }
 
-    /** The same node without a volume. The volume that it had is now a former one. */
+    /**
+     * A copy of this record without a registered data directory. The id of the previous one is added to {@code former},
+     * so that it is never accepted again.
+     */
     NodeEntry withoutVolume() {
         if (registered == null) {
             return new NodeEntry(node, state, null, null, featureLevel, former);

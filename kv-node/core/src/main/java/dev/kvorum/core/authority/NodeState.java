@@ -3,24 +3,28 @@ package dev.kvorum.core.authority;
 import java.util.Locale;
 
 /**
- * What the authority (the cluster's Raft group) knows about a node. Stored by ordinal, so constants may only be
- * appended.
+ * Where a node is in its life cycle, as recorded by the cluster's Raft group. Stored by ordinal, so constants may only
+ * be appended.
  */
 public enum NodeState {
-    /** The bootstrap document names the node, but it has not registered yet. */
+    /** The cluster's initial configuration names the node, but it has not registered yet. */
     EXPECTED,
-    /** The node is registered, and its volume has the data that it should have. */
+    /** The node is registered, and its disk has the data that it should have. */
     ACTIVE,
     /**
-     * The node is registered with a new volume that lacks the data of its shards. It takes writes, but neither
-     * coordinates nor votes in reads. It copies the data from other replicas, and is active when it has all.
+     * The node came back with an empty disk and is copying its shards from other replicas. For a shard that it still
+     * lacks it stores new writes, but neither coordinates writes nor counts towards read quorums. It becomes active
+     * when it has all its shards.
      */
     PENDING,
-    /** The node's volume was declared lost: nothing from that volume counts again. */
+    /**
+     * The node's disk was declared lost. Its data are never accepted again; the node can return only with an empty
+     * disk.
+     */
     LOST,
     /**
-     * The node was taken out of the cluster for good, after it held no shards any more. Another node may take its name,
-     * but never its id or volume.
+     * The node was taken out of the cluster for good, after all its shards had moved away. A new node may reuse its
+     * name, but not its id or its data directory.
      */
     RETIRED;
 

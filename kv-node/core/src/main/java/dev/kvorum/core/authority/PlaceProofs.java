@@ -12,10 +12,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether a process on a new volume may take over a node. The leader asks at the address under which the
- * node's former volume registered. If the new process answers there, the former one is gone, because two processes
- * cannot hold one address. Without this check, a process that only claims the node's name could push out the living
- * node.
+ * Verifies a process that starts with an empty disk and claims to be an existing node. The Raft leader asks who listens
+ * at the node's registered address. If the new process answers, the former one is gone, because two processes cannot
+ * hold one address. Without this check, any process that uses the node's name could push out the running node.
  */
 final class PlaceProofs {
 
@@ -31,8 +30,9 @@ final class PlaceProofs {
     }
 
     /**
-     * Whether the command must wait for an answer from the address at which the former volume registered. Sends the
-     * question there if that has not happened yet.
+     * Whether the leader must hold this command back until it knows which process listens at a node's registered
+     * address. That is so when a process with an empty disk claims to be that node. Sends the question, unless it is
+     * already open.
      */
     boolean asks(long nowMs, AuthorityState state, Submission submission, Consumer<? super AuthorityEffect> out) {
         if (open.containsKey(submission.id())) {
@@ -51,7 +51,10 @@ final class PlaceProofs {
         return true;
     }
 
-    /** The node whose registered volume the command would replace without sufficient proof; null when there is none. */
+    /**
+     * The node whose registered data directory this command would replace with an empty one, without evidence that the
+     * old one is out of use. Null for any other command.
+     */
     private static @Nullable NodeEntry doubted(AuthorityState state, Command command) {
         if (!(command instanceof NewVolume(Start start, Proof proof)) || proof instanceof Proof.Place) {
             return null;
@@ -64,8 +67,8 @@ final class PlaceProofs {
     }
 
     /**
-     * Whether the proof is a count of starts of the registered volume that is above the registered count. The count of
-     * any other volume proves nothing.
+     * Whether the proof names the node's registered data directory with a higher start count than the registered one.
+     * The start count of any other directory proves nothing.
      */
     private static boolean counts(Proof proof, VolumeStart last) {
         return proof instanceof Proof.Counter(VolumeId former, long boot)
@@ -74,8 +77,9 @@ final class PlaceProofs {
     }
 
     /**
-     * The command to propose now that the question about it was answered; null when the answer belongs to no open
-     * question.
+     * Handles the reply from a node's registered address, and returns the held-back registration command for the leader
+     * to propose. The command carries a proof if the registering process itself replied. Null if no question awaits
+     * this reply.
      */
     @Nullable
     Submission onAnswer(IAm answer, Consumer<? super AuthorityEffect> out) {
@@ -89,8 +93,8 @@ final class PlaceProofs {
     }
 
     /**
-     * The commands whose question was not answered in time. They are proposed without proof, so the authority (the
-     * cluster's Raft group) refuses them.
+     * Removes and returns the held-back registration commands for which nobody replied in time at the node's address.
+     * The leader proposes them without proof of identity, so they are refused.
      */
     List<Submission> expired(long nowMs) {
         List<Submission> late = new ArrayList<>();

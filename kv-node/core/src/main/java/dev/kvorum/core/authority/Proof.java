@@ -1,24 +1,29 @@
 package dev.kvorum.core.authority;
 
-/** Shows that a node may come back on a new volume although nobody has declared the former one lost. */
+/**
+ * Evidence that no process uses a node's former data directory any more. A node needs it to come back with an empty
+ * one, unless the former one was declared lost. Otherwise two processes could act as the same node.
+ */
 public sealed interface Proof {
 
     /**
-     * No proof. That is enough only when the former volume was declared lost, or when the node never registered one.
+     * No evidence. A node may then register an empty data directory only if its former one was declared lost, or if it
+     * never registered one.
      */
     record None() implements Proof {}
 
     /**
-     * The node still has the former volume, which is damaged, and its count of starts is above the registered one.
-     * Nodes do not offer this proof: somebody with a copy of a living node's volume could count further, too.
+     * The process names the node's former, damaged data directory with a higher start count than the registered one,
+     * which suggests that it holds that directory. Real nodes never offer this proof, because somebody with a copy of a
+     * running node's directory could do the same.
      */
     record Counter(VolumeId former, long boot) implements Proof {}
 
     /**
-     * The leader asked at the address under which the former volume registered, and the process on the new volume
-     * answered. Two processes cannot hold one address, so nothing runs on the former volume.
+     * The Raft leader asked who listens at the node's registered address, and the process with the empty disk answered.
+     * Two processes cannot hold one address, so the node's former process is gone.
      *
-     * @param against the start that was registered when the leader asked
+     * @param against the process that was registered for the node when the leader asked
      */
     record Place(VolumeStart against) implements Proof {}
 }

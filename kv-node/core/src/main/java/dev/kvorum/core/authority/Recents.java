@@ -8,10 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answers to the latest remembered commands, oldest first.
+ * The answers to the latest commands that must not run twice, oldest first. A retry is answered from this list.
  *
- * @param floor the index of the last answer that was dropped. If a command was first sent when the log was at this
- *     index or later, it is either in the list or has never taken effect
+ * @param floor the log index of the last answer that was dropped from the list. A command that was first sent when the
+ *     log had reached this index is either in the list or has never taken effect
  */
 public record Recents(long floor, List<Recent> latest) {
 
@@ -19,10 +19,10 @@ public record Recents(long floor, List<Recent> latest) {
     static final Recents NONE = new Recents(0, List.of());
 
     /**
-     * The remembered answer to a command.
+     * The stored answer to one command, which is returned again when the command is retried.
      *
      * @param index of the log entry with which the command took effect
-     * @param digest of the command, to notice when its id is used for another one
+     * @param digest a hash of the command, to notice when its id is reused for a different one
      */
     public record Recent(CommandId id, long index, long digest, Answer answer) {}
 

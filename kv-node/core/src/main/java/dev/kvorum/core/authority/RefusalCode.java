@@ -3,23 +3,27 @@ package dev.kvorum.core.authority;
 import java.util.Locale;
 
 /**
- * Why the authority (the cluster's Raft group) refused a command. Clients may rely on the words, so they never change.
- * Stored by ordinal, so constants may only be appended.
+ * Why the cluster's Raft group refused a command. Clients see the names in lower case and may rely on them, so they
+ * never change. Stored by ordinal, so constants may only be appended.
  */
 public enum RefusalCode {
     /** A field of the command is out of range or does not fit the others. */
     BAD_REQUEST,
-    /** The cluster is not founded yet, because the log has no bootstrap document; ask again. */
+    /** The Raft log does not contain the cluster's initial configuration yet; ask again. */
     NOT_FOUNDED,
-    /** Another bootstrap document founded this cluster. */
+    /**
+     * This cluster was initialised from a different configuration, or the two nodes hold different rings of the same
+     * version.
+     */
     CLUSTER_CONFLICT,
     /** The node belongs to another cluster. */
     FOREIGN_CLUSTER,
     /**
-     * The node has a state from before or after a recovery of this cluster by force; it adopts the present state first.
+     * A person has rebuilt the cluster's Raft group after most voters were lost, and the node's state belongs to
+     * another incarnation of that group. The node must get the present state first.
      */
     FOREIGN_GENERATION,
-    /** This cluster already uses features that the node's build does not know. */
+    /** A node's build is too old for features that the cluster already uses, or that the command needs. */
     BUILD_TOO_OLD,
     /** There is no node with that id or name. */
     NODE_UNKNOWN,
@@ -27,25 +31,30 @@ public enum RefusalCode {
     NODE_RETIRED,
     /** The node still holds shards. */
     NODE_OWNS_SHARDS,
-    /** The node still votes in the authority's log. */
+    /** The node cannot leave the cluster yet, because it is still a Raft voter. */
     NODE_VOTES,
     /** Another node has this name already. */
     NAME_TAKEN,
     /** The node was registered before with another name or in another zone. */
     PLACE_DIFFERS,
-    /** The volume is not the registered one of the node. */
+    /** The command names a data directory other than the one that the node has registered. */
     VOLUME_UNKNOWN,
-    /** The volume belongs to another node. */
+    /** The data directory belongs to another node. */
     VOLUME_TAKEN,
-    /** The volume was declared lost or replaced; its content does not count any more. */
+    /** The node's data directory was declared lost or has been replaced, so its content is no longer accepted. */
     VOLUME_LOST,
-    /** The volume is an older copy: a later start of it is registered, or it had synced more before. */
+    /**
+     * The node runs on an outdated copy of its data directory: the cluster has already seen that directory with more
+     * starts or more synced writes.
+     */
     OLD_COPY,
     /** Another process already acts as this node. */
     IDENTITY_TAKEN,
-    /** Another operator has opened a later session. */
+    /**
+     * Another instance of the Kubernetes operator has taken control since, so the sender may change nothing any more.
+     */
     SESSION_SUPERSEDED,
-    /** The session number in the command was never given out. */
+    /** The command carries a session number (the Kubernetes operator's fencing token) that was never given out. */
     SESSION_UNKNOWN,
     /** There is no bucket with that name. */
     BUCKET_UNKNOWN,
@@ -55,9 +64,12 @@ public enum RefusalCode {
     BUCKET_FIXED,
     /** The command was based on a state that has changed meanwhile. */
     STALE,
-    /** An earlier copy of the command may have taken effect, but its answer is no longer remembered. */
+    /**
+     * The command may be a retry of one that has taken effect, but stored answers no longer reach back far enough to
+     * tell.
+     */
     TOO_LATE,
-    /** A ring change is running, and the command does not supersede it. */
+    /** A rebalance is running, and the command does not name it as the one to replace. */
     CHANGE_RUNNING;
 
     public String word() {

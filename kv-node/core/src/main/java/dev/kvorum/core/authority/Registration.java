@@ -8,8 +8,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers a process that has just started: asks the authority (the cluster's Raft group) until it accepts the
- * process, or refuses it for good.
+ * Registers this process with the cluster's Raft group after a start. Retries with back-off until the process is
+ * accepted as a node, or is refused for good.
  */
 final class Registration {
 
@@ -43,8 +43,8 @@ final class Registration {
     }
 
     /**
-     * The registration to send now; null when it is too early to ask again, or when the authority has given its final
-     * answer.
+     * The registration command to send now; null during the back-off, and after the process was accepted or refused for
+     * good.
      */
     @Nullable
     Command due(long nowMs, AuthorityState known) {

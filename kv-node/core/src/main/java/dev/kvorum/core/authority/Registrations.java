@@ -10,10 +10,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether a process that has started may act as the node that it says it is.
  *
- * <p>A volume counts its starts, and each start registers this count and the last commit that the volume has synced. A
- * start with a lower count or an earlier commit than was registered runs on an older copy of the volume. A node that
- * lost its content comes back on a new volume. The new volume replaces the former one only with a {@link Proof} that no
- * process uses the former one any more.
+ * <p>Each node's data directory, its volume, has an id and counts how often it was started. A starting process
+ * registers that count and the number of its last synced write batch. If either is lower than before, the process runs
+ * on an outdated copy and is refused.
+ *
+ * <p>A node that lost its data comes back with a new volume. That replaces the former one only with a {@link Proof}
+ * that no process uses the former one any more.
  */
 final class Registrations {
 
@@ -92,7 +94,10 @@ final class Registrations {
         return registered(draft, start);
     }
 
-    /** A cluster that grows and shrinks every day would fill the list with retired nodes, so one is forgotten. */
+    /**
+     * Returns whether one more node fits into the bounded list of nodes. If the list is full, first forgets a node that
+     * has left the cluster. Otherwise a cluster that grows and shrinks every day would soon accept no new nodes.
+     */
     private static boolean makesRoom(Draft draft) {
         if (draft.nodes.size() >= AuthorityState.MOST_NODES && draft.featureLevel >= Feature.RING_CHANGES.level()) {
             draft.nodes.values().stream()
@@ -188,8 +193,8 @@ final class Registrations {
     }
 
     /**
-     * Takes over the address that the node reports. The node's weight stays, so that it cannot change its own share of
-     * the shards.
+     * Records the address that a registering node reports. The weight that it reports is ignored, so that a node cannot
+     * change its own share of the shards.
      */
     private static void move(Draft draft, RingNode place) {
         NodeEntry node = draft.node(place.id());
@@ -274,8 +279,8 @@ final class Registrations {
     }
 
     /**
-     * The start {@code asked}, but under the id that the authority (the cluster's Raft group) has for the node. A node
-     * that lost even its id has made up a new one, and is recognised by its name.
+     * A copy of the registration {@code asked} with the id under which the cluster knows the node. A node that lost its
+     * id with its disk has made up a new one, and was recognised by its name.
      */
     private static Start as(NodeEntry node, Start asked) {
         RingNode place = asked.node();

@@ -11,12 +11,18 @@ import dev.kvorum.core.ring.Weights;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for commands that change the ring: other nodes for the shards, or twice as many shards. */
+/**
+ * The rules for the two commands that reshape the ring: moving the shards to other nodes, and splitting each shard in
+ * two.
+ */
 final class RingChanges {
 
     private RingChanges() {}
 
-    /** Makes the command's table the target of the ring. {@link Moves} then brings the shards there. */
+    /**
+     * Starts a rebalance by recording the placement of shards that the command asks for. {@link Moves} then moves the
+     * replicas there step by step.
+     */
     static Answer change(Draft draft, Command.ChangeRing asked) {
         RingChange running = draft.history.running();
         Weights to = asked.target().nodes();

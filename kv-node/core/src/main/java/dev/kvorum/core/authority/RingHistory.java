@@ -9,10 +9,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has been done to the ring since the cluster was founded.
+ * The rebalances and shard splits that a cluster has gone through.
  *
- * @param changes the latest {@value #MOST_KEPT}, oldest first; only the last one can be running
- * @param target of the running change
+ * @param changes the latest {@value #MOST_KEPT} rebalances, oldest first; only the last one can be running
+ * @param target the placement of shards that the running rebalance shall reach
  * @param splits how often the number of shards has doubled
  */
 public record RingHistory(List<RingChange> changes, RingTarget target, int splits) {

@@ -18,11 +18,12 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * What it takes to bring the shards from where they are to other nodes. Planning changes nothing, and may take a second
- * for a large ring. The plan's table travels in the command, so nodes of different builds need not compute the same.
+ * The plan for a rebalance: the wanted replicas of each shard, and the moves that lead there. Planning changes nothing,
+ * and may take a second for a large ring. One node plans and puts the result into the Raft command, so nodes with
+ * different builds need not compute the same plan.
  *
- * @param id of the change that would carry out this plan
- * @param steps one for each replica that moves, by shard. Shards move in this order as far as their nodes are free
+ * @param id the id that the rebalance gets if this plan is carried out
+ * @param steps one for each replica that moves, by shard. Shards move in this order as far as their nodes have capacity
  */
 public record RingPlan(String id, RingTarget target, PlacementPlan placement, List<Step> steps) {
 
@@ -34,9 +35,10 @@ public record RingPlan(String id, RingTarget target, PlacementPlan placement, Li
     public record Step(int shard, NodeId source, NodeId target, int completeReplicas) {}
 
     /**
-     * Plans the fewest moves that give these nodes their shares.
+     * Plans the fewest replica moves that divide the shards among these nodes in proportion to their weights.
      *
-     * @throws IllegalArgumentException if a node is unknown, lost or retired, or if there are fewer nodes than replicas
+     * @throws IllegalArgumentException if a node is unknown, declared lost or removed from the cluster, or if there are
+     *     fewer nodes than the replication factor
      */
     public static RingPlan of(AuthorityState state, Weights nodes) {
         List<RingNode> places = new ArrayList<>();
@@ -78,9 +80,9 @@ public record RingPlan(String id, RingTarget target, PlacementPlan placement, Li
     }
 
     /**
-     * The command that carries out this plan.
+     * The command that starts the rebalance of this plan.
      *
-     * @param supersedes the id of the running change that it replaces; empty if none is running
+     * @param supersedes the id of the running rebalance that it replaces; empty if none is running
      */
     public Command.ChangeRing command(String supersedes, long wallMs) {
         return new Command.ChangeRing(id, supersedes, wallMs, target);

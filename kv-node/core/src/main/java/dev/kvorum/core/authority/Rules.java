@@ -27,15 +27,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the commands in the authority's log. This is a pure function of the state and the log entry, with the same
- * result in every process and on every replay. A refused command leaves the state as it was, except that the refusal of
- * a remembered command is remembered. The authority is the Raft group that decides nodes, shards and buckets.
+ * Applies the commands in the cluster's Raft log to the replicated state. This is a pure function of the state and the
+ * log entry, with the same result in every process and on every replay. A refused command changes nothing, except that
+ * its answer may be stored for retries ({@link Command#isRemembered()}).
  */
 public final class Rules {
 
     /**
-     * After a recovery by force, epochs and session numbers continue at the next multiple of this number. The lost
-     * group may have given out some of the numbers before it, and none may be used twice.
+     * When a person rebuilds the Raft group from one surviving node, ring versions and operator session numbers jump to
+     * the next multiple of this number. The lost group may have given out numbers that the survivor never saw, and none
+     * may be used twice.
      */
     static final long RECOVERY_BLOCK = 1L << 20;
 
@@ -229,9 +230,10 @@ public final class Rules {
     }
 
     /**
-     * Begins a new generation after most voters were lost. The lost group may have decided more than this state
-     * contains, and nodes that cannot be reached now may still hold it. So epoch and session number jump ahead, and
-     * every shard gets a new epoch; otherwise such an old decision could pass for a newer one.
+     * Applies the first command of a Raft group that was rebuilt after most voters were lost. The lost group may have
+     * decided more than this state contains, and unreachable nodes may still hold those decisions. So the versions of
+     * the ring and of every shard, and the operator's session number, jump ahead. Otherwise such an old decision could
+     * pass for a newer one.
      */
     private Answer recover(Draft draft, long generation, List<NodeId> voters) {
         if (generation == draft.charter.generation() && voters.equals(draft.voters)) {

@@ -4,12 +4,13 @@ import dev.kvorum.core.ring.NodeId;
 import java.util.Comparator;
 
 /**
- * A replica of the authority's log: a node together with the volume on which its copy of the log lies. A node that
- * comes back without its content becomes another replica, because it no longer knows how it voted and what it
- * acknowledged. The authority is the Raft group that decides nodes, shards and buckets.
+ * The identity of a member of the cluster's Raft group: a node, plus the id of the data directory that holds its log. A
+ * node that comes back with an empty disk is a different member, because it has forgotten how it voted and what it
+ * acknowledged.
  *
- * @param volume {@link #FOUNDING} as long as a founder uses the volume on which it took the bootstrap document. The
- *     document names no volumes, and all founders must begin with the same members
+ * @param volume the id of the data directory, or {@link #FOUNDING} while one of the cluster's first nodes still uses
+ *     its original one. Those nodes must all begin with the same member list, before they know each other's directory
+ *     ids
  */
 public record Seat(NodeId node, VolumeId volume) implements Comparable<Seat> {
 

@@ -3,7 +3,10 @@ package dev.kvorum.core.authority;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 
-/** A shard and the epoch of its entry that a replica reports to use. */
+/**
+ * A shard and a version of its replica set. A node names both in a progress report, so that a report about an outdated
+ * version can be ignored.
+ */
 public record ShardEpoch(int shard, long epoch) {
 
     static ShardEpoch read(WireReader in) {

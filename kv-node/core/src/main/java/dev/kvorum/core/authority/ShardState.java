@@ -15,15 +15,17 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A shard as the authority (the cluster's Raft group) knows it: its replicas, and which of them are complete.
+ * The record that the cluster's Raft group keeps about one shard: its replicas, which of them have all its data, and
+ * which have yet to confirm its last change.
  *
- * @param awaited replicas that have not reported yet that they use the shard's epoch and have finished what they had
- *     begun before; the barrier has passed when there are none
+ * @param awaited the replicas that have not reported yet that they use the shard's new version and have finished their
+ *     earlier work. Copying the shard, or the next stage of moving it, waits until there are none
  */
 public record ShardState(Row row, SortedSet<NodeId> awaited) {
 
     /**
-     * Added to the stored number of the loss if a move follows. Shards without a move keep the form of older builds.
+     * A flag in the byte that encodes the shard's {@link Loss}: when it is set, an encoded {@link Move} follows. Shards
+     * that are not moving thus keep the encoding that older builds can read.
      */
     private static final int MOVING = 64;
 
@@ -57,7 +59,7 @@ public record ShardState(Row row, SortedSet<NodeId> awaited) {
         return row.incomplete();
     }
 
-    /** Whether reads should go to this node, but it has lost its data of the shard. */
+    /** Whether this node is one of the replicas that should serve the shard's reads, but has lost the shard's data. */
     boolean isLackedBy(NodeId node) {
         return !row.isComplete(node) && row.readSet().contains(node);
     }
@@ -66,7 +68,10 @@ public record ShardState(Row row, SortedSet<NodeId> awaited) {
         return row.loss();
     }
 
-    /** Whether all replicas that may still answer have reported that they use the shard's epoch. */
+    /**
+     * Whether all replicas, except those declared lost, have confirmed the shard's last change and finished the work
+     * that they began before it.
+     */
     public boolean isSettled() {
         return awaited.isEmpty();
     }

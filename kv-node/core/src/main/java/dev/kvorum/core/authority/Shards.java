@@ -12,16 +12,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates the shards of a node whose volume was lost, replaced or rebuilt.
+ * Updates the records of shards when a node loses its disk, reports progress or leaves the cluster, and when a person
+ * accepts a loss of data.
  *
- * <p>The node is then incomplete in its shards: it lacks data that it should have. Each of these shards gets a new
- * epoch and a barrier: a wait until its replicas have finished their work under the old epoch. The barrier has passed
- * when every replica that may still answer has reported that it uses the new epoch and has finished what it had begun
- * before. A silent node holds up the barriers of its own shards only, until it answers or is declared lost.
+ * <p>A node that has lost its disk is marked as lacking data in each of its shards, and these get a new epoch (version
+ * number). Before the node copies a shard back, every replica that is not lost must confirm that epoch and finish its
+ * earlier work. A silent node holds up only its own shards, until it answers or is declared lost.
  */
 final class Shards {
 
-    /** Marks the node as incomplete in all its shards, because its new volume is empty. */
+    /** Records that the node has come back with an empty disk, and so lacks the data of all its shards. */
     void rebuild(Draft draft, NodeId node) {
         for (ShardState shard : draft.shardsOf(node)) {
             ShardState without = withIncomplete(draft, shard, node);
@@ -30,8 +30,8 @@ final class Shards {
     }
 
     /**
-     * Makes the node a complete replica of the shards that it has copied. A shard that has changed since it began to
-     * copy does not count: the node copies it again.
+     * Records that a node has finished copying these shards, so that it serves them again, or deleting them after they
+     * moved away. The report is ignored for a shard that has changed since the node began; the node repeats its work.
      */
     Answer rebuilt(Draft draft, Rebuilt rebuilt) {
         NodeEntry node = draft.nodes.get(rebuilt.node());
@@ -87,8 +87,9 @@ final class Shards {
     }
 
     /**
-     * Gives every shard a new epoch and a barrier. After a recovery by force, nobody knows what the nodes had begun
-     * under decisions of the lost group.
+     * Gives every shard a new version that all its replicas must confirm, after finishing their earlier work. This is
+     * needed when the Raft group was rebuilt, because nobody knows what the nodes had begun under decisions of the lost
+     * group.
      */
     void renewAll(Draft draft) {
         for (ShardState shard : List.copyOf(draft.shards)) {

@@ -5,25 +5,28 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 
 /**
- * What a starting node says of itself when it registers.
+ * What a starting process says about itself when it registers with the cluster.
  *
- * @param clusterId of the cluster that it belongs to, according to its volume or its configuration
- * @param generation of that cluster, as far as the node knows; {@link #NO_GENERATION} while it has no state of the
- *     authority (the cluster's Raft group)
- * @param node who it is and where it is reached
- * @param volume which start of which volume this is
- * @param featureLevel the highest level that its build knows
+ * @param clusterId the cluster that it belongs to, according to its disk or its configuration
+ * @param generation which incarnation of the cluster's Raft group it knows; {@link #NO_GENERATION} while it has none of
+ *     that group's state
+ * @param node its id, name, zone and address
+ * @param volume the id of its data directory, and how often that was started
+ * @param featureLevel the highest protocol version that its build supports
  */
 public record Start(String clusterId, long generation, RingNode node, VolumeStart volume, int featureLevel) {
 
-    /** A start of this build, which knows all features that there are. */
+    /**
+     * The registration data of a process that runs this build, with the highest feature level that the build supports.
+     */
     public static Start ofThisBuild(String clusterId, long generation, RingNode node, VolumeStart volume) {
         return new Start(clusterId, generation, node, volume, FeatureLevels.KNOWN);
     }
 
     /**
-     * Sent by a node that has no state of the authority. It cannot know the generation, and it has nothing that a
-     * recovery by force could have made invalid.
+     * Sent as the generation by a node that has no replicated state yet. The generation tells apart Raft groups from
+     * before and after a disaster recovery. Such a node cannot know it, and holds nothing that a recovery could have
+     * invalidated.
      */
     public static final long NO_GENERATION = 0;
 

@@ -15,17 +15,17 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
- * The binary form of the state of the authority (the cluster's Raft group).
- * It is divided into sections by key, so that a change rewrites only the
- * sections that it touched.
+ * The binary form of the state that the cluster's Raft group replicates. It is divided into sections by key, so that a
+ * change rewrites only the sections that it touched.
  *
  * <pre>
  * snapshot = version u8, index var, term var, count var, (key var, length var, bytes)*, crc32c u32
- * key 0    head: charter, epoch, voters, session, weakest write, feature level, settings, number of shards
- * key 1    remembered commands
+ * key 0    ring version, fixed cluster properties, Raft voters, operator session, smallest write quorum ever,
+ *          feature level, settings, number of shards
+ * key 1    answers to recent commands, kept for retries
  * key 2    buckets
  * key 3    nodes
- * key 4      ring changes and splits; absent until the first one
+ * key 4    rebalances and shard splits; absent until the first one
  * key 16+k shards 64k to 64k+63
  * </pre>
  */
@@ -49,9 +49,9 @@ public final class StateForm {
     private StateForm() {}
 
     /**
-     * The authority's state, and the log entry up to which it was applied.
+     * The replicated state, with the index and term of the last Raft log entry that was applied to it.
      *
-     * @param index of the last entry applied; 0 before the first
+     * @param index 0 before the first entry
      */
     public record Snapshot(long index, long term, AuthorityState state) {
 
@@ -84,8 +84,8 @@ public final class StateForm {
     }
 
     /**
-     * A batch of the sections that have to be written: those in which the state {@code after} differs from
-     * {@code before}.
+     * The disk write that turns the stored state {@code before} into {@code after}. The encoded state is divided into
+     * sections, and the batch contains only those that differ.
      */
     static StoreBatch batch(SortedMap<Integer, byte[]> before, Snapshot after) {
         SortedMap<Integer, byte[]> changed = sections(after.state());
@@ -93,7 +93,10 @@ public final class StateForm {
         return new StoreBatch(after.index(), after.term(), changed);
     }
 
-    /** Reads the bytes of a batch or of a snapshot, which is a batch of all sections. */
+    /**
+     * Decodes a set of sections of the encoded state: either the changed ones of one disk write, or all of them in a
+     * snapshot.
+     */
     static StoreBatch readBatch(byte[] bytes) {
         int end = bytes.length - Integer.BYTES;
         if (end < 1 || bytes.length > MOST_BYTES) {
@@ -119,7 +122,10 @@ public final class StateForm {
         return new StoreBatch(index, term, sections);
     }
 
-    /** Divides a state into its sections, by key. */
+    /**
+     * Encodes a state as separate sections, such as nodes, buckets and groups of shards, so that each can be stored
+     * under its own key.
+     */
     static SortedMap<Integer, byte[]> sections(AuthorityState state) {
         TreeMap<Integer, byte[]> sections = new TreeMap<>();
         sections.put(HEAD, head(state));
@@ -163,9 +169,9 @@ public final class StateForm {
     }
 
     /**
-     * Reads a state from all its sections.
+     * Decodes a state from the sections into which {@link #sections} divided it.
      *
-     * @throws MalformedException when a section is missing, too many, or not what it should be
+     * @throws MalformedException when a section is missing, unexpected or malformed
      */
     static AuthorityState read(SortedMap<Integer, byte[]> sections) {
         try {

@@ -6,10 +6,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What must become durable in one atomic write: the index of the last applied entry, and the sections of the
- * authority's state that have changed. The authority is the Raft group that decides nodes, shards and buckets.
+ * One atomic disk write of the state that the cluster's Raft group replicates: the position of the last applied log
+ * entry, and the parts of the encoded state that have changed.
  *
- * @param sections the whole new content of each, by key; a section is never removed
+ * @param sections the whole new content of each changed part, by key; a part is never removed
  */
 public record StoreBatch(long index, long term, SortedMap<Integer, byte[]> sections) {
 

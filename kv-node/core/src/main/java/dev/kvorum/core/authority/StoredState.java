@@ -6,8 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The authority's state as it is in a node's store: the latest version of each section. The authority is the Raft group
- * that decides nodes, shards and buckets.
+ * The state that the cluster's Raft group replicates, as it lies on a node's disk. It is encoded in separate sections,
+ * and this record has the latest version of each.
  *
  * @param index of the last log entry applied
  */

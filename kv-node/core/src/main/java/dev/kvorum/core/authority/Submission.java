@@ -6,12 +6,12 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.zip.CRC32C;
 
 /**
- * A command as it is sent to the leader and written to the log.
+ * A command as it is sent to the Raft leader and written to the log.
  *
- * @param id the same in every retry
- * @param basis the last log index that the first sender had applied. If answers after this index were dropped, an
- *     earlier copy may have taken effect unnoticed, so a remembered command is refused
- * @param session the number of the operator's session; 0 for nodes and for people
+ * @param id the same in every retry, so that duplicates can be recognised
+ * @param basis the last log index that the sender had applied when it first sent the command. If stored answers after
+ *     this index were dropped, a duplicate could go unnoticed, so a command that must not run twice is refused
+ * @param session the fencing token of the Kubernetes operator that sent the command; 0 for nodes and for people
  */
 public record Submission(CommandId id, long basis, long session, Command command) {
 

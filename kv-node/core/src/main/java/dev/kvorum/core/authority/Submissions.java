@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands that wait for an answer at this node. Each is sent towards the leader, again and again, until an answer
- * comes or its time is over. Their number is bounded.
+ * The commands that wait for an answer at this node. Each is sent towards the Raft leader again and again, until an
+ * answer comes or its deadline passes. Their number is bounded.
  */
 final class Submissions {
 
@@ -73,8 +73,8 @@ final class Submissions {
     }
 
     /**
-     * Passes an answer on to the client or node that sent the command. If this node itself sent it, returns for what
-     * purpose; otherwise null.
+     * Passes an answer on to the client or other node that sent the command, and returns null. If this node issued the
+     * command itself, returns the command's purpose instead, so that the caller can act on the answer.
      */
     @Nullable
     Purpose answer(CommandId id, long index, Answer answer) {
@@ -143,7 +143,10 @@ final class Submissions {
         return new ArrayList<>(waiting.values());
     }
 
-    /** Gives up the commands whose time is over, and returns those that are due for another try. */
+    /**
+     * Drops the commands whose deadline has passed, telling waiting clients so, and returns those that are due for a
+     * retry.
+     */
     List<Waiting> due() {
         List<Waiting> due = new ArrayList<>();
         waiting.values().removeIf(each -> {

@@ -5,8 +5,8 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.HexFormat;
 
 /**
- * The id of a node's disk content: 128 bits, written as 32 hex digits. A node that begins with an empty volume gets a
- * new id.
+ * Identifies the content of a node's data directory: 128 bits, written as 32 hex digits. A node that starts over with
+ * an empty directory gets a new id.
  */
 public record VolumeId(long high, long low) {
 

@@ -4,12 +4,13 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 
 /**
- * One start of a process on one volume.
+ * Identifies one run of a node's process on one data directory (a volume), so that the cluster can detect copied or
+ * outdated directories.
  *
- * @param boot how many times the volume was started, this time included; kept on the volume, synced before use
- * @param nonce a random number of each process. It tells two processes apart that run on copies of one volume and so
+ * @param boot how many times a process was started on the directory, this time included; synced there before use
+ * @param nonce a random number of each process. It tells two processes apart that run on copies of one directory and so
  *     have the same count
- * @param syncedCommit the highest commit the volume had synced when it was started
+ * @param syncedCommit the number of the last write batch that was synced to the directory when the process started
  */
 public record VolumeStart(VolumeId volume, long boot, long nonce, long syncedCommit) {
 
@@ -31,7 +32,10 @@ public record VolumeStart(VolumeId volume, long boot, long nonce, long syncedCom
         out.putVar(boot).putLong(nonce).putVar(syncedCommit);
     }
 
-    /** Whether both starts are those of one process, even if it had synced different commits when it reported them. */
+    /**
+     * Whether both records describe the same run of one process. The count of synced writes is ignored, because it
+     * grows while the process runs.
+     */
     public boolean isSameProcess(VolumeStart other) {
         return volume.equals(other.volume) && boot == other.boot && nonce == other.nonce;
     }

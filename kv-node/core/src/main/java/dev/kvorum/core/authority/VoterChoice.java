@@ -9,18 +9,18 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * Chooses the nodes that vote in the authority's log: an odd number of at most five, spread over the zones, with as few
- * changes as possible. The authority is the Raft group that decides nodes, shards and buckets.
+ * Chooses the voters of the cluster's Raft group: an odd number of at most five, spread over the zones, with as few
+ * changes as possible.
  *
- * <p>A voter is replaced when its volume is lost, when it owns no shards while other nodes do, when fewer voters are
- * needed, or when its zone has at least two voters more than another zone that could provide one. Silence is no reason:
- * a silent voter keeps its vote and its log until its volume is declared lost. Only a node that was chosen and fell
- * silent before the log made it a voter is dropped again. New voters are nodes that own shards, if any do, and
- * preferably those that are alive and have their content.
+ * <p>A voter is replaced when its disk is lost, when it holds no shards while other nodes do, or when fewer voters are
+ * needed. It is also replaced when its zone has at least two voters more than another zone that could provide one. An
+ * unreachable voter keeps its vote until its disk is declared lost, unless Raft had not yet made it a voter.
+ *
+ * <p>New voters are nodes that hold shards, if any do, and preferably those that are alive and have all their data.
  */
 public final class VoterChoice {
 
-    /** The most voters. More of them would make commits slower and the authority hardly safer. */
+    /** The largest number of Raft voters. More would make commits slower and the group hardly safer. */
     public static final int MOST = 5;
 
     private final AuthorityState state;
@@ -39,10 +39,10 @@ public final class VoterChoice {
     }
 
     /**
-     * Chooses the voters, and returns them in order of id.
+     * Chooses the Raft voters, and returns them in order of id.
      *
-     * @param alive nodes that membership considers alive
-     * @param inLog nodes that vote in the log now
+     * @param alive the nodes that the failure detector considers alive
+     * @param inLog the nodes that are voters in Raft's present configuration
      */
     public static List<NodeId> of(AuthorityState state, SortedSet<NodeId> alive, SortedSet<NodeId> inLog) {
         return new VoterChoice(state, alive, inLog).choose();
@@ -106,8 +106,8 @@ public final class VoterChoice {
     }
 
     /**
-     * The voter to drop: from the zone with the most voters, preferably one that is silent or lacks its content, else
-     * the one with the highest id.
+     * The Raft voter to drop, from the zone with the most voters. One that is unreachable or still recopying lost data
+     * goes first; ties go to the highest id.
      */
     private NodeEntry leaver() {
         Map<String, Integer> voters = votersByZone();
@@ -120,8 +120,8 @@ public final class VoterChoice {
     }
 
     /**
-     * The voter to add: preferably one that is alive and has its content, from the zone with the fewest voters, else
-     * the first by zone and id.
+     * The node to add as a Raft voter. Nodes that are alive and have all their data come first, then those in the zone
+     * with the fewest voters. Ties are broken by zone name and id.
      */
     private NodeEntry newcomer() {
         Map<String, Integer> voters = votersByZone();

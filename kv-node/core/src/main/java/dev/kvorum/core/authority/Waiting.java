@@ -3,7 +3,10 @@ package dev.kvorum.core.authority;
 import dev.kvorum.core.ring.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** A command that has no answer yet, at the node that took it or at the leader. */
+/**
+ * A command that has no answer yet, with its deadline and retry state. It is held by the node where the command
+ * originated, and by the Raft leader to which that node forwarded it.
+ */
 final class Waiting {
 
     /** Who gets the answer: a client of this node, another node, or this node itself. */
@@ -15,7 +18,7 @@ final class Waiting {
         record Own(Purpose purpose) implements Asker {}
     }
 
-    /** What this node wants to achieve by a command of its own. */
+    /** The kinds of command that a node issues by itself. A node has at most one command of each kind in flight. */
     enum Purpose {
         REGISTRATION,
         BARRIER,

@@ -5,11 +5,11 @@
  * <p>There are three layers. Values: {@link dev.kvorum.core.authority.AuthorityState} and its parts, the sealed
  * {@link dev.kvorum.core.authority.Command}s and {@link dev.kvorum.core.authority.Answer}s.
  * {@link dev.kvorum.core.authority.Rules}: a pure function from state and command to state and answer; a refusal is an
- * answer. {@link dev.kvorum.core.authority.Authority}: the machine of one node, which brings commands to the leader,
- * applies what is committed, makes it durable and tells the node.
+ * answer. {@link dev.kvorum.core.authority.Authority}: runs on each node, forwards commands to the Raft leader,
+ * applies the committed ones, stores the resulting state, and then lets reads and writes use it.
  *
- * <p>The log is in {@code core.consensus}, and {@code core.node} connects the two: this package proposes entries by
- * effects, and gets the committed ones as inputs.
+ * <p>The Raft log is in {@code core.consensus}. Package {@code core.node} passes the proposals of this package to the
+ * log, and the committed entries back.
  *
  * <p>Sources: Schneider, "Implementing Fault-Tolerant Services Using the State Machine Approach" (1990); Ongaro's
  * dissertation (2014), §6.3 for commands that take effect once; Kafka's KRaft for the registration of brokers.
@@ -19,9 +19,9 @@
  * <ul>
  *   <li>Equal logs give equal states.
  *   <li>A command takes effect at most once.
- *   <li>A shard has only one replica set per epoch.
- *   <li>A volume that was declared lost never counts again.
- *   <li>An operator whose session was superseded changes nothing.
+ *   <li>A shard has only one replica set in each version of the ring.
+ *   <li>A node's disk that was declared lost is never accepted again.
+ *   <li>An instance of the Kubernetes operator changes nothing after another one has taken control.
  *   <li>A node acts only on a state that is durable on its own disk.
  * </ul>
  *

@@ -12,8 +12,9 @@ import java.util.BitSet;
 import java.util.TreeMap;
 
 /**
- * Deletes the data of shards that have moved to other nodes, and reports that. Until the report the shard does not move
- * again and keeps its tombstones. Otherwise it could return to this node, and old values would come back with it.
+ * Deletes this node's data of shards that have moved to other nodes, and reports each deletion to the cluster's Raft
+ * group. Until that report the shard does not move again, and its replicas keep their tombstones. Otherwise the shard
+ * could return to this node, and deleted values that are still stored here would come back.
  */
 public final class Departures {
 
@@ -21,7 +22,10 @@ public final class Departures {
 
     private static final class Departure {
         final long epoch;
-        /** Must end first: it may still store an object, which would then outlive the deletion. */
+        /**
+         * The work on the shard that was in progress when it left this node. The deletion waits for this work, which
+         * might otherwise store a value after the shard's data was deleted.
+         */
         final Settling.Round earlierWork;
 
         long dropId;
@@ -38,7 +42,8 @@ public final class Departures {
     private final Lane lane;
     private final TreeMap<Integer, Departure> departures = new TreeMap<>();
     /**
-     * The slots that this machine has deleted since it last took a new actor id (under which it numbers its writes).
+     * The hash slots whose data this instance has deleted since it last switched to a new actor id, the id under which
+     * it numbers its writes in version vectors. If one of these slots returns, it must switch again.
      */
     private final BitSet forgotten = new BitSet();
 
@@ -58,7 +63,8 @@ public final class Departures {
                 departures.put(shard, new Departure(row.epoch(), settling.watch(shard)));
             }
             if (forgotten.get(here.ring().firstSlot(shard)) && row.entry().isReplica(here.self)) {
-                // A write claims to include all earlier ones of its actor, and some of those may not have come back.
+                // A shard that this node deleted is back, perhaps without some of the node's own writes. A new write
+                // under the old version-vector id would claim to include those, so switch to a new id.
                 here.renewActor();
                 forgotten.clear();
             }

@@ -1,4 +1,4 @@
-/** What the replication machine of a node does when shards move away from it. */
+/** Cleans up after a rebalance: deletes a node's copy of the shards that have moved away from it. */
 @NullMarked
 package dev.kvorum.core.rebalance;
 

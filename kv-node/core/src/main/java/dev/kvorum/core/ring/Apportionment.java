@@ -12,13 +12,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Computes how many replicas each node gets: a share by weight, as far as distinct nodes and distinct zones permit. All
- * nodes are filled at a rate equal to their weight. A node stops when it holds every shard, and a zone stops when it
- * has as many replicas of every shard as it may (max-min fairness, by progressive filling). Shares are rounded down.
- * What remains goes to the largest remainders, in a full zone to those of that zone. All in exact integers.
+ * Computes how many replicas each node gets: a share by weight, within the rule that a shard's replicas lie on distinct
+ * nodes and are spread over the zones.
  *
- * <p>These shares can always be placed: spreading each node's share evenly over all shards breaks no limit, and a flow
- * with integer limits that has a solution also has one in integers.
+ * <p>The method is max-min fairness by progressive filling, in exact integers. All nodes are filled at a rate equal to
+ * their weight. A node stops when it holds every shard, and a zone stops when it has as many replicas of every shard as
+ * it may. Shares are rounded down, and the leftover replicas go to the largest remainders; those of a full zone stay in
+ * that zone.
+ *
+ * <p>These shares can always be placed. Spreading each node's share evenly over all shards breaks no limit, and a flow
+ * problem with integer limits that has a fractional solution also has one in integers.
  */
 final class Apportionment {
 
@@ -33,8 +36,9 @@ final class Apportionment {
     private final List<Warning> warnings = new ArrayList<>();
 
     /**
-     * For each node {@link #OPEN}, {@link #FULL}, or the number of its zone + 1 once that zone is full. Nodes with
-     * equal numbers form a group, which divides one amount of replicas by weight.
+     * For each node: {@link #OPEN} while it can take more replicas, {@link #FULL} once it holds every shard, or its
+     * zone's number + 1 once that zone is at its limit. Nodes with the same value form a group, which divides one
+     * amount of replicas by weight.
      */
     private final int[] group;
 
@@ -72,8 +76,9 @@ final class Apportionment {
     }
 
     /**
-     * Finds the node or zone that is full first, and gives it what it can hold. Returns false when the remaining
-     * replicas can be given out without filling another node or zone.
+     * One step of handing out replicas in proportion to weight: finds the node or zone that reaches its limit first,
+     * and fixes its share at that limit. Returns false when the remaining replicas can be handed out without reaching
+     * another limit.
      */
     private boolean closeEarliest() {
         long amount = groupAmount[OPEN];
@@ -129,10 +134,12 @@ final class Apportionment {
     }
 
     /**
-     * Gives out the replicas that are left after rounding, as pools of nodes with equal remainders. Larger remainders
-     * come first, but a zone never gets more than it has room for. Taking the best first is optimal here, because the
-     * limits of zones lie within those of groups (a laminar matroid); it gives each remainder the same number,
-     * whichever of its nodes are chosen.
+     * Hands out the replicas that are left after each node's share was rounded down. Larger remainders come first, but
+     * no zone gets more than it has room for. Nodes with equal remainders form a pool; this method decides only how
+     * many nodes of each pool get one more, not which.
+     *
+     * <p>The greedy choice is optimal because the limits are nested (a laminar matroid). Each pool gets the same number
+     * whichever of its nodes are tried first.
      */
     private Quotas.Pools extras(int[] floor) {
         long[] rest = groupAmount.clone();
@@ -176,8 +183,8 @@ final class Apportionment {
     }
 
     /**
-     * The smallest limit of replicas per zone with which every shard finds enough nodes. This is the even share, unless
-     * some zones have too few nodes.
+     * How many replicas of one shard a zone may hold: the smallest limit with which a shard still finds enough nodes.
+     * That is the replication factor divided by the number of zones, rounded up, unless some zones have too few nodes.
      */
     private int leastPerZone() {
         int limit = evenPerZone();
@@ -206,8 +213,8 @@ final class Apportionment {
     }
 
     /**
-     * The part of its group's replicas to which a node is entitled by weight, times the group's weight, so that it is
-     * an integer.
+     * The numerator of a node's exact share of replicas; the denominator is the total weight of the nodes with which it
+     * divides them. Keeping the two apart avoids rounding errors.
      */
     private long claim(int node) {
         return groupAmount[group[node]] * weight(node);

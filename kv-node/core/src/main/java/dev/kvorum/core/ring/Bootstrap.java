@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The document that founds a cluster. A node accepts one such document and never another. The first ring, epoch 1, is
- * computed from it alone. Nodes, voters and buckets may be written in any order: they are kept sorted.
+ * The initial configuration from which a cluster is created. A node accepts one such document and never another. The
+ * first ring is computed from it alone. Nodes, voters and buckets may be written in any order: they are kept sorted.
  *
  * @param generation 1 at the start; grows when the Raft group that decides about the ring is rebuilt because most of
  *     its voters were lost

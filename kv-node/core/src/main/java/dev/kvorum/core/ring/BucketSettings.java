@@ -9,11 +9,13 @@ import dev.kvorum.core.wire.WireWriter;
  * @param name 1 to 63 of {@code a-z}, {@code 0-9} and {@code -}
  * @param read how many replicas a read waits for unless the request says otherwise
  * @param write how many replicas a write waits for unless the request says otherwise
- * @param sloppy whether a write that a fallback node keeps for a missing replica counts towards W
+ * @param sloppy whether writes use a sloppy quorum: a hint that another node stores for an unreachable replica counts
+ *     as one of the required acknowledgements
  */
 public record BucketSettings(String name, Mode mode, Conflict conflict, Level read, Level write, boolean sloppy) {
     /**
-     * Encoded in place of the mode of a sloppy bucket. A new field would make all buckets unreadable for older builds.
+     * Written into the mode field of the binary form to mark a bucket that uses sloppy quorums. A separate field for
+     * this flag would make all buckets unreadable for older builds.
      */
     private static final String SLOPPY_QUORUM = "sloppy quorum";
 
@@ -33,8 +35,9 @@ public record BucketSettings(String name, Mode mode, Conflict conflict, Level re
         /** All concurrent values are kept and returned until a write replaces them. */
         SIBLINGS,
         /**
-         * Clients see only the value with the highest (timestamp, write id), and the next write replaces all. Needs 2W
-         * &gt; N, so that each write gets a later timestamp than the acknowledged ones before it.
+         * Last write wins: clients see only the value with the highest (timestamp, write id), and the next write
+         * replaces all values. The write quorum must be a majority of the replicas, so that each write gets a later
+         * timestamp than the acknowledged ones before it.
          */
         LWW;
 
@@ -64,7 +67,10 @@ public record BucketSettings(String name, Mode mode, Conflict conflict, Level re
                 "use false, lww needs each write on more than half of the replicas");
     }
 
-    /** The settings of a bucket of which only the name is known: quorum reads and writes that keep siblings. */
+    /**
+     * The default settings for a bucket of this name: majority quorums for reads and writes, and concurrent values are
+     * all kept.
+     */
     public static BucketSettings named(String name) {
         return new BucketSettings(name, Mode.QUORUM, Conflict.SIBLINGS, Level.QUORUM, Level.QUORUM, false);
     }

@@ -15,7 +15,8 @@ final class Checks {
     }
 
     /**
-     * Requires a text that is short enough for a Kubernetes label, and for several such texts to fit into one datagram.
+     * Requires a name of at most 63 printable ASCII characters. That is the limit of a Kubernetes label, and lets
+     * several names fit into one datagram.
      */
     static void requireLabel(String field, String value) {
         requireName(field, value);

@@ -3,15 +3,18 @@ package dev.kvorum.core.ring;
 import java.util.EnumSet;
 
 /**
- * Data protocols that older builds do not know. Such a build would close its connection at the first message of one, so
- * each begins with a feature level of the cluster.
+ * Protocol features that older builds do not support. An older node would close its connection at the first such
+ * message. So each feature stays off until the cluster's feature level, which rises only after all nodes are updated,
+ * reaches the given number.
  */
 public enum Feature {
     /** Replicas compare hash trees, and send only objects that differ. */
     ANTI_ENTROPY(3),
-    /** Nodes keep hints for shards of which they are no replica, and buckets may be sloppy. */
+    /**
+     * Sloppy quorums: a node outside a shard's replica set may store writes as hints for a replica that is unreachable.
+     */
     FALLBACKS(4),
-    /** Replicas remove deleted and expired keys. */
+    /** Replicas purge tombstones and expired keys from their disks. */
     REMOVAL(4),
     /** Replicas move between nodes, and shards are split. */
     RING_CHANGES(5);

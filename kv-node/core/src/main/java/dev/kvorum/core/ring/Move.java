@@ -35,7 +35,10 @@ public record Move(NodeId source, NodeId target, Stage stage, long bytesPerSecon
         Checks.requireRange("rate of a move", bytesPerSecond, 1, Long.MAX_VALUE);
     }
 
-    /** The node that has left the replica set and must delete its data; null while both nodes take writes. */
+    /**
+     * The node that must now delete its copy of the shard: the source after a finished move, the target after a
+     * cancelled one. Null while both still take writes.
+     */
     public @Nullable NodeId leaver() {
         return switch (stage) {
             case COPYING, SWITCHING -> null;

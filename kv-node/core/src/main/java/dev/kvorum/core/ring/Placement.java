@@ -13,10 +13,12 @@ import java.util.Map;
  * is in use now.
  *
  * <p>Every shard gets N distinct nodes, in distinct zones where there are at least N. Every node gets its share by
- * weight, rounded down or up ({@link Apportionment}). No other table with these properties moves fewer replicas
- * ({@link PlacementFlow}). Then each replica set is ordered so that every node is the home (write coordinator) of its
- * share of shards, again rounded down or up. As few homes as possible change. The same input gives the same plan in
- * every process, in whatever order the nodes are named.
+ * weight, rounded down or up ({@link Apportionment}). No other table with these properties moves fewer replicas ({@link
+ * PlacementFlow}).
+ *
+ * <p>The first replica of a shard normally coordinates its writes. So each replica set is then ordered such that every
+ * node comes first in its fair share of shards, and as few shards as possible change their first replica. The same
+ * input gives the same plan in every process, in whatever order the nodes are named.
  */
 public final class Placement {
 
@@ -39,8 +41,8 @@ public final class Placement {
     }
 
     /**
-     * Places the shards of {@code ring} on {@code nodes}. Nodes of the ring may be missing there, and new ones may be
-     * added.
+     * Plans how to redistribute the shards of {@code ring} over {@code nodes}. That list may leave out nodes of the
+     * ring and contain new ones.
      */
     public static PlacementPlan plan(Ring ring, List<RingNode> nodes) {
         return plan(
@@ -50,11 +52,11 @@ public final class Placement {
     }
 
     /**
-     * Places shards on {@code nodes}.
+     * Places shards on {@code nodes}, moving as few replicas as possible.
      *
      * @param factor how many replicas each shard shall have
-     * @param current the nodes that hold each shard now, in the order in which they take over as its home. Any number
-     *     of them, also nodes that are not in {@code nodes} any more
+     * @param current for each shard the nodes that hold it now, the preferred write coordinator first. There may be any
+     *     number of them, also nodes that are not in {@code nodes} any more
      * @throws IllegalArgumentException when there are fewer nodes than {@code factor}, or a number of shards that is no
      *     power of two
      */
@@ -91,9 +93,10 @@ public final class Placement {
     }
 
     /**
-     * Orders each replica set: its home first, then the replicas that stay, in their former order, then the new ones.
-     * If a new replica comes second, it is the node that was second to this home least often so far. When a home fails,
-     * its shards are then taken over by many nodes instead of one.
+     * Orders each replica set: first the node chosen to coordinate the shard's writes (its home), then the replicas
+     * that stay, in their former order, then the new ones. Among new ones, the node that has so far been second to this
+     * coordinator least often comes first. When a coordinator fails, its shards are then taken over by many nodes
+     * instead of one.
      */
     private List<List<NodeId>> ordered(PlacementNetwork replicas, PlacementNetwork homes) {
         int[][] takeovers = new int[nodes.size()][nodes.size()];

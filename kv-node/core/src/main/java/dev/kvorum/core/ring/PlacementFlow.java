@@ -37,7 +37,10 @@ final class PlacementFlow {
         this.together = new int[nodes][nodes];
     }
 
-    /** Fills {@code network} with a complete flow of least cost, and returns the proven lower bound of that cost. */
+    /**
+     * Fills {@code network} with a flow of least cost that gives every shard all its nodes. Returns a proven lower
+     * bound of that cost.
+     */
     static int fill(PlacementNetwork network) {
         PlacementFlow flow = new PlacementFlow(network);
         while (!flow.isComplete()) {
@@ -60,9 +63,9 @@ final class PlacementFlow {
     }
 
     /**
-     * First uses the paths that need no rearrangement. Among equally cheap nodes it takes the one that has used the
-     * smallest part of its quota, then the one that shares the fewest shards with those chosen already. When a node is
-     * lost, its load then falls on many others.
+     * A greedy first pass: gives shards the nodes that they can get without undoing an earlier assignment. Among
+     * equally cheap nodes it takes the one that has used the smallest part of its quota. Ties go to the node that
+     * shares the fewest shards with the shard's other replicas, so that a failed node's load falls on many others.
      */
     private void deal() {
         countTogether();
@@ -141,8 +144,9 @@ final class PlacementFlow {
     }
 
     /**
-     * The tight arc on which a unit of flow that has reached a node can go on to the sink, directly or through the
-     * node's pool; -1 if there is none.
+     * The arc by which one more unit of flow can get from a storage node's vertex to the sink, using only arcs of zero
+     * reduced cost; -1 if there is none. It leads there directly, or through the pool vertex that grants a replica
+     * beyond the node's rounded-down share.
      */
     private int wayOut(int vertex) {
         for (int arc = tightArc(vertex, 0); arc >= 0 && arc < PlacementNetwork.EXITS; arc = tightArc(vertex, arc + 1)) {
@@ -163,7 +167,10 @@ final class PlacementFlow {
         network.push(vertex, arc);
     }
 
-    /** Sends as much flow as the tight arcs can carry, always along the shortest paths. */
+    /**
+     * Sends as much flow as the arcs of zero reduced cost can carry, always along the shortest paths (Dinic's
+     * algorithm).
+     */
     private void augment() {
         while (reachSink()) {
             Arrays.fill(nextArc, 0);
@@ -225,7 +232,10 @@ final class PlacementFlow {
         Invariants.check(possible, "no placement of %d shards meets its quotas", network.shards);
     }
 
-    /** The first tight arc of {@code vertex} at or after number {@code from}, or -1. */
+    /**
+     * The first arc of {@code vertex}, at or after number {@code from}, that has spare capacity and zero reduced cost;
+     * -1 if there is none.
+     */
     private int tightArc(int vertex, int from) {
         int arc = network.nextArc(vertex, from);
         while (arc >= 0 && height[network.head(vertex, arc)] - height[vertex] != network.cost(vertex, arc)) {
@@ -235,8 +245,8 @@ final class PlacementFlow {
     }
 
     /**
-     * All shards in an order in which neighbours are far apart. The first shards to be dealt with have the freest
-     * choice of nodes; without this order, these would all be neighbours on the circle.
+     * All shard numbers in an order in which consecutive ones are far apart. The shards that are placed first have the
+     * freest choice of nodes; in numerical order, these would all lie next to each other in the key space.
      */
     private static int[] scattered(int shards) {
         int stride = (int) (shards * 618L / 1_000) | 1;

@@ -5,17 +5,19 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * The flow network of a placement, with the flow that it carries: {@code shard → cell (shard, zone) → node → sink}. A
- * node has an arc to the sink that carries as much as its floor, and one through its pool for one unit more. An arc
- * from a cell to a node costs 0 if the node holds the shard already, else 1. Flow can be taken back along the same
- * arcs, at the opposite cost. Vertices and arcs are computed from their numbers and not stored: 16,384 shards on 200
- * nodes would have millions of them.
+ * The minimum-cost flow network that assigns shards to nodes, with the flow that it carries: {@code shard → cell
+ * (shard, zone) → node → sink}. One unit of flow is one replica. An arc from a cell to a node costs 0 if the node holds
+ * the shard already, else 1. Flow can be taken back along the same arcs, at the opposite cost.
+ *
+ * <p>A node's arc to the sink carries its fair share, rounded down. One more unit can pass through a pool vertex, which
+ * limits how many nodes round up. Vertices and arcs are computed from their numbers and not stored: 16,384 shards on
+ * 200 nodes would have millions of them.
  */
 final class PlacementNetwork {
 
     /**
-     * A node has two arcs towards the sink, numbers 0 and 1; its other arcs take flow back. Arc 0 of a pool leads to
-     * the sink, too.
+     * How many arcs of a storage node's vertex lead towards the sink: arc 0 directly, and arc 1 through a pool vertex,
+     * whose own arc 0 ends at the sink. The node's other arcs take flow back.
      */
     static final int EXITS = 2;
 
@@ -88,7 +90,7 @@ final class PlacementNetwork {
         return quotas.perShard - nodesOfShard[shard].cardinality();
     }
 
-    /** The number of the node that {@code vertex} stands for; -1 if it stands for something else. */
+    /** The number of the storage node that {@code vertex} stands for; -1 if it is another kind of vertex. */
     int nodeAt(int vertex) {
         return vertex >= firstNode && vertex < firstPool ? vertex - firstNode : -1;
     }
@@ -165,9 +167,9 @@ final class PlacementNetwork {
     }
 
     /**
-     * A number that no complete flow can cost less than, by linear duality. It is valid for any heights: the total flow
-     * times the height of the sink above the source (0), minus, for each arc, its capacity times the height that it
-     * gains beyond its cost.
+     * A lower bound, by linear programming duality, on the cost of any flow that places all replicas. It holds for any
+     * vertex potentials {@code height}, with the source at 0. It is the total flow times the sink's height, minus each
+     * arc's capacity times the amount by which its rise in height exceeds its cost.
      */
     long lowerBound(int[] height) {
         long bound = 0;

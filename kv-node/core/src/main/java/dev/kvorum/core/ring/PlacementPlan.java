@@ -5,12 +5,12 @@ import java.util.List;
 /**
  * The table of replicas that {@link Placement} decided on, with proof that no other table needs fewer moves.
  *
- * @param table for each shard its replicas, the preferred home (write coordinator) first
+ * @param table for each shard its replicas. The first one, called its home, is preferred as the write coordinator
  * @param moves how many (shard, node) pairs of the table were not there before
- * @param lowerBound no table that keeps the same rules has fewer moves. Computed from the dual of the flow problem, not
- *     from the table
+ * @param lowerBound the fewest moves that any table under the same rules needs. Computed from the dual of the flow
+ *     problem, not from the table
  * @param homeMoves how many shards get another first replica than before
- * @param homeLowerBound no order of these replica sets that spreads the homes as evenly changes fewer of them
+ * @param homeLowerBound the fewest such changes that any equally balanced ordering of these replica sets needs
  * @param warnings where zones or nodes are too few or too unequal for shares by weight
  */
 public record PlacementPlan(

@@ -3,14 +3,19 @@ package dev.kvorum.core.ring;
 import java.util.Arrays;
 
 /**
- * How many replicas (or homes, the replicas that coordinate writes) each node must hold. Each node has a floor, its
- * exact share rounded down. Some nodes must hold one more, so that all replicas are given out. Nodes with an equal
- * claim to one more form a pool, which says how many of them get it. The flow then picks those for which this causes
- * the least movement.
+ * How many replicas each node must hold, as input for the flow network that places them. The same class also says for
+ * how many shards each node must be the write coordinator.
+ *
+ * <p>Each node has a floor, its exact share rounded down. Some nodes must hold one more, so that all replicas are given
+ * out. Nodes that are equally entitled to one more form a pool, whose size says how many of them get it. The flow then
+ * picks those for which this causes the least movement.
  */
 final class Quotas {
 
-    /** How many nodes each shard needs: N for replicas, 1 for homes. */
+    /**
+     * How many nodes each shard needs: the replication factor when placing replicas, 1 when choosing write
+     * coordinators.
+     */
     final int perShard;
 
     /** How many nodes of one shard may be in the same zone. */
@@ -21,7 +26,10 @@ final class Quotas {
 
     final int[] floor;
 
-    /** The pool that each node is in; -1 for a node that holds exactly its floor. */
+    /**
+     * For each node, the number of the pool of nodes with which it competes for one replica beyond its rounded-down
+     * share; -1 if it cannot get one.
+     */
     final int[] pool;
 
     final int[] poolSize;
@@ -36,10 +44,11 @@ final class Quotas {
     }
 
     /**
-     * The quotas for homes, for replica sets of {@code factor} nodes in which node n occurs {@code loads[n]} times. A
-     * fair share for node n is {@code loads[n] / factor} homes. It is always possible to give every node this number
-     * rounded down or up. For if each member were home for an equal part of its sets, that would be a solution in
-     * fractions. And a flow with integer limits that has a solution also has one in integers.
+     * The quotas that say for how many shards each node shall coordinate writes. Node n holds {@code loads[n]}
+     * replicas, so its fair share is {@code loads[n] / factor} shards, rounded down or up.
+     *
+     * <p>These quotas can always be met. Giving each replica an equal fraction of its shard is a fractional solution,
+     * and a flow problem with integer limits then also has one in integers.
      */
     static Quotas ofHomes(int[] loads, int factor, int shards) {
         int[] floor = new int[loads.length];
@@ -65,14 +74,14 @@ final class Quotas {
         return zoneStart.length - 1;
     }
 
-    /** How many replicas (or homes) the node may hold at most. */
+    /** The most shards that the node may be assigned: its exact share rounded down, plus one if it may round up. */
     int most(int node) {
         return pool[node] < 0 ? floor[node] : floor[node] + 1;
     }
 
     /**
-     * Whether these loads meet the quotas: each node holds its floor or one more, and each pool gives out exactly as
-     * many as it has.
+     * Whether these numbers of shards per node meet the quotas. Each node must have its rounded-down share or one more,
+     * and in each pool of tied nodes exactly the planned number must have one more.
      */
     boolean allow(int[] loads) {
         int[] used = new int[poolSize.length];
@@ -87,7 +96,10 @@ final class Quotas {
         return Arrays.equals(used, poolSize);
     }
 
-    /** Collects the pools and their members while the quotas are computed. */
+    /**
+     * Collects the pools while the quotas are computed. A pool is a set of nodes with an equal right to round their
+     * share up, of which only a given number may do so.
+     */
     static final class Pools {
 
         private final int[] of;
@@ -100,7 +112,10 @@ final class Quotas {
             Arrays.fill(of, -1);
         }
 
-        /** Adds an empty pool: a set of nodes of which some hold one replica more than the others. */
+        /**
+         * Starts a new, empty pool of nodes that compete for leftover replicas. {@link #join} and {@link #grow} act on
+         * it.
+         */
         void open() {
             count++;
         }

@@ -15,17 +15,20 @@ import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table that says which nodes hold which shard. Each change makes a new ring with the next epoch. Immutable and
- * safe to share between threads.
+ * The table that says which nodes hold which shard. Each change makes a new ring with the next epoch, its version
+ * number. Immutable and safe to share between threads.
  *
- * <p>The slots in ascending order form a circle, and each shard is a contiguous range of them. {@link #shardOf(int)}
- * and {@link #entry} are array look-ups. {@link #preferenceList} walks around the circle, so callers on a hot path
- * should keep its result for as long as they keep the ring.
+ * <p>Keys are hashed to slots, and each shard is a contiguous range of slots. {@link #shardOf(int)} and {@link #entry}
+ * take constant time. {@link #preferenceList} may walk through all shards, so callers on a hot path should keep its
+ * result for as long as they keep the ring.
  */
 public final class Ring {
 
     private static final int FORM = 1;
-    /** The binary form of a ring whose shards were split. Other rings keep form 1, and so their hashes. */
+    /**
+     * The format version for a ring whose shards were split. Rings that were never split keep version 1, so that their
+     * hash, which is computed over the encoded bytes, stays the same as in older builds.
+     */
     private static final int SPLIT_FORM = 2;
 
     private final String clusterId;
@@ -56,7 +59,8 @@ public final class Ring {
     }
 
     /**
-     * The first ring of a cluster, with epoch 1. It depends only on the document: {@link Placement} decides the table.
+     * The first ring of a cluster, with epoch 1. It depends only on the cluster's initial configuration, so every node
+     * computes the same one.
      */
     public static Ring of(Bootstrap document) {
         PlacementPlan plan = Placement.fresh(document.shards(), document.factor(), document.nodes());
@@ -78,10 +82,9 @@ public final class Ring {
     }
 
     /**
-     * A ring of any epoch, as the authority (the consensus group that decides about the ring) made it or a node has
-     * stored it.
+     * Builds a ring of any version, {@code epoch}, from its parts. Its shards are taken never to have been split.
      *
-     * @param entries one per shard, in order, none of an epoch above {@code epoch}
+     * @param entries the replica set of each shard, in order; none may have a later epoch than the ring
      * @throws IllegalArgumentException when the table is not consistent
      */
     public static Ring at(String clusterId, long epoch, int factor, List<RingNode> nodes, List<ShardEntry> entries) {
@@ -147,22 +150,23 @@ public final class Ring {
         return entries.get(shard);
     }
 
-    /** The entries of all shards, in order of shard numbers. */
+    /** The replica set of each shard, in order of shard numbers. */
     public List<ShardEntry> entries() {
         return entries;
     }
 
     /**
-     * A ring with the next epoch in which {@code replicas} hold {@code shard}. The shard's entry has that epoch, too.
+     * The next version of this ring, in which {@code replicas} hold {@code shard}. That shard gets the new version
+     * number, too.
      */
     public Ring withReplicas(int shard, List<NodeId> replicas) {
         return withEntry(new ShardEntry(shard, epoch + 1, replicas));
     }
 
     /**
-     * A ring with the next epoch in which {@code entry} replaces the former entry of its shard.
+     * The next version of this ring, in which {@code entry} replaces the former replica set of its shard.
      *
-     * @throws IllegalArgumentException when the entry carries another epoch than the next
+     * @throws IllegalArgumentException unless the entry's epoch is this ring's plus one
      */
     public Ring withEntry(ShardEntry entry) {
         Checks.require(entry.epoch() == epoch + 1, "epoch of the entry", entry.epoch(), "the next is " + (epoch + 1));
@@ -172,10 +176,12 @@ public final class Ring {
     }
 
     /**
-     * The replicas of {@code shard}, then all other nodes as fallbacks, which stand in for replicas that are not
-     * available. The first fallback is for the first replica, the second for the second, and so on, then for the first
-     * again. Each fallback is the first node not listed yet that is met on the circle after the shard; a node in the
-     * zone of its replica is preferred. After Dynamo (section 4.6), with zones.
+     * The preference list of {@code shard}, after Dynamo (section 4.6): its replicas, then all other nodes as fallbacks
+     * for replicas that are not available.
+     *
+     * <p>The first fallback is for the first replica, the second for the second, and so on, then for the first again.
+     * Each is the first unlisted node found among the replicas of the shards with the following numbers. A node in the
+     * same zone as the replica is preferred.
      */
     public List<NodeId> preferenceList(int shard) {
         List<NodeId> replicas = entry(shard).replicas();
@@ -189,9 +195,9 @@ public final class Ring {
     }
 
     /**
-     * The nodes that may stand in for {@code replica} of {@code shard}, best first: the nodes in the replica's zone, in
-     * the order in which they are met on the circle after the shard, then the nodes of other zones in the same order.
-     * The shard's own replicas are not among them.
+     * The nodes that may store writes for {@code replica} of {@code shard} while it is unavailable, best first. Nodes
+     * in the replica's zone come before all others. Within both groups, nodes are ordered as they appear in the shards
+     * with the following numbers. The shard's own replicas are not among them.
      */
     public List<NodeId> fallbacksFor(int shard, NodeId replica) {
         List<NodeId> waiting = fallbacksClockwise(shard);

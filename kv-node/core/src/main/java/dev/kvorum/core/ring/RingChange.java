@@ -5,23 +5,24 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.Locale;
 
 /**
- * A change of the nodes that hold the shards, running or ended.
+ * A rebalance, running or ended: a change of the nodes that hold the shards, or of their weights.
  *
- * @param id 16 hex digits: a hash of the cluster's id, the epoch on which the change was planned, and {@code to}
+ * @param id 16 hex digits: a hash of the cluster's id, the ring version on which the change was planned, and {@code to}
  * @param askedAtMs wall clock of the node that took the request, in milliseconds since 1970
- * @param from the nodes and their weights when no change was running last; cancelling leads back to them
+ * @param from the nodes and weights before this change and any unfinished ones that it replaced; cancelling leads back
+ *     to them
  * @param to the nodes that shall hold the shards, and their weights
  * @param moves how many replicas had to move when the change began
  */
 public record RingChange(String id, long askedAtMs, Weights from, Weights to, int moves, State state) {
 
-    /** Stored by ordinal, so constants may only be appended. */
+    /** Whether a rebalance is running, or how it ended. Stored by ordinal, so constants may only be appended. */
     public enum State {
         RUNNING,
         DONE,
-        /** A change to another target has replaced it. */
+        /** Before this rebalance finished, it was replaced by one to other nodes or weights. */
         SUPERSEDED,
-        /** A change back to the former nodes has replaced it. */
+        /** Before this rebalance finished, it was replaced by one that moves the shards back to the former nodes. */
         CANCELLED;
 
         public String word() {

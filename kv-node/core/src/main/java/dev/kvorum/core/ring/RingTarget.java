@@ -10,13 +10,13 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Where a ring change leads.
+ * The placement of shards that a rebalance shall reach.
  *
- * @param table for each shard its replicas, the preferred home (write coordinator) first
+ * @param table for each shard its replicas, the preferred write coordinator first
  */
 public record RingTarget(Weights nodes, List<List<NodeId>> table) {
 
-    /** Stands for the target while no change is running. */
+    /** An empty placeholder that is used while no rebalance is running. */
     public static final RingTarget NONE = new RingTarget(new Weights(new TreeMap<>()), List.of());
 
     public RingTarget {
@@ -27,7 +27,10 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table) {
         }
     }
 
-    /** How many replicas of these rows are not yet read at the nodes where they belong. */
+    /**
+     * How many replicas must still move to get from the present shards, {@code rows}, to this placement. A replica
+     * counts as moved once reads go to its new node.
+     */
     public int movesFrom(List<Row> rows) {
         int moves = 0;
         for (int shard = 0; shard < table.size(); shard++) {
@@ -37,8 +40,9 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table) {
     }
 
     /**
-     * The moves of which any one may come next for this shard. Replicas that have lost their data go first. Of the
-     * rest, only those moves are offered that keep the shard in the most zones.
+     * The candidates for the shard's next replica move towards this placement; the caller picks one. Replicas that have
+     * lost their data move first. Among the possible moves, only those are offered that keep the shard in the most
+     * zones.
      */
     public List<Move> nextMoves(Row row, Function<NodeId, String> zones, long bytesPerSecond) {
         List<NodeId> wanted = table.get(row.shard());
@@ -77,7 +81,10 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table) {
                         })));
     }
 
-    /** Each replica is written as its position among the nodes, so that the largest table fits into a log entry. */
+    /**
+     * Appends the binary form. Each replica is written as an index into the list of nodes instead of a node id, so that
+     * even the largest table fits into one Raft log entry.
+     */
     public void write(WireWriter out) {
         nodes.write(out);
         List<NodeId> ids = List.copyOf(nodes.byNode().keySet());

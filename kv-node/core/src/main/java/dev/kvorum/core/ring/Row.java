@@ -11,25 +11,25 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard's entry in the ring, with what the authority (the cluster's Raft group) knows about its replicas. Answers the
- * question which replicas are enough: to read, to write, or to take over as the home (write coordinator).
+ * The replicas of one shard, with what the cluster knows about their data. Decides which replicas are enough to read,
+ * to write, or to make a node the shard's write coordinator.
  *
- * <p>N is the number of replicas. W is the write level of the bucket in question, as a number of replicas.
+ * <p>N is the replication factor, and W the write quorum of the bucket in question.
  *
- * @param complete the replicas that lack no data, in the order in which they become the home. Only they coordinate and
- *     vote. The others are on a new volume or were lost; they take writes. Whenever this list changes, the entry gets a
- *     new epoch
+ * @param complete the replicas that have all the shard's data, in order of preference as coordinator. Only they
+ *     coordinate writes and count towards read quorums; the others merely store new writes. Whenever this list changes,
+ *     {@code entry} gets a new version number
  * @param loss whether acknowledged writes may be lost
- * @param move null unless a replica is moving to another node. While both nodes take writes, the entry lists N+1
+ * @param move null unless a replica is moving to another node. While both nodes take writes, {@code entry} lists N+1
  *     replicas, and reads go to the first N. A write then needs W replicas of both the old and the new set, or it could
- *     be missing when reads change from one to the other
+ *     be missing when reads switch from one to the other
  */
 public record Row(
         ShardEntry entry,
         List<NodeId> complete,
         Loss loss,
         @Nullable Move move) {
-    /** The row of a shard that does not move. */
+    /** Describes a shard none of whose replicas is moving to another node. */
     public Row(ShardEntry entry, List<NodeId> complete, Loss loss) {
         this(entry, complete, loss, null);
     }
@@ -43,7 +43,7 @@ public record Row(
         }
     }
 
-    /** A row of which all replicas are complete. */
+    /** Describes a healthy shard: every replica has all the data, and none is moving. */
     public static Row whole(ShardEntry entry) {
         return new Row(entry, entry.replicas(), Loss.NONE);
     }
@@ -56,7 +56,7 @@ public record Row(
         return entry.epoch();
     }
 
-    /** All replicas, in the order in which they become the home. */
+    /** All replicas, in order of preference as the coordinator of the shard's writes. */
     public List<NodeId> replicas() {
         return entry.replicas();
     }
@@ -65,7 +65,7 @@ public record Row(
         return complete.contains(node);
     }
 
-    /** The replicas that lack data. */
+    /** The replicas that lack some of the shard's data, because they lost their disk or are still receiving a move. */
     public SortedSet<NodeId> incomplete() {
         TreeSet<NodeId> incomplete = new TreeSet<>(replicas());
         complete.forEach(incomplete::remove);
@@ -74,7 +74,10 @@ public record Row(
 
     // ---- which replicas are enough
 
-    /** The replicas whose answers count towards R. */
+    /**
+     * The replicas whose answers count towards a read quorum: those that reads go to and that have all the shard's
+     * data.
+     */
     public List<NodeId> voters() {
         return hasTwoSets() ? complete.stream().filter(readSet()::contains).toList() : complete;
     }
@@ -84,12 +87,14 @@ public record Row(
         return move != null && move.leaver() == null;
     }
 
-    /** The N replicas that reads go to. */
+    /**
+     * The replicas that reads go to. While a replica is moving, they include its old node or its new one, never both.
+     */
     public List<NodeId> readSet() {
         return hasTwoSets() ? replicas().subList(0, factor()) : replicas();
     }
 
-    /** Whether a replica of the shard is moving to this node, which has yet to copy it. */
+    /** Whether a replica of the shard is moving to this node, and the node is still copying the data. */
     public boolean isArrivingAt(NodeId node) {
         return move != null
                 && move.stage() == Move.Stage.COPYING
@@ -97,24 +102,34 @@ public record Row(
     }
 
     /**
-     * The replica whose place this node takes; null if the shard is not moving there, or that replica has lost its
-     * data. A copy of it alone leaves every write on as many replicas as before.
+     * The replica that {@code node} is replacing in a move, and from which it can copy the shard. Copying that one
+     * replica is enough, because every write then stays on as many replicas as before. Null if the shard is not being
+     * copied to {@code node}, or if that replica has lost its data.
      */
     public @Nullable NodeId predecessorOf(NodeId node) {
         return move != null && isArrivingAt(node) && isComplete(move.source()) ? move.source() : null;
     }
 
-    /** Whether this node has left the replica set and has yet to delete its data. */
+    /**
+     * Whether a finished or cancelled move has taken this node out of the replica set, and it has yet to delete its
+     * copy.
+     */
     public boolean isLeftBy(NodeId node) {
         return move != null && node.equals(move.leaver());
     }
 
-    /** How many of these replicas count towards a quorum. While there are two sets, it is the lower of two counts. */
+    /**
+     * How many of these replicas count towards a quorum. While a replica is moving, they are counted in the old and in
+     * the new replica set, and the lower count is returned.
+     */
     public int count(List<NodeId> holders) {
         return hasTwoSets() ? count(holders::contains) : holders.size();
     }
 
-    /** 1 if these nodes include the source or the target of a move, which count only together and only once; else 0. */
+    /**
+     * How much to subtract from the size of {@code nodes} to get the number that counts towards a quorum. The two ends
+     * of a replica move count only together, and then as one. So this is 1 if either is among the nodes, else 0.
+     */
     public int surplus(List<NodeId> nodes) {
         return move != null && hasTwoSets() && nodes.stream().anyMatch(move::involves) ? 1 : 0;
     }
@@ -128,7 +143,10 @@ public record Row(
         return count;
     }
 
-    /** The source and the target of a move count as one replica, and only if both are chosen. */
+    /**
+     * Whether this replica counts towards a quorum of the {@code chosen} nodes. If it is moving, both its old and its
+     * new node must be chosen, so that the quorum holds before and after the move.
+     */
     private boolean counts(NodeId replica, Predicate<NodeId> chosen) {
         if (move != null && hasTwoSets() && move.involves(replica)) {
             return chosen.test(move.source()) && chosen.test(move.target());
@@ -136,26 +154,32 @@ public record Row(
         return chosen.test(replica);
     }
 
-    /** Whether these nodes include W replicas; while the shard moves, W of both the old and the new replica set. */
+    /**
+     * Whether these nodes form a write quorum of {@code write} replicas. While a replica is moving, they must do so in
+     * both the old and the new replica set.
+     */
     public boolean isEnoughToWrite(List<NodeId> holders, int write) {
         return count(holders) >= write;
     }
 
-    /** Whether the chosen replicas are a majority of each replica set, so that no other home can have one. */
+    /**
+     * Whether the consent of the chosen replicas lets a node become the shard's write coordinator. They must be a
+     * majority, during a move of both the old and the new replica set, so that no rival can have one too.
+     */
     public boolean isEnoughToTakeOver(Predicate<NodeId> chosen) {
         return 2 * count(chosen) > factor();
     }
 
     /**
-     * Whether the chosen replicas are a majority of those that are read, which keeps other homes out. A home that
-     * stopped at the start of a move, because the target has not accepted it yet, could not finish its writes in
-     * progress.
+     * Whether the consent of the chosen replicas lets the shard's present write coordinator go on. A majority of the
+     * replicas that reads go to is enough to keep rivals out. If a move's new node had to consent too, the coordinator
+     * could be stopped at the start of the move with writes still in progress.
      */
     public boolean isEnoughToStayHome(Predicate<NodeId> chosen) {
         return 2 * readSet().stream().filter(chosen).count() > factor();
     }
 
-    /** Whether any two writes of this level have a replica in common. */
+    /** Whether any two write quorums of this size have a replica in common. */
     public boolean isExclusive(int write) {
         return 2 * write > factor();
     }
@@ -165,30 +189,35 @@ public record Row(
     }
 
     /**
-     * How many complete replicas together hold every write that W replicas acknowledged: N−W+1. A new home must read so
-     * many, itself included, before it overwrites a key.
+     * How many replicas with intact data must be read to see every write that {@code write} of the N replicas
+     * acknowledged: N − write + 1. A node that has just become the shard's write coordinator reads so many, itself
+     * included, before it overwrites a key.
      */
     public int toSeeAll(int write) {
         return factor() - Math.min(factor(), write) + 1;
     }
 
     /**
-     * The most replicas that one replica can read besides itself. After an accepted loss only complete ones are left to
-     * read.
+     * How many other replicas one replica of the shard can be required to read from. Normally that is all of them.
+     * After a person has accepted a loss of data, only those that still have their data are counted.
      */
     public int mostOthersToRead() {
         return (loss == Loss.ACCEPTED ? voters().size() : factor()) - 1;
     }
 
     /**
-     * Whether every later home and reader will find a write that these W replicas hold. Any are enough, unless a loss
-     * was accepted: then one of them must be complete.
+     * Whether later reads and write coordinators are sure to find a write that this write quorum holds. Normally any
+     * quorum will do. After a person has accepted a loss of data, only replicas with intact data are read, so the
+     * quorum must include one.
      */
     public boolean isFoundOn(List<NodeId> holders) {
         return loss != Loss.ACCEPTED || hasVoterAmong(holders);
     }
 
-    /** Whether one of these nodes answers reads, both before and after a move in progress. */
+    /**
+     * Whether one of these nodes has all the shard's data and serves its reads. A replica that is moving counts only if
+     * both its old and its new node are among them.
+     */
     public boolean hasVoterAmong(List<NodeId> holders) {
         return voters().stream().anyMatch(voter -> counts(voter, holders::contains));
     }
@@ -208,8 +237,8 @@ public record Row(
     }
 
     /**
-     * The row after this replica has copied what it lacked from as many complete ones as hold every acknowledged write.
-     * Once all replicas are complete, an accepted loss is over.
+     * The shard's state after {@code node} has copied all the data that it lacked from other replicas. Once every
+     * replica that serves reads has all the data again, the mark of an earlier data loss is cleared.
      */
     public Row rebuilt(NodeId node) {
         List<NodeId> more = replicas().stream()
@@ -219,9 +248,10 @@ public record Row(
     }
 
     /**
-     * The row after this replica has lost its data.
+     * The shard's state after {@code node} has lost its data. If too few intact replicas remain to hold every
+     * acknowledged write, the shard is marked {@link Loss#POSSIBLE}.
      *
-     * @param weakestWrite the lowest write level that any bucket ever had
+     * @param weakestWrite the smallest write quorum that any bucket ever had
      */
     public Row without(NodeId node, int weakestWrite) {
         if (!isComplete(node)) {
@@ -233,7 +263,7 @@ public record Row(
         if (move != null
                 && move.stage() == Move.Stage.SWITCHING
                 && move.target().equals(node)) {
-            // The source still has every write, so reads go back to it.
+            // The move's target has lost its copy. The source still has every write, so reads go back to it.
             next = next.swapped(move.at(Move.Stage.COPYING));
         }
         int voters = next.voters().size();
@@ -246,22 +276,28 @@ public record Row(
 
     // ---- the stages of a move
 
-    /** The row in which the target of this move takes writes, too. */
+    /**
+     * The shard's state at the start of a move: the target node is added to the replicas, so that it gets new writes
+     * too.
+     */
     public Row announcing(Move next) {
         List<NodeId> both = new ArrayList<>(replicas());
         both.add(next.target());
         return on(both, next);
     }
 
-    /** The row at a later stage of its move. */
+    /**
+     * The shard's state when its replica move enters {@code stage}: reads switch to the new node, or the node that is
+     * no longer needed is dropped from the replicas.
+     */
     public Row advancedTo(Move.Stage stage) {
         Move next = Objects.requireNonNull(move).at(stage);
         return stage == Move.Stage.SWITCHING ? swapped(next).healed() : on(readSet(), next);
     }
 
     /**
-     * This row with its replicas in the wanted order; the first one is preferred as the write coordinator. The order
-     * stays as it is while that node does not serve the shard's reads yet.
+     * A copy with the shard's replicas in the wanted order, whose first node is preferred as the write coordinator. The
+     * order stays unchanged as long as that node does not serve the shard's reads.
      */
     public Row orderedBy(List<NodeId> wanted) {
         List<NodeId> ordered = new ArrayList<>(replicas());

@@ -3,13 +3,13 @@ package dev.kvorum.core.ring;
 import java.util.List;
 
 /**
- * One entry of the ring's table: the nodes that hold a shard. Usually the first one available is the shard's home,
- * which coordinates its writes.
+ * One entry of the ring's table: the nodes that hold a shard. Usually the first available one coordinates the shard's
+ * writes.
  *
- * @param epoch the ring epoch in which this entry last changed. Replicas refuse requests that were sent under an older
- *     epoch of the shard. Since each shard has its own epoch, a change of one shard does not disturb requests for
- *     others
- * @param replicas distinct nodes, in the order in which they become the home
+ * @param epoch the version of the ring in which this entry last changed. Replicas refuse requests that were sent under
+ *     an older version of the entry. Since each shard has its own epoch, a change of one shard does not disturb
+ *     requests for others
+ * @param replicas distinct nodes, in order of preference as the coordinator
  */
 public record ShardEntry(int shard, long epoch, List<NodeId> replicas) {
 

@@ -1,23 +1,28 @@
 package dev.kvorum.core.ring;
 
 /**
- * Which slots each shard has. In a new cluster the shards are numbered in the order of their slots. When P shards are
- * split, shard s keeps the first half of its slots, and the second half becomes shard s + P. So a key stays in its lane
- * (group of shards) and on its thread, and nothing has to be handed over inside a node.
+ * Maps the hash slots of keys to shards. In a new cluster the shards are numbered in the order of their slots.
+ *
+ * <p>When P shards are split, shard s keeps the first half of its slots, and the second half becomes shard s + P. Nodes
+ * assign shards to threads by shard number modulo 8, so every key stays on its thread, and nothing has to be handed
+ * over inside a node.
  *
  * @param shards a power of two
  * @param splits how often the number of shards has doubled
  */
 public record ShardLayout(int shards, int splits) {
 
-    /** With fewer shards than the eight lanes, the halves of a shard would belong to different lanes. */
+    /**
+     * The fewest shards that a cluster must have to split them. Nodes assign shards to threads by shard number modulo
+     * 8; with fewer shards, the two halves of a shard could land on different threads.
+     */
     public static final int LEAST_TO_SPLIT = 8;
 
     public ShardLayout {
         Checks.requireRange("number of splits", splits, 0, Integer.numberOfTrailingZeros(shards));
     }
 
-    /** How many shards the cluster was founded with. */
+    /** How many shards the cluster had when it was created, before any split. */
     public int founded() {
         return shards >> splits;
     }
@@ -37,7 +42,10 @@ public record ShardLayout(int shards, int splits) {
         return position * (Slots.COUNT / shards);
     }
 
-    /** The lowest bits, one for each split, in reverse order: the first split decides the most about the position. */
+    /**
+     * Reverses the lowest {@code splits} bits. Each split adds a higher bit to the shard number but a lower bit to the
+     * shard's position among the slots, so this converts between the two.
+     */
     private int reversed(int bits) {
         return splits == 0 ? 0 : Integer.reverse(bits) >>> (Integer.SIZE - splits);
     }

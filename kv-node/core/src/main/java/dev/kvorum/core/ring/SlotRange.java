@@ -6,7 +6,10 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The slots from {@code first} to {@code end}, exclusive. Their objects lie together in the store. */
+/**
+ * The hash slots from {@code first} up to but not including {@code end}. The store sorts keys by slot, so the keys of
+ * such a range lie together on disk.
+ */
 public record SlotRange(int first, int end) {
 
     public static final SlotRange ALL = new SlotRange(0, Slots.COUNT);
@@ -50,7 +53,7 @@ public record SlotRange(int first, int end) {
         return first <= slot && slot < end;
     }
 
-    /** This range in at most so many parts, in order. */
+    /** Divides this range into at most {@code parts} consecutive ranges, in ascending order. */
     public List<SlotRange> split(int parts) {
         int step = Math.ceilDiv(size(), parts);
         List<SlotRange> ranges = new ArrayList<>(parts);
