@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 
 /**
  * Gives committed entries to the state machine, in order and a limited number at a time, and removes applied entries
- * from the log (dissertation, chapter 5). An entry is given out only when this replica's own copy is durable. So after
- * a crash the applied state may be behind the log, but never ahead of it.
+ * from the log (Raft dissertation, chapter 5). An entry is given out only when this replica's own copy is durable. So
+ * after a crash the applied state may be behind the log, but never ahead of it.
  */
 final class Applying {
 
@@ -25,7 +25,10 @@ final class Applying {
         return applied;
     }
 
-    /** After a start or a snapshot, the state machine already contains the log up to this index. Goes on after it. */
+    /**
+     * Makes applying resume after this index. Called at a start or after a snapshot was installed, when the state
+     * machine already reflects the log up to the index.
+     */
     void restart(long index) {
         handedOut = index;
         applied = index;

@@ -11,8 +11,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The replicas that belong to a Raft group (dissertation 4.1, 4.2.1). Voters elect leaders and commit entries; learners
- * only receive the log.
+ * The replicas that belong to a Raft group (Raft dissertation 4.1, 4.2.1). Voters elect leaders and commit entries;
+ * learners only receive the log.
  *
  * @param voters at most {@link #MOST_VOTERS}; none in a replica that has not heard of its group yet
  * @param learners disjoint from the voters

@@ -3,9 +3,9 @@ package dev.kvorum.core.consensus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change of the replicas in a Raft group (dissertation 4.1). It moves at most one voter, so each majority before
- * the change shares a replica with each majority after it. Otherwise the old and the new configuration could elect two
- * leaders in one term.
+ * One change of the replicas in a Raft group (Raft dissertation 4.1). It moves at most one voter, so each majority
+ * before the change shares a replica with each majority after it. Otherwise the old and the new configuration could
+ * elect two leaders in one term.
  */
 public sealed interface ConfigurationChange {
 
@@ -19,8 +19,8 @@ public sealed interface ConfigurationChange {
     record Promote(ReplicaId id) implements ConfigurationChange {}
 
     /**
-     * Removes a voter or a learner. A leader can be removed, too: it steps down once the change is committed
-     * (dissertation 4.2.2).
+     * Removes a voter or a learner. A leader can be removed, too: it steps down once the change is committed (Raft
+     * dissertation 4.2.2).
      */
     record Remove(ReplicaId id) implements ConfigurationChange {}
 

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The group configurations that this replica has found in its log. The latest one is in force, committed or not
- * (dissertation 4.1). If its entry is cut off, the one before it is in force again. So this class keeps the last
- * configuration that cannot be cut off any more, and all later ones.
+ * The configurations (sets of voters and learners) that this Raft replica has found in its log. The latest one is in
+ * force, committed or not (Raft dissertation 4.1). If a new leader overwrites its log entry, the previous configuration
+ * is in force again. So this class keeps a committed configuration to fall back on, and all later ones.
  */
 final class Configurations {
 
@@ -38,7 +38,7 @@ final class Configurations {
         known.add(new Since(mark.index(), mark.configuration()));
     }
 
-    /** Notes the configuration if the entry contains one. */
+    /** Records the configuration if this log entry contains one. */
     void append(Entry entry) {
         if (entry.kind() == Entry.Kind.CONFIGURATION) {
             known.add(new Since(entry.index(), Configuration.ofPayload(entry.payload())));
@@ -52,8 +52,8 @@ final class Configurations {
     }
 
     /**
-     * Forgets the configurations that were replaced at or before this index. The log is committed up to it, so the
-     * entries that replaced them cannot be cut off any more.
+     * Forgets the configurations that a newer one replaced at or before this log index. The log is committed up to the
+     * index, so the replica can never fall back to them.
      */
     void forgetReplaced(long index) {
         while (known.size() > 1 && known.get(1).index <= index) {

@@ -33,16 +33,17 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica of a Raft group. A node has one instance per group, and only the thread that owns the group calls it.
+ * One replica of a Raft group, as a state machine without I/O. A node has one instance per group, and only the thread
+ * that owns the group calls it.
  *
- * <p>The shell first passes {@link Recovered}, then a {@link Tick} every {@link #TICK_MS}, each packet that arrives,
- * and a {@link Stored} when something that it had to write is durable. It must carry out the effects in order. There is
- * no input for a failed write: when the disk refuses one, the shell ends the process, and the next start looks at what
- * is on the disk.
+ * <p>The caller (the server or the simulator) first passes {@link Recovered}. Then it passes a {@link Tick} every
+ * {@link #TICK_MS} ms, each packet that arrives, and a {@link Stored} when a requested disk write is durable. It must
+ * carry out the emitted effects in order. There is no input for a failed write: the caller ends the process, and the
+ * next start recovers from the disk.
  */
 public final class Consensus implements Machine<ConsensusInput, ConsensusEffect> {
 
-    /** How often the shell sends a {@link Tick}, in milliseconds. Timeouts are checked only when one arrives. */
+    /** How often the caller must pass in a {@link Tick}, in milliseconds. Timeouts are checked only on a tick. */
     public static final int TICK_MS = 50;
 
     private final Own own;
@@ -55,8 +56,10 @@ public final class Consensus implements Machine<ConsensusInput, ConsensusEffect>
     private boolean recovered;
 
     /**
+     * Creates a Raft replica, whose first input must be {@link Recovered}.
+     *
      * @param group the number of the Raft group, sent in every packet
-     * @param random used by this machine alone, so that a simulated run can be repeated
+     * @param random draws the election timeouts; must not be shared, so that a simulated run can be repeated
      */
     public Consensus(int group, ReplicaId id, ConsensusConfig config, RandomGenerator random) {
         own = new Own(group, id, config);
@@ -102,8 +105,9 @@ public final class Consensus implements Machine<ConsensusInput, ConsensusEffect>
     }
 
     /**
-     * Writes everything that decides how this machine will react, except times: two machines that write the same bytes
-     * behave alike. The simulator's exhaustive search uses these bytes to recognise a state that it has visited before.
+     * Serialises all state that decides how this Raft replica reacts to input, except times: two replicas that write
+     * the same bytes behave alike. The simulator's exhaustive search uses these bytes to recognise a state that it has
+     * visited before.
      */
     public void describe(WireWriter out) {
         own.describe(out);
@@ -193,8 +197,8 @@ public final class Consensus implements Machine<ConsensusInput, ConsensusEffect>
 
     /**
      * Whether to drop a vote request without looking at its term, because this replica has just heard from its leader
-     * (dissertation 4.2.3). A replica that was cut off or removed stands for election with ever higher terms; without
-     * this check it would depose a healthy leader each time.
+     * (Raft dissertation 4.2.3). A replica that was cut off or removed stands for election with ever higher terms;
+     * without this check it would depose a healthy leader each time.
      */
     private boolean isDisturbance(long nowMs, ConsensusPacket packet) {
         return packet.message() instanceof Vote(Position _, Cause cause)
@@ -323,8 +327,9 @@ public final class Consensus implements Machine<ConsensusInput, ConsensusEffect>
     }
 
     /**
-     * Runs after each input, which may have made more possible: to commit entries, answer reads, hand leadership over,
-     * step down, or apply entries.
+     * Runs after each input and does the work that has become possible. A leader commits entries, answers reads,
+     * continues a leadership transfer, or steps down if it was removed. Every replica passes committed entries on to be
+     * applied.
      */
     private void makeProgress(long nowMs, Consumer<? super ConsensusEffect> out) {
         if (leadership != null) {
@@ -332,7 +337,7 @@ public final class Consensus implements Machine<ConsensusInput, ConsensusEffect>
             leadership.serveReads(applying.applied(), out);
             leadership.requests.goOnHandingOver(nowMs, out);
             if (!own.isVoter() && own.configurations.latestIndex() <= own.commit()) {
-                leadership.beat(out); // tells the other replicas that the removal is committed
+                leadership.beat(out); // this heartbeat announces that the leader's own removal is committed
                 becomeFollower(nowMs, null, out);
             }
         }

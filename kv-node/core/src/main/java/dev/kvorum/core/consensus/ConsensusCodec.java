@@ -22,7 +22,8 @@ import java.util.List;
 
 /**
  * The binary form of consensus packets, and of those parts of them that are also stored on disk. A number after a name
- * is its size in bytes; {@code var} is a number of variable length:
+ * is its size in bytes; {@code var} is a number of variable length. {@code mark} is the log position and group
+ * configuration of an applied state, and {@code hard} is a replica's term and vote:
  *
  * <pre>
  * packet   = version u8, group var, from 36, to 36, term var, kind u8, body
@@ -173,7 +174,7 @@ public final class ConsensusCodec {
         out.putBytes(entry.payload()).putInt(entry.checksum());
     }
 
-    /** Reads a log entry without comparing its checksum; {@link Entry#isIntact} does that. */
+    /** Reads a log entry without verifying its checksum; the caller does that with {@link Entry#isIntact}. */
     public static Entry readEntry(WireReader in) {
         Position position = readPosition(in);
         Entry.Kind kind = in.getEnum(Entry.Kind.values());

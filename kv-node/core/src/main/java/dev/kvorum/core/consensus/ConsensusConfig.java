@@ -1,7 +1,8 @@
 package dev.kvorum.core.consensus;
 
 /**
- * The timings and bounds of one Raft group. All replicas of the group must use the same timing; the bounds may differ.
+ * The timeouts and size limits of one Raft group. All replicas of the group must use the same {@link Timing}; the size
+ * limits may differ.
  */
 public record ConsensusConfig(Timing timing, Flow flow, Compaction compaction) {
 
@@ -23,7 +24,7 @@ public record ConsensusConfig(Timing timing, Flow flow, Compaction compaction) {
     }
 
     /**
-     * How much may be in progress at the leader.
+     * Flow control at the Raft leader: limits on message sizes and on unfinished work.
      *
      * @param commandBytes the longest command
      * @param appendBytes the most payload in one append message; a single entry may be longer

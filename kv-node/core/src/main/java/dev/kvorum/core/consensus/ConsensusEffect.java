@@ -4,19 +4,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@link Consensus} asks of its shell, and what it reports. Writes to the log, applied states and compactions must
- * reach the disk in the order in which the machine asked for them.
+ * The outputs of a {@link Consensus} replica: I/O that its caller must perform, and events that it reports. Writes to
+ * the log, applied states and compactions must reach the disk in the order in which they were emitted.
  */
 public sealed interface ConsensusEffect {
 
     /**
-     * Send the packet to another replica, encoded by {@link ConsensusCodec}. The network may lose, double or delay it,
-     * but must not alter it.
+     * Send the packet to another replica, encoded by {@link ConsensusCodec}. The network may lose, duplicate or delay
+     * it, but must not alter it.
      */
     record Send(ConsensusPacket packet) implements ConsensusEffect {}
 
     /**
-     * Write the hard state and the entries to the disk. When they are durable, answer {@link ConsensusInput.Stored}.
+     * Write the Raft term, the vote and the log entries to the disk. When they are durable, answer with {@link
+     * ConsensusInput.Stored}.
      *
      * @param opId the number of this write; each write has a higher one than the last
      * @param entries replace the log from the index of the first one on; an empty list leaves the log as it is
@@ -28,24 +29,26 @@ public sealed interface ConsensusEffect {
     }
 
     /**
-     * Install a snapshot in one atomic write: replace the applied state by the pieces that {@link StoreChunk} brought,
-     * its mark by {@code mark}, and the log by an empty one. Then answer {@link ConsensusInput.Stored}. Entries of an
-     * earlier {@link Apply} that are not applied yet must be dropped.
+     * Install the leader's snapshot, whose pieces earlier {@link StoreChunk} effects delivered. In one atomic write,
+     * replace the applied state by the snapshot, store {@code mark} as its log position and configuration, and empty
+     * the log. Then answer with {@link ConsensusInput.Stored}. Entries of an earlier {@link Apply} that are not applied
+     * yet must be dropped.
      */
     record StoreSnapshot(long opId, HardState hardState, Mark mark) implements ConsensusEffect {}
 
     /**
-     * Keep a piece of a snapshot that arrives from the leader, beside the applied state. Offset 0 begins a new
-     * snapshot. The piece need not be durable, and no answer is expected.
+     * Buffer a piece of a snapshot that arrives from the leader, without changing the applied state yet. Offset 0
+     * begins a new snapshot. The piece need not be durable, and no answer is expected.
      */
-    @SuppressWarnings("ArrayRecordComponent") // nobody calls equals() on an effect
+    @SuppressWarnings("ArrayRecordComponent") // this record is never compared with equals()
     record StoreChunk(Mark mark, long offset, byte[] bytes) implements ConsensusEffect {}
 
     /**
-     * Apply committed entries in order. Only those of kind {@link Entry.Kind#COMMAND} are for the state machine. Store
-     * the new state and the mark in one atomic batch, then answer {@link ConsensusInput.Applied}.
+     * Apply these committed log entries in order. Only those of kind {@link Entry.Kind#COMMAND} are for the state
+     * machine. Store the new state and {@code mark} in one atomic batch, then answer with {@link
+     * ConsensusInput.Applied}.
      *
-     * @param mark says which part of the log the state contains after the last of these entries
+     * @param mark the log position of the last of these entries, and the group's configuration at that position
      */
     record Apply(List<Entry> entries, Mark mark) implements ConsensusEffect {
         public Apply {
@@ -92,17 +95,18 @@ public sealed interface ConsensusEffect {
     record LeaderChanged(Role role, long term, @Nullable ReplicaId leader) implements ConsensusEffect {}
 
     /**
-     * This replica goes by another configuration of the group from now on, committed or not. It exchanges packets with
-     * the members of this configuration.
+     * The voters or learners of the Raft group have changed. This replica uses the new configuration at once, committed
+     * or not, and exchanges packets with its members.
      */
     record ConfigurationChanged(Configuration configuration) implements ConsensusEffect {}
 
     /**
-     * This replica may have lost a vote or an acknowledgement with its disk. It never votes or acknowledges again. The
-     * shell must give the node a new volume id, which makes it a new replica.
+     * Data on this replica's disk is damaged or missing, so it may have forgotten a vote or an acknowledged entry. It
+     * never votes or acknowledges again. The caller must give the node's data directory a new volume id, so that the
+     * node rejoins the group as a new replica.
      */
     record LogLost(String what) implements ConsensusEffect {}
 
-    /** An event for logs, counters and the simulator's checks. The shell need not do anything. */
+    /** Reports an event for logs, metrics and the simulator's checks. The receiver may ignore it. */
     record Trace(ConsensusTrace event) implements ConsensusEffect {}
 }

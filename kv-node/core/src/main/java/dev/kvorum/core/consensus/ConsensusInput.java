@@ -1,29 +1,37 @@
 package dev.kvorum.core.consensus;
 
 /**
- * What the shell (the server or the simulator) passes to a {@link Consensus} machine: packets, time, answers from the
- * disk, and requests.
+ * The inputs that the server or the simulator passes to a Raft replica ({@link Consensus}): packets, time, answers from
+ * the disk, and requests.
  */
 public sealed interface ConsensusInput {
 
-    /** What the process found on the disk when it started. This is the first input, and comes only once. */
+    /**
+     * The Raft data that the process found on the disk when it started, and any damage to it. This is the first input,
+     * and comes only once.
+     */
     record Recovered(Saved saved, Damage damage) implements ConsensusInput {}
 
-    /** Time has passed. The shell sends this input to all Raft groups about every {@link Consensus#TICK_MS} ms. */
+    /**
+     * Lets the replica check its timeouts. Each Raft group gets this input about every {@link Consensus#TICK_MS} ms.
+     */
     record Tick() implements ConsensusInput {}
 
-    /** A packet arrived. If it is meant for another replica or group, the machine drops it with a trace. */
+    /**
+     * A packet arrived. If it is addressed to another replica or group, {@link Consensus} drops it and reports a trace
+     * event.
+     */
     record Received(ConsensusPacket packet) implements ConsensusInput {}
 
     /**
      * The {@link ConsensusEffect.Store} or {@link ConsensusEffect.StoreSnapshot} with this number and all before it are
-     * durable. There is no input for a failed write: the shell ends the process.
+     * durable. There is no input for a failed write, because the process exits in that case.
      */
     record Stored(long opId) implements ConsensusInput {}
 
     /**
-     * The state machine has applied all entries up to this index. The new state is durable, together with its
-     * {@link Mark}.
+     * The state machine has applied all log entries up to this index. The new state is durable, together with the
+     * {@link Mark} that records its log position.
      */
     record Applied(long index) implements ConsensusInput {}
 
@@ -37,15 +45,15 @@ public sealed interface ConsensusInput {
      *
      * @param payload opaque; not copied, so the caller must not change it
      */
-    @SuppressWarnings("ArrayRecordComponent") // nobody calls equals() on an input
+    @SuppressWarnings("ArrayRecordComponent") // this record is never compared with equals()
     record Propose(long requestId, byte[] payload) implements Request {}
 
     /** Proposes to add, promote or remove a replica. Answered like {@link Propose}. */
     record Change(long requestId, ConfigurationChange change) implements Request {}
 
     /**
-     * Asks when the applied state is fresh enough for a linearizable read (dissertation 6.4). Answered by
-     * {@link ConsensusEffect.ReadReady} or {@link ConsensusEffect.Refused}.
+     * Asks when the applied state is fresh enough for a linearizable read (Raft dissertation 6.4). Answered by {@link
+     * ConsensusEffect.ReadReady} or {@link ConsensusEffect.Refused}.
      */
     record Read(long requestId) implements Request {}
 
@@ -57,11 +65,12 @@ public sealed interface ConsensusInput {
     record HandOver(long requestId, ReplicaId to) implements Request {}
 
     /**
-     * A piece of the applied state that {@link ConsensusEffect.LoadChunk} asked for.
+     * A piece of a snapshot, read from the leader's applied state as {@link ConsensusEffect.LoadChunk} asked.
      *
-     * @param mark says which part of the log that state contains; the same for all pieces of a transfer
+     * @param mark the last log position that the snapshot includes, and the group's configuration there; the same for
+     *     all pieces of a transfer
      */
-    @SuppressWarnings("ArrayRecordComponent") // nobody calls equals() on an input
+    @SuppressWarnings("ArrayRecordComponent") // this record is never compared with equals()
     record ChunkLoaded(long transferId, Mark mark, long offset, long totalBytes, byte[] bytes)
             implements ConsensusInput {}
 

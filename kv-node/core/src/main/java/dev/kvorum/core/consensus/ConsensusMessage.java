@@ -17,20 +17,20 @@ public sealed interface ConsensusMessage {
         /** The replica has not heard from a leader for an election timeout. */
         SILENCE,
         /**
-         * The leader asked the replica to take over (dissertation 3.10). So voters may grant the vote although they
-         * have just heard from that leader.
+         * The leader asked the replica to take over (Raft dissertation 3.10). So voters may grant the vote although
+         * they have just heard from that leader.
          */
         HANDOVER
     }
 
-    /** Asks whether the receiver would vote for the sender (dissertation 9.6). Changes nothing at the receiver. */
+    /** Asks whether the receiver would vote for the sender (Raft dissertation 9.6). Changes nothing at the receiver. */
     record PreVote(Position last) implements ConsensusMessage {}
 
     /** Answers a {@link PreVote}. */
     record PreVoteReply(Ballot ballot) implements ConsensusMessage {}
 
     /**
-     * Asks for a vote (dissertation 3.4).
+     * Asks for a vote (Raft dissertation 3.4).
      *
      * @param last where the candidate's log ends
      */
@@ -40,8 +40,8 @@ public sealed interface ConsensusMessage {
     record VoteReply(Ballot ballot) implements ConsensusMessage {}
 
     /**
-     * Brings entries of the leader's log to a follower (dissertation 3.5). Without entries it only asks whether the two
-     * logs agree.
+     * Brings entries of the leader's log to a follower (Raft dissertation 3.5). Without entries it only asks whether
+     * the two logs agree.
      *
      * @param previous the position of the entry before the first of {@code entries}
      * @param commit the leader's commit index
@@ -59,38 +59,38 @@ public sealed interface ConsensusMessage {
     record Appended(long matchIndex) implements ConsensusMessage {}
 
     /**
-     * Answers an {@link Append}: the follower that sends this does not have the entry at {@code previous}, so it cannot
-     * append the entries after it.
+     * A follower's rejection of an {@link Append}: its log lacks the entry that precedes the new ones, so it cannot
+     * append them.
      *
-     * @param previousIndex the index of the entry that it does not have
-     * @param agreed the last position in the follower's log at which both logs can agree (dissertation, end of 3.5:
-     *     conflict term and index)
+     * @param previousIndex the index of the entry that the follower lacks
+     * @param agreed the last position in the follower's log at which both logs may still match; the leader continues
+     *     its search there (Raft dissertation, end of 3.5)
      */
     record Mismatch(long previousIndex, Position agreed) implements ConsensusMessage {}
 
     /**
-     * Tells followers that the leader is alive (dissertation 3.4).
+     * Tells followers that the leader is alive (Raft dissertation 3.4).
      *
-     * @param round the latest round of reads; the reply repeats it, so that the leader knows which reads it confirms
-     *     (dissertation 6.4)
-     * @param commit the leader's commit index, but not beyond what the receiver has acknowledged
+     * @param round numbers the batch of linearizable reads that the leader is confirming. The reply repeats it, so the
+     *     leader knows which reads the reply counts for (dissertation 6.4)
+     * @param commit the leader's commit index, but not beyond the last entry that the receiver has acknowledged
      */
     record Heartbeat(long round, long commit) implements ConsensusMessage {}
 
     /**
-     * Answers a {@link Heartbeat}.
+     * A follower's answer to a {@link Heartbeat}.
      *
-     * @param agreed up to which index an append has confirmed, in this term and since the follower started, that its
-     *     log is the same as the leader's. If the leader has a later acknowledgement, the follower has restarted, and
-     *     the leader compares the logs again
+     * @param agreed the index up to which an append has confirmed that the follower's log matches the leader's, in this
+     *     term and since the follower started. If the follower has acknowledged more than that before, it may have
+     *     restarted, and the leader compares the logs again
      */
     record HeartbeatReply(long round, long agreed) implements ConsensusMessage {}
 
     /**
-     * A piece of a snapshot, for a replica that needs entries which the leader's log no longer has (dissertation,
+     * A piece of a snapshot, for a replica that needs entries which the leader's log no longer has (Raft dissertation,
      * chapter 5).
      *
-     * @param mark says which part of the log the snapshot contains
+     * @param mark the last log position that the snapshot includes, and the group's configuration there
      * @param offset of the piece, in bytes
      * @param totalBytes of the whole snapshot
      */
@@ -121,11 +121,11 @@ public sealed interface ConsensusMessage {
     }
 
     /**
-     * Answers a {@link Chunk}: the sender has received the snapshot at {@code markIndex} up to the byte
-     * {@code nextOffset}.
+     * Answers a {@link Chunk}: the follower has received the snapshot of log index {@code markIndex} up to the byte
+     * {@code nextOffset}, where the leader should continue.
      */
     record ChunkTaken(long markIndex, long nextOffset) implements ConsensusMessage {}
 
-    /** Sent by a leader that hands over: the receiver should stand for election at once (dissertation 3.10). */
+    /** Sent by a leader that hands over: the receiver should stand for election at once (Raft dissertation 3.10). */
     record StandNow() implements ConsensusMessage {}
 }

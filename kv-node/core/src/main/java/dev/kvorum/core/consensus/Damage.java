@@ -1,8 +1,8 @@
 package dev.kvorum.core.consensus;
 
 /**
- * What was wrong with the log on disk when the process started. The storage notes the number of the last synced commit,
- * and so can tell a torn tail from the loss of synced data.
+ * The damage, if any, that was found in the Raft log on disk when the process started. The storage records the number
+ * of its last synced batch of writes. So it can tell a torn, unsynced last write from the loss of synced data.
  */
 public sealed interface Damage {
 

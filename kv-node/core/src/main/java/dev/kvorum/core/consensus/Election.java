@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Decides which replica leads next, by randomised timeouts (dissertation 3.4) and pre-votes (9.6). A replica votes only
- * for a candidate whose log is up to date (3.6.1), and for none at all while it still hears its leader (4.2.3).
+ * Decides which replica leads next, by randomised timeouts (Raft dissertation 3.4) and pre-votes (9.6). A replica votes
+ * only for a candidate whose log is up to date (3.6.1), and for none at all while it still hears its leader (4.2.3).
  */
 final class Election {
 
@@ -57,9 +57,9 @@ final class Election {
     // ---- standing for election
 
     /**
-     * Asks the other voters whether they would vote for this replica (dissertation 9.6). The term stays as it is, so a
-     * replica that was cut off does not disturb the group when it returns. Returns true when the replica's own vote is
-     * a majority already.
+     * Asks the other voters whether they would vote for this replica (Raft dissertation 9.6). The term stays as it is,
+     * so a replica that was cut off does not disturb the group when it returns. Returns true when the replica's own
+     * vote is a majority already.
      */
     boolean standForPreVote(long nowMs, Consumer<? super ConsensusEffect> out) {
         own.become(Role.PRE_CANDIDATE, null, out);
@@ -113,8 +113,8 @@ final class Election {
     }
 
     /**
-     * Answers a vote request for the present term. If the request was of a later term, the replica has already raised
-     * its own.
+     * Answers a vote request of the current term. If the request carried a later term, the caller has already raised
+     * this replica's term to it.
      */
     void onVote(long nowMs, ReplicaId candidate, Vote asked, Consumer<? super ConsensusEffect> out) {
         boolean grant = own.leader() == null && own.mayVoteFor(candidate) && isUpToDate(asked.last());

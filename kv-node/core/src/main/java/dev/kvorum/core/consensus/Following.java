@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles what a follower receives from its leader: entries (dissertation 3.5), heartbeats, and the pieces of a
+ * Handles what a follower receives from its leader: entries (Raft dissertation 3.5), heartbeats, and the pieces of a
  * snapshot (dissertation, chapter 5).
  */
 final class Following {
@@ -41,8 +41,8 @@ final class Following {
     }
 
     /**
-     * Forgets what the former leader confirmed, and the pieces of the snapshot that it was sending. The next leader may
-     * have other entries, and may cut the same snapshot into other pieces.
+     * Forgets how far this log was known to match the former leader's, and the partly received snapshot. The next
+     * leader may have other entries, and may cut the same snapshot into other pieces.
      */
     void onNewTerm() {
         collecting = null;
@@ -131,10 +131,10 @@ final class Following {
     }
 
     /**
-     * Raises this replica's commit index to the leader's, but not beyond {@link #agreed}. The leader sends the commit
-     * index up to the last entry that this replica has acknowledged, perhaps before a restart. If the volume was
-     * replaced by an older copy meanwhile, the log may end in entries that have been replaced since, and these must not
-     * be committed.
+     * Raises this follower's commit index to the one in the heartbeat, but only as far as an append has confirmed that
+     * the logs match ({@link #agreed}). The leader relies on acknowledgements that may predate a restart of this
+     * follower. If the follower restarted from an older copy of its disk, its log may end in entries that were since
+     * replaced, and these must not be committed.
      */
     void onHeartbeat(ReplicaId leader, Heartbeat heartbeat, Consumer<? super ConsensusEffect> out) {
         own.commitTo(Math.min(heartbeat.commit(), agreed));

@@ -3,8 +3,8 @@ package dev.kvorum.core.consensus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The term and the vote of a replica (dissertation 3.3, 3.8). They must survive a crash: a replica that forgot its vote
- * could vote twice in one term, and two leaders could win it.
+ * The term and the vote of a replica (Raft dissertation 3.3, 3.8). They must survive a crash: a replica that forgot its
+ * vote could vote twice in one term, and two leaders could win it.
  *
  * @param term the highest term that the replica has seen
  * @param vote the candidate for whom the replica voted in that term; null for nobody

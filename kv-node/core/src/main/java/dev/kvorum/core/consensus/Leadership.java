@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a replica that exists only while it is the leader. It replicates the log, decides what is committed
- * (dissertation 3.5, 3.6.2), and checks whether a majority still answers (dissertation 6.2).
+ * The part of a replica that exists only while it is the leader. It replicates the log, decides what is committed (Raft
+ * dissertation 3.5, 3.6.2), and checks whether a majority still answers (dissertation 6.2).
  */
 final class Leadership {
 
@@ -150,7 +150,7 @@ final class Leadership {
     // ---- commit
 
     /**
-     * Whether a learner is close enough to the commit index to become a voter (dissertation 4.2.1): it needs no
+     * Whether a learner is close enough to the commit index to become a voter (Raft dissertation 4.2.1): it needs no
      * snapshot, and lags by no more entries than the leader's limit for uncommitted ones. A voter that is far behind
      * raises the majority that each commit needs but cannot help to reach it.
      */
@@ -162,7 +162,8 @@ final class Leadership {
     }
 
     /**
-     * Commits up to the last entry that a majority of voters holds durably, if it is of this term (dissertation 3.6.2).
+     * Commits up to the last entry that a majority of voters holds durably, if it is of this term (Raft dissertation
+     * 3.6.2).
      *
      * <p>An entry of an earlier term is not committed by counting its copies. Even when a majority holds it, a replica
      * whose last entry has a later term can still win an election and replace it everywhere. Once an entry of this term
@@ -197,8 +198,8 @@ final class Leadership {
     // ---- heartbeats
 
     /**
-     * Whether a majority has answered this leader within an election timeout. If not, the leader steps down
-     * (dissertation 6.2), because the other replicas may have elected another leader.
+     * Whether a majority has answered this leader within an election timeout. If not, the leader steps down (Raft
+     * dissertation 6.2), because the other replicas may have elected another leader.
      */
     boolean isInTouch(long nowMs) {
         return isMajority(other -> nowMs - other.heardMs < own.config.timing().electionMs());
@@ -221,7 +222,7 @@ final class Leadership {
         return own.configuration().isMajority(those(test));
     }
 
-    /** This replica, and those other replicas that pass the test. */
+    /** The ids of this leader and of all followers whose progress satisfies the predicate. */
     private List<ReplicaId> those(Test test) {
         List<ReplicaId> some = new ArrayList<>(List.of(own.id));
         for (Progress other : others.values()) {
@@ -250,8 +251,8 @@ final class Leadership {
     }
 
     /**
-     * Sends again what the replica did not answer in time, since packets can get lost. A replica that was not heard for
-     * an election timeout is sent heartbeats only.
+     * Resends the entries or the snapshot piece that a follower did not acknowledge in time, since packets can get
+     * lost. A follower that has been silent for an election timeout is sent heartbeats only.
      */
     private void resend(long nowMs, Progress to, Consumer<? super ConsensusEffect> out) {
         transfers.onTick(nowMs, to, out);
@@ -267,15 +268,16 @@ final class Leadership {
 
     void onHeartbeatReply(long nowMs, Progress from, HeartbeatReply reply, Consumer<? super ConsensusEffect> out) {
         if (reply.agreed() < from.match && from.transfer == null) {
-            from.probe(from.match + 1); // the follower has restarted, or this reply is late
+            from.probe(from.match + 1); // compare the logs again: the follower restarted, or this reply is late
             replicate(nowMs, from, out);
         }
         from.round = Math.max(from.round, reply.round());
     }
 
     /**
-     * Marks the reads as confirmed whose round of heartbeats a majority has answered, and begins the next round. Then
-     * answers the confirmed reads for which the applied state is fresh enough.
+     * Advances the linearizable reads. A batch of reads is confirmed once a majority has answered heartbeats sent after
+     * the reads arrived; then the heartbeats for the next batch go out. A confirmed read is answered when the applied
+     * state has reached the commit index recorded for its batch.
      */
     void serveReads(long appliedIndex, Consumer<? super ConsensusEffect> out) {
         confirmReads();

@@ -15,8 +15,8 @@ final class Log {
     private Position base = Position.START;
 
     /**
-     * Takes over the log entries that were found on the disk at a start. When the log was compacted, the first entry
-     * becomes the base: only its index and term are needed.
+     * Loads the log entries that were found on the disk at a start. If the log was compacted and still begins with an
+     * applied entry, only that entry's index and term are kept, as the position before the remaining ones.
      */
     void recover(Position applied, List<Entry> found) {
         reset(applied);
@@ -49,7 +49,10 @@ final class Log {
         return base.index() + entries.size();
     }
 
-    /** Whether the log knows the term at this index: that of the last entry in the snapshot and of all later ones. */
+    /**
+     * Whether the term of the entry at this index is known. That holds for the entries in the log, and for the last one
+     * that was compacted away or replaced by a snapshot.
+     */
     boolean knows(long index) {
         return index >= base.index() && index <= lastIndex();
     }
@@ -114,10 +117,10 @@ final class Log {
     }
 
     /**
-     * The last position at or before {@code index} whose term is not above {@code term}. After a mismatch between the
-     * logs of a leader and a follower, they cannot agree after this position. The follower looks it up for the leader's
-     * position, and the leader for the follower's answer, so each message skips a whole term and not just one entry
-     * (dissertation, end of 3.5).
+     * The last position at or before {@code index} whose term is not above {@code term}. If another log has an entry of
+     * that term at that index, the two logs cannot match beyond this position. After a mismatch, follower and leader
+     * take turns to look up each other's position. So each message skips a whole term and not just one entry (Raft
+     * dissertation, end of 3.5).
      */
     Position latestNotAbove(long index, long term) {
         long at = Math.min(index, lastIndex());

@@ -6,10 +6,10 @@ import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
 /**
- * Numbers the writes to the disk, and holds each packet back until the write that it depends on is durable: a vote
- * until term and vote are, an acknowledgement until the entries are. If the packets left earlier, a crash could make
- * this replica forget a vote or an entry on which other replicas rely. Writes become durable in order, so a packet that
- * waits for one waits for all before it.
+ * Numbers the writes to the disk, and holds each Raft packet back until the write that it depends on is durable. A vote
+ * waits for the write of term and vote, an acknowledgement for that of the entries. If the packets left earlier, a
+ * crash could make this replica forget a vote or an entry on which other replicas rely. Writes become durable in order,
+ * so waiting for one write also covers all earlier ones.
  */
 final class Outbox {
 
@@ -50,8 +50,9 @@ final class Outbox {
     }
 
     /**
-     * Drops the waiting packets, because a new term has begun. Nobody needs packets of the old term. An acknowledgement
-     * may even be wrong by now: one sync may make both the acknowledged entries and their replacement durable.
+     * Drops the packets that wait for the disk, because a new term has begun and they belong to the old one. A waiting
+     * acknowledgement could even be false by the time it is sent: the new leader may overwrite the acknowledged entries
+     * within the same disk sync.
      */
     void forgetHeld() {
         held.clear();
@@ -65,9 +66,9 @@ final class Outbox {
     }
 
     /**
-     * How many writes have been started since the write {@code opId}, itself included; 0 when it is durable.
-     * {@link #describe} writes this distance and not the number, because two machines that behave alike may have
-     * numbered their writes differently.
+     * How many disk writes have been started since the write {@code opId}, itself included; 0 when it is durable. The
+     * simulator compares replica states by this distance and not by the write's number, because two replicas that
+     * behave alike may have numbered their writes differently.
      */
     long distance(long opId) {
         return isStored(opId) ? 0 : lastOp - opId + 1;

@@ -74,13 +74,17 @@ final class Own {
     }
 
     /**
-     * The number of the write that makes the present term and vote durable. Packets that depend on them wait for it.
+     * The number of the disk write that stores the current term and vote. Packets that depend on them, such as votes,
+     * are held back until that write is durable.
      */
     long termOp() {
         return termOp;
     }
 
-    /** The number of the write that makes the whole log durable. Acknowledgements wait for it. */
+    /**
+     * The number of the latest disk write to the log. Acknowledgements to the leader are held back until that write is
+     * durable.
+     */
     long logOp() {
         return logOp;
     }
@@ -95,8 +99,8 @@ final class Own {
 
     /**
      * Whether this replica may stand for election. It still may when its own removal is in the log but not committed
-     * yet (dissertation 4.2.2): if it has the most up-to-date log, no other replica can win, and the group would stay
-     * without a leader.
+     * yet (Raft dissertation 4.2.2): if it has the most up-to-date log, no other replica can win, and the group would
+     * stay without a leader.
      */
     boolean mayStand() {
         return isVoter() || configurations.at(commit).isVoter(id);
@@ -132,8 +136,8 @@ final class Own {
     }
 
     /**
-     * Notes that the new term and vote must be written with the next write to the disk. If this step appends no
-     * entries, {@link #storeTerm} writes them alone at its end.
+     * Records that the changed term and vote must go into the next write to the disk. If handling the current input
+     * appends no entries, {@link #storeTerm} writes them on their own afterwards.
      */
     private void onTermChanged() {
         isTermUnstored = true;
@@ -213,7 +217,10 @@ final class Own {
         return log.termAt(commit) == term;
     }
 
-    /** Sends the packets that waited for the write {@code opId}. Returns whether a snapshot became durable with it. */
+    /**
+     * Called when the disk write {@code opId} is durable: sends the packets that waited for it. Returns whether this
+     * write completed the installation of a snapshot.
+     */
     boolean onStored(long opId, Consumer<? super ConsensusEffect> out) {
         outbox.onStored(opId, out);
         writes.onStored(opId);

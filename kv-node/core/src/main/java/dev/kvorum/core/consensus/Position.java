@@ -19,8 +19,8 @@ public record Position(long index, long term) implements Comparable<Position> {
     }
 
     /**
-     * Compares the last positions of two logs, to find the more up-to-date one (dissertation 3.6.1): the one with the
-     * later term, or in the same term the longer one.
+     * Compares the last positions of two logs, to find the more up-to-date one (Raft dissertation 3.6.1): the one with
+     * the later term, or in the same term the longer one.
      */
     @Override
     public int compareTo(Position that) {

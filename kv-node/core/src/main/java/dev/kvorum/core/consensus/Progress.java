@@ -5,10 +5,10 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader knows of one other replica (dissertation 3.5, 10.2.2). At first, and after a mismatch or a timeout, the
- * leader probes: it sends one append message at a time until the logs agree at some index. Then it streams: it sends
- * several messages without waiting for the answers. A replica that needs entries which the leader's log no longer has
- * gets a snapshot.
+ * What a leader knows of one other replica (Raft dissertation 3.5, 10.2.2). At first, and after a mismatch or a
+ * timeout, the leader probes: it sends one append message at a time until the logs agree at some index. Then it
+ * streams: it sends several messages without waiting for the answers. A replica that needs entries which the leader's
+ * log no longer has gets a snapshot.
  */
 final class Progress {
 
@@ -24,7 +24,10 @@ final class Progress {
     long heardMs;
     long sentMs;
 
-    /** The latest round of read heartbeats that the other replica has answered. */
+    /**
+     * The highest round number that this follower has echoed in a heartbeat reply. The leader numbers its batches of
+     * linearizable reads, and serves a batch once a majority has echoed its number.
+     */
     long round;
 
     /** The snapshot that is being sent to the other replica; null when there is none. */

@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Linearizable reads that append nothing to the log (dissertation 6.4). The leader notes its commit index and starts a
- * round of heartbeats. When a majority has answered that round, no later leader had been elected at its start, so the
- * noted index was the latest one. A state that is applied up to there may answer the reads. One round runs at a time;
- * reads that arrive meanwhile take the next one.
+ * Linearizable reads that append nothing to the log (Raft dissertation 6.4). The leader notes its commit index and
+ * starts a round of heartbeats. When a majority has answered that round, no later leader had been elected at its start,
+ * so the noted index was the latest one. A state that is applied up to there may answer the reads. One round runs at a
+ * time; reads that arrive meanwhile take the next one.
  */
 final class Reads {
 
     /**
-     * A read whose round of heartbeats a majority has answered. It is answered when the state is applied up to
-     * {@code index}.
+     * A linearizable read for which a majority has confirmed that this replica still leads. It is answered when the log
+     * is applied up to {@code index}.
      */
     private record Confirmed(long requestId, long index) {}
 
@@ -37,7 +37,10 @@ final class Reads {
         return waiting.size() + asking.size() + confirmed.size();
     }
 
-    /** The number of the latest round of reads. Every heartbeat carries it, and its reply repeats it. */
+    /**
+     * The number of the latest batch of linearizable reads. Every heartbeat carries it and every reply repeats it, so
+     * the leader can tell which replies were sent after the batch began.
+     */
     long round() {
         return round;
     }
@@ -51,8 +54,8 @@ final class Reads {
     }
 
     /**
-     * Begins a round of heartbeats when reads wait and no round is running. Returns whether it did; then the caller
-     * sends the heartbeats at once.
+     * Starts a new batch with all waiting reads, unless an earlier batch still awaits its heartbeat replies. Returns
+     * whether it did; the caller then sends heartbeats at once, to confirm that it still leads.
      */
     boolean begin() {
         if (isAsking() || waiting.isEmpty()) {
@@ -68,7 +71,9 @@ final class Reads {
         return true;
     }
 
-    /** Called when a majority has answered the present round of heartbeats. */
+    /**
+     * Marks the current batch of reads as confirmed. Called when a majority has answered the heartbeats sent for it.
+     */
     void confirm() {
         asking.forEach(requestId -> confirmed.add(new Confirmed(requestId, index)));
         asking.clear();

@@ -4,9 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a replica may go on with the data that it finds on its disk when it starts. A torn tail was never
- * synced, so nothing in it was acknowledged, and the replica goes on without it. Any other damage may have taken a vote
- * or an acknowledgement on which other replicas rely. Then the replica must not go on under its old id.
+ * Decides whether a Raft replica may go on with the data that it finds on its disk when it starts. A torn last write
+ * was never synced, so nothing in it was acknowledged, and the replica goes on without it. Any other damage may have
+ * destroyed a vote or an acknowledged entry on which other replicas rely. Then the replica must not go on under its old
+ * id.
  */
 final class Recovery {
 

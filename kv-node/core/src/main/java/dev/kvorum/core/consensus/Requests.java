@@ -11,7 +11,7 @@ import dev.kvorum.core.consensus.ConsensusMessage.StandNow;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Accepts or refuses the requests to a leader, and hands leadership over to another voter (dissertation 3.10). */
+/** Accepts or refuses the requests to a leader, and hands leadership over to another voter (Raft dissertation 3.10). */
 final class Requests {
 
     private static final Refusal.Busy HANDING_OVER = new Refusal.Busy("the lead is handed over");
@@ -87,10 +87,11 @@ final class Requests {
     /**
      * Why a change of configuration must wait or is impossible; null when it may be appended.
      *
-     * <p>The leader must first have committed an entry of its term (raft-dev, July 2015). Suppose an earlier leader
-     * appended a change, too, and crashed before it was committed. With that change in its log it may win another
-     * election later. Then each of the two leaders can commit entries with a majority of its own configuration. The two
-     * majorities may have no replica in common, so one leader would overwrite what the other has committed.
+     * <p>The leader must first have committed an entry of its own term (Ongaro's correction on the raft-dev list, July
+     * 2015). Suppose an earlier leader appended a change, too, and crashed before it was committed. With that change in
+     * its log it may win another election later. Then each of the two leaders can commit entries with a majority of its
+     * own configuration. The two majorities may have no replica in common, so one leader would overwrite what the other
+     * has committed.
      */
     private @Nullable Refusal objection(long nowMs, ConfigurationChange change) {
         if (successor != null) {
@@ -99,7 +100,7 @@ final class Requests {
         if (own.configurations.latestIndex() > own.commit()) {
             return new Refusal.ChangeNotYet("another change is not committed yet");
         }
-        // another replica's log may contain an uncommitted change of an earlier term, see above
+        // until this leader commits in its term, an earlier leader's uncommitted change could still take effect
         if (!own.hasCommittedInTerm()) {
             return new Refusal.ChangeNotYet("nothing of term " + own.term() + " is committed yet");
         }

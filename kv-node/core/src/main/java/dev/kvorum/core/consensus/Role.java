@@ -1,8 +1,8 @@
 package dev.kvorum.core.consensus;
 
 /**
- * The role of a replica in its Raft group (dissertation 3.3; 9.6 for pre-candidates). Learners are followers that never
- * stand for election.
+ * The role of a replica in its Raft group (Raft dissertation 3.3; 9.6 for pre-candidates). Learners are followers that
+ * never stand for election.
  */
 public enum Role {
     FOLLOWER,
@@ -11,8 +11,8 @@ public enum Role {
     CANDIDATE,
     LEADER,
     /**
-     * The replica may have lost a vote or an acknowledgement with its disk, and takes no part any more. The node comes
-     * back as a new replica.
+     * The replica's disk lost data, so it may have forgotten a vote or an acknowledged entry. It takes no part in the
+     * group any more; the node rejoins under a new replica id.
      */
     LOST
 }

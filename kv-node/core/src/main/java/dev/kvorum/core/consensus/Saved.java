@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * The Raft data that a starting replica finds on its disk.
  *
- * @param applied the mark that was stored with the applied state; {@link Mark#start} in a new replica
+ * @param applied the log position and configuration that were stored with the applied state; {@link Mark#start} in a
+ *     new replica
  * @param entries the log in order, without gaps; may begin anywhere up to the entry after {@code applied}
  */
 public record Saved(HardState hardState, Mark applied, List<Entry> entries) {

@@ -10,7 +10,10 @@ final class Transfer {
 
     final long id;
 
-    /** Says which part of the log the snapshot contains; null until the first piece is loaded. */
+    /**
+     * The last log position that the snapshot includes, and the group's configuration there; null until the first piece
+     * is loaded.
+     */
     @Nullable
     Mark mark;
 

@@ -9,8 +9,8 @@ import dev.kvorum.core.consensus.ConsensusMessage.ChunkTaken;
 import java.util.function.Consumer;
 
 /**
- * Sends snapshots of the applied state to replicas that need entries which the leader's log no longer has
- * (dissertation, chapter 5).
+ * Sends snapshots of the applied state to replicas that need entries which the leader's log no longer has (Raft
+ * dissertation, chapter 5).
  */
 final class Transfers {
 
@@ -25,8 +25,10 @@ final class Transfers {
     private int open;
 
     /**
-     * @param lastId the last transfer id that this replica used when it led before. New transfers get higher ids, so a
-     *     late piece of an earlier one is not taken for theirs
+     * Creates the snapshot sender for one term of leadership.
+     *
+     * @param lastId the last transfer id that this replica used in an earlier term. New transfers get higher ids, so a
+     *     late piece of an old transfer is not mistaken for part of a new one
      */
     Transfers(Own own, long lastId) {
         this.own = own;

@@ -4,8 +4,8 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayDeque;
 
 /**
- * Knows up to which entry the log is durable. A write to the disk counts once it is durable, and only for those of its
- * entries that were not cut off the log meanwhile.
+ * Tracks the index up to which the Raft log is durable. When a disk write completes, the index advances over its
+ * entries, except those that were truncated from the log while the write was in flight.
  */
 final class Writes {
 
@@ -41,7 +41,10 @@ final class Writes {
         }
     }
 
-    /** Notes that the write {@code opId} replaces the whole log by a snapshot, so earlier writes no longer count. */
+    /**
+     * Records that the disk write {@code opId} replaces the whole log by a snapshot. Entries of earlier writes no
+     * longer count as durable.
+     */
     void replaceAll(long opId, long throughIndex) {
         pending.clear();
         durable = 0;

@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Builds the packets of the membership protocol. Each begins with what this node says about itself. If this node holds
- * the receiver suspect, dead or gone, the packet says so, which lets the receiver refute it. Gossip fills the rest.
+ * Builds the packets of the membership protocol. Each begins with this node's own id, address and state. If this node
+ * considers the receiver suspect, dead or departed, the packet says so, which lets the receiver refute it. Queued
+ * gossip about other members fills the remaining space.
  */
 final class Courier {
 
@@ -25,7 +26,7 @@ final class Courier {
         this.gossip = gossip;
     }
 
-    /** Sends queued rumours to this member. Sends nothing if no rumour is left for the member. */
+    /** Sends this member a datagram that carries only gossip, unless there is nothing to tell it. */
     void gossip(Peer peer, Consumer<? super MembershipEffect> out) {
         Gossip message = new Gossip();
         List<Rumour> riding = withGossip(peer.id, message, forReceiver(peer.id));
@@ -55,7 +56,7 @@ final class Courier {
             return first;
         }
         MembershipPacket bare = packet(to, message, first);
-        // keep one byte free, because the number of rumours may take two bytes instead of one
+        // keep one byte free: the packet's count of gossip items is a varint, which may grow to two bytes
         int budgetBytes = config.gossiping().packetBytes() - MembershipCodec.sizeBytes(bare) - 1;
         List<Rumour> riding = new ArrayList<>(first);
         riding.addAll(gossip.take(budgetBytes, timesToTell(), to));

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The rumours that this node still has to spread, at most one per member. Rumours that were sent least often go first,
- * and among these the newest. Each is sent a limited number of times.
+ * The rumours (statements about a member's state) that this node still has to spread by gossip, at most one per member.
+ * Those sent least often go first, and among these the newest. Each is sent a limited number of times.
  */
 final class GossipQueue {
 
@@ -32,7 +32,7 @@ final class GossipQueue {
         return bySubject.containsKey(subject);
     }
 
-    /** Queues a rumour in place of an earlier one about the same member. */
+    /** Queues a statement about a member for gossip, replacing any earlier one about the same member. */
     void add(Rumour rumour) {
         remove(rumour.subject());
         put(new Entry(rumour, MembershipCodec.sizeBytes(rumour), 0, nextSerial++));
@@ -46,11 +46,11 @@ final class GossipQueue {
     }
 
     /**
-     * Takes the rumours that fit into {@code budgetBytes}. Each rumour taken counts as sent once more, and leaves the
-     * queue when it was sent {@code mostTimes}.
+     * Selects the queued gossip for one packet, as much as fits into {@code budgetBytes}. Each selected item counts as
+     * sent once more, and leaves the queue after {@code mostTimes} sends.
      *
-     * @param receiver does not get a rumour about itself, but such a rumour still counts as sent. Otherwise, in a
-     *     cluster of two, the rumour about the only other node would never leave the queue
+     * @param receiver is not sent the item about itself, but that item still counts as sent. Otherwise, in a cluster of
+     *     two, the item about the only other node would never leave the queue
      */
     List<Rumour> take(int budgetBytes, int mostTimes, NodeId receiver) {
         List<Entry> taken = new ArrayList<>();

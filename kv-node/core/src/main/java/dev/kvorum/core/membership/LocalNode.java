@@ -3,7 +3,7 @@ package dev.kvorum.core.membership;
 import dev.kvorum.core.ring.NodeId;
 
 /**
- * Who this node is when its process starts.
+ * The identity with which this node enters the membership protocol when its process starts.
  *
  * @param clusterId at most 63 visible ASCII characters; packets of any other cluster are dropped
  * @param incarnation at least 1. A restarted node may begin at 1 again: the other members tell it the incarnation that

@@ -3,9 +3,9 @@ package dev.kvorum.core.membership;
 import dev.kvorum.core.ring.NodeId;
 
 /**
- * A member of the cluster as one node sees it.
+ * A member of the cluster as the local node sees it.
  *
- * @param sinceMs when that node came to hold {@code state}, on its own monotonic clock
+ * @param sinceMs when the local node recorded the member's current {@code state}, on the local monotonic clock
  */
 public record Member(NodeId id, Profile profile, MemberState state, Vitals vitals, long sinceMs) {
 
@@ -17,7 +17,7 @@ public record Member(NodeId id, Profile profile, MemberState state, Vitals vital
         return vitals.heartbeat();
     }
 
-    /** How well the member works by its own judgement, in per cent: 100 is healthy. */
+    /** The health score that the member reports for itself: 0 to 100, where 100 is healthy. */
     public int score() {
         return vitals.score();
     }

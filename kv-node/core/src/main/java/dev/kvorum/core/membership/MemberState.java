@@ -1,20 +1,20 @@
 package dev.kvorum.core.membership;
 
 /**
- * The state of a member as other members see it. Of two statements about one incarnation of a member, the one with the
- * later constant counts.
+ * The state of a member as other members see it. If two reports about the same incarnation of a member disagree, the
+ * state that is declared later in this enum wins.
  */
 public enum MemberState {
-    /** The member answers, or nobody has found that it does not. */
+    /** The member answers probes, or no probe of it has failed yet. */
     ALIVE,
     /**
      * A node probed the member and got no answer, neither directly nor through other members. The member can still
-     * refute.
+     * refute the suspicion by announcing that it is alive.
      */
     SUSPECT,
     /**
-     * The member did not refute in time. It is still pinged from time to time, and is alive again as soon as it
-     * answers.
+     * The member was suspected and did not prove in time that it is alive. It is still pinged from time to time, and is
+     * alive again as soon as it answers.
      */
     DEAD,
     /** The member announced that it leaves, as a node does before an orderly stop. */

@@ -25,12 +25,12 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * The membership protocol of one node: finds out which members are alive, and spreads what it learns. There is one
- * instance per node, used by the control thread only.
+ * The membership protocol of one node, as a state machine without I/O: finds out which members are alive, and spreads
+ * the result by gossip. There is one instance per node, used only by the node's control thread.
  *
- * <p>The shell (the server, or a simulator in tests) sends a {@link Tick} every {@link #TICK_MS}, passes in the packets
- * that arrive, and sends those that the machine emits. After a step that emitted {@link MemberChanged}, {@link #view()}
- * returns the new state of all members.
+ * <p>The caller (the server or a simulator) passes in a {@link Tick} every {@link #TICK_MS} ms and each packet that
+ * arrives, and sends the emitted packets. After a step that emitted {@link MemberChanged}, {@link #view()} returns the
+ * new state of all members.
  */
 public final class Membership implements Machine<MembershipInput, MembershipEffect> {
 
@@ -55,8 +55,10 @@ public final class Membership implements Machine<MembershipInput, MembershipEffe
     private boolean leftTold;
 
     /**
-     * @param seeds the nodes of the bootstrap document; this node itself may be among them
-     * @param random used by this machine alone, so that a simulated run can be repeated
+     * Creates the membership protocol of a node that knows no other members yet.
+     *
+     * @param seeds the nodes to contact in order to join the cluster; this node itself may be among them
+     * @param random must not be shared with other code, so that a simulated run can be repeated
      */
     public Membership(MembershipConfig config, LocalNode node, List<Seed> seeds, RandomGenerator random) {
         this.config = config;
@@ -206,9 +208,9 @@ public final class Membership implements Machine<MembershipInput, MembershipEffe
     }
 
     /**
-     * Handles a pause of this node's event loop. Answers and refutations that arrived meanwhile are still unread. So
-     * the probe in flight is dropped without a verdict, and suspects get the lost time back. Otherwise a node that was
-     * paused for a minute would declare every suspect dead before it reads their refutations.
+     * Handles a pause of this node's event loop, during which incoming packets stayed unread. Drops the probe in flight
+     * without suspecting its target, and extends the deadline of each suspected member by the pause. Otherwise a node
+     * that was paused for a minute would declare every suspect dead before it reads their refutations.
      */
     private void noticeGap(long nowMs, long gapMs, Consumer<? super MembershipEffect> out) {
         if (gapMs <= config.probing().directTimeoutMs()) {
@@ -286,9 +288,9 @@ public final class Membership implements Machine<MembershipInput, MembershipEffe
     }
 
     /**
-     * Where to send the answer to a packet. A datagram is answered at the address it came from. The remote port of a
-     * stream is a temporary one on which nobody listens, so the answer to a packet from a stream goes to the address
-     * that the packet names at its head.
+     * Where to send the answer to a packet. A UDP datagram is answered at its source address. Nobody listens on the
+     * source port of a TCP connection, so a TCP packet is answered at the address that its sender advertises in the
+     * header.
      */
     private static Seed asker(Received received) {
         return switch (received.transport()) {

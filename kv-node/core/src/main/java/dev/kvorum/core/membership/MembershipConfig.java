@@ -1,8 +1,8 @@
 package dev.kvorum.core.membership;
 
 /**
- * The timings and bounds of the membership protocol. All nodes of a cluster use the same probe interval; the rest may
- * differ.
+ * The timings and limits of the membership protocol. All nodes of a cluster use the same probe interval; the other
+ * values may differ.
  */
 public record MembershipConfig(Probing probing, Suspecting suspecting, Gossiping gossiping, Upkeep upkeep) {
 
@@ -13,8 +13,8 @@ public record MembershipConfig(Probing probing, Suspecting suspecting, Gossiping
      * @param directTimeoutMs when the direct ping is unanswered for this long, other members are asked to ping the
      *     target; shorter than the interval
      * @param indirectProbes how many other members are asked to ping the target
-     * @param mostAwareness how many intervals a slow node adds to its probe interval at most; 0 switches local health
-     *     off
+     * @param mostAwareness a node that finds itself slow lengthens its probe interval by at most this many intervals; 0
+     *     switches that off
      */
     public record Probing(int intervalMs, int directTimeoutMs, int indirectProbes, int mostAwareness) {
         public Probing {
@@ -26,11 +26,11 @@ public record MembershipConfig(Probing probing, Suspecting suspecting, Gossiping
     }
 
     /**
-     * How long a suspect has time to refute, in probe intervals.
+     * How long a suspected member has to prove that it is alive before it is declared dead, in probe intervals.
      *
-     * @param leastIntervals the time when {@code confirmations} further nodes accuse the suspect as well
-     * @param mostIntervals the time while a single node accuses the suspect
-     * @param confirmations how many further accusers shorten the time
+     * @param leastIntervals the time once {@code confirmations} further nodes suspect the member as well
+     * @param mostIntervals the time while only one node suspects the member
+     * @param confirmations how many further nodes must suspect the member for the time to reach its minimum
      */
     public record Suspecting(int leastIntervals, int mostIntervals, int confirmations) {
         public Suspecting {
@@ -41,11 +41,11 @@ public record MembershipConfig(Probing probing, Suspecting suspecting, Gossiping
     }
 
     /**
-     * How rumours spread.
+     * How news about members spreads by gossip.
      *
      * @param intervalMs between packets that carry nothing but gossip; they are sent only while there is something new
      * @param fanout how many members get such a packet each time
-     * @param retransmitFactor times the base-2 logarithm of the number of members: how often each rumour is sent
+     * @param retransmitFactor each piece of news is sent this many times the base-2 logarithm of the number of members
      * @param packetBytes the longest datagram
      */
     public record Gossiping(int intervalMs, int fanout, int retransmitFactor, int packetBytes) {
@@ -58,12 +58,11 @@ public record MembershipConfig(Probing probing, Suspecting suspecting, Gossiping
     }
 
     /**
-     * Periodic work besides probing and gossip.
+     * Timings and limits of the membership protocol's periodic work besides probing and gossip.
      *
-     * @param exchangeIntervalMs between exchanges of the whole state, with one member at a time
+     * @param exchangeIntervalMs between exchanges of the whole member list, with one member at a time
      * @param deadProbeIntervalMs between pings to dead members, one at a time
-     * @param seedIntervalMs between attempts to contact nodes of the bootstrap document that are unknown or dead, one
-     *     at a time
+     * @param seedIntervalMs between attempts to contact seed nodes that are unknown or dead, one at a time
      * @param leftRetentionMs how long members that left stay in the view
      * @param maxMembers how many other members are remembered at most
      */
@@ -97,8 +96,8 @@ public record MembershipConfig(Probing probing, Suspecting suspecting, Gossiping
     }
 
     /**
-     * The same timings without local health and with a fixed suspicion time, as in plain SWIM. A test uses them to
-     * measure what Lifeguard adds.
+     * The same timings as plain SWIM would use them: a slow node does not lengthen its timeouts, and the suspicion
+     * timeout is fixed. A test uses them to measure what the Lifeguard extensions add.
      */
     public MembershipConfig withoutLifeguard() {
         return new MembershipConfig(

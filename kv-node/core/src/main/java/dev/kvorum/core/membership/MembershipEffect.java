@@ -2,25 +2,25 @@ package dev.kvorum.core.membership;
 
 import dev.kvorum.core.ring.NodeId;
 
-/** What {@link Membership} asks of its shell, and what it reports. */
+/** The outputs of {@link Membership}: packets that its caller must send, and events that it reports. */
 public sealed interface MembershipEffect {
 
     /**
-     * Send the packet, encoded by {@link MembershipCodec}. The shell does not report a failed send: the protocol treats
-     * it like a lost packet.
+     * Send the packet, encoded by {@link MembershipCodec}. A failed send is not reported back, because the protocol
+     * treats it like a lost packet.
      */
     record Send(NodeId to, Contact contact, Transport transport, MembershipPacket packet) implements MembershipEffect {}
 
     /**
-     * This node has learned of a new member, or the state, incarnation, profile or score of a member (or of itself) has
-     * changed.
+     * This node has learned of a new member, or a member's state, incarnation, name, address or health score has
+     * changed. The member may be this node itself.
      */
     record MemberChanged(Member member) implements MembershipEffect {}
 
     /**
-     * Other nodes held this node for suspect, dead or gone, and it has refuted that.
+     * Other nodes considered this node suspect, dead or departed, and it has refuted that by raising its incarnation.
      *
-     * @param heldState the state that they held
+     * @param heldState the state that the other nodes had recorded for this node
      * @param incarnation this node's incarnation from now on
      */
     record SelfRefuted(MemberState heldState, long incarnation) implements MembershipEffect {}
@@ -30,9 +30,9 @@ public sealed interface MembershipEffect {
      */
     record LoopGap(long gapMs) implements MembershipEffect {}
 
-    /** Enough members were told that this node leaves; the shell may stop. */
+    /** Enough members were told that this node is leaving, so the process may stop. */
     record Left() implements MembershipEffect {}
 
-    /** An event for logs, counters and the simulator's checks. The shell need not do anything. */
+    /** Reports an event for logs, metrics and the simulator's checks. The receiver may ignore it. */
     record Trace(MembershipTrace event) implements MembershipEffect {}
 }

@@ -4,17 +4,17 @@ import dev.kvorum.core.ring.NodeId;
 import java.util.List;
 import java.util.SortedSet;
 
-/** What the shell (the server, or a simulator in tests) passes to {@link Membership}. */
+/** The inputs that the server or a simulator passes to {@link Membership}: time, packets and changes on this node. */
 public sealed interface MembershipInput {
 
-    /** Time has passed; the shell sends this input about every {@link Membership#TICK_MS} ms. */
+    /** Lets the protocol check its timers. The caller passes this input about every {@link Membership#TICK_MS} ms. */
     record Tick() implements MembershipInput {}
 
     /**
-     * A packet arrived.
+     * A membership packet arrived.
      *
-     * @param source the remote address. A datagram is answered there; a packet from a stream is answered at the address
-     *     that it names at its head
+     * @param source the remote address. A UDP datagram is answered there; a TCP packet is answered at the address that
+     *     its sender advertises in the header
      */
     record Received(Transport transport, Contact source, MembershipPacket packet) implements MembershipInput {}
 
@@ -34,16 +34,16 @@ public sealed interface MembershipInput {
     record ProfileChanged(Profile profile) implements MembershipInput {}
 
     /**
-     * The process is about to stop in an orderly way. The shell goes on sending ticks until
-     * {@link MembershipEffect.Left}, or for as long as it can wait.
+     * The process is about to stop in an orderly way, and should announce that to the other members. The caller keeps
+     * sending ticks until it gets {@link MembershipEffect.Left}, or for as long as it can wait.
      */
     record Leave() implements MembershipInput {}
 
     /**
-     * Nodes have joined the cluster or were retired.
+     * Nodes have joined the cluster or were removed from it for good.
      *
-     * @param seeds all present nodes
-     * @param retired these are forgotten, and whatever others still say about them is ignored
+     * @param seeds all nodes that belong to the cluster now
+     * @param retired the removed nodes; this node forgets them and ignores further gossip about them
      */
     record NodesChanged(List<Seed> seeds, SortedSet<NodeId> retired) implements MembershipInput {}
 }

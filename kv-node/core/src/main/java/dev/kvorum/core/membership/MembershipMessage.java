@@ -18,17 +18,17 @@ public sealed interface MembershipMessage {
     record Ack(long sequence) implements MembershipMessage {}
 
     /**
-     * Tells the sender of a {@link PingRequest} that the target has not answered this node either. It also proves that
-     * this node can be reached, so the missing answer is not the sender's own fault.
+     * Tells the sender of a {@link PingRequest} that the target did not answer the indirect ping either. Receiving it
+     * shows the prober that its own network works, so it does not count the failed probe against its own health.
      */
     record Nack(long sequence) implements MembershipMessage {}
 
-    /** Carries no message of its own, only the rumours that travel with every packet. */
+    /** An empty message, sent only for the gossip that is piggybacked on its packet. */
     record Gossip() implements MembershipMessage {}
 
     /**
-     * Contains all that the sender knows about other members, and asks for the same in return. What the sender says
-     * about itself is at the head of the packet.
+     * Carries the sender's whole list of other members, and asks for the receiver's list in return. The sender's own
+     * state is in the packet header.
      */
     record ExchangeRequest(List<Rumour> members) implements MembershipMessage {
         public ExchangeRequest {

@@ -17,7 +17,7 @@ public sealed interface MembershipTrace {
      */
     record OwnIdSeen(Contact source) implements MembershipTrace {}
 
-    /** A rumour about an unknown node was dropped, because {@code maxMembers} are known already. */
+    /** Gossip about an unknown node was dropped, because the member list has reached its limit, {@code maxMembers}. */
     record RosterFull(NodeId subject) implements MembershipTrace {}
 
     /** This node began to probe a member. */
@@ -30,20 +30,23 @@ public sealed interface MembershipTrace {
     record ProbeAcked(NodeId target, NodeId by, Transport transport) implements MembershipTrace {}
 
     /**
-     * The probe stayed unanswered. Of the members asked for help, {@code missingNacks} did not answer at all, which
-     * points to a problem of this node.
+     * A probe stayed unanswered. Of the members asked to ping the target indirectly, {@code missingNacks} did not reply
+     * at all, which suggests that this node itself has a problem.
      */
     record ProbeFailed(NodeId target, int missingNacks) implements MembershipTrace {}
 
     /** An answer arrived that belongs to no ping, or to a ping that is over. */
     record StrayAck(NodeId from, long sequence) implements MembershipTrace {}
 
-    /** One more node accuses a suspect, which shortens the time that the suspect has left to refute. */
+    /**
+     * One more node reports that it suspects a member. That brings forward the deadline at which the member is declared
+     * dead.
+     */
     record Confirmed(NodeId subject, NodeId accuser, int confirmations, long deadlineMs) implements MembershipTrace {}
 
     /**
-     * Other members still remembered this node's former process. This process has raised its incarnation above the one
-     * that they remember.
+     * Other members still remembered this node from before its restart. The node has raised its incarnation above the
+     * remembered one, so that they do not ignore its messages as outdated.
      */
     record EarlierLifeFound(long incarnation) implements MembershipTrace {}
 

@@ -1,8 +1,8 @@
 package dev.kvorum.core.membership;
 
 /**
- * Limits for the texts and ports in packets. They guarantee that a datagram has room for its head and at least one
- * rumour.
+ * Limits for the names and ports in membership packets. They guarantee that a datagram has room for its header and at
+ * least one gossip item.
  */
 final class Names {
 

@@ -3,8 +3,8 @@ package dev.kvorum.core.membership;
 import dev.kvorum.core.ring.NodeId;
 
 /**
- * What this node says about itself at the head of every membership packet. Only this class raises this node's
- * incarnation.
+ * This node's own membership state, which goes into the header of every packet that it sends. Only this class raises
+ * the node's incarnation.
  */
 final class Own {
 
@@ -40,9 +40,9 @@ final class Own {
     }
 
     /**
-     * Whether members that believe this rumour would ignore what this process says. A restarted node begins again at
-     * incarnation 1. As long as other members remember higher counters of its former process, or another profile under
-     * the same incarnation, they take what it says for old news.
+     * Whether this gossip about the local node would make other members ignore the node's own announcements as
+     * outdated. That happens after a restart, when the node begins again at incarnation 1. Others may then remember a
+     * higher incarnation or heartbeat counter, or another name or address under the same incarnation.
      */
     boolean isHiddenBy(Rumour rumour) {
         return rumour.vitals().newerThan(vitals)
@@ -60,7 +60,7 @@ final class Own {
     }
 
     void score(int score) {
-        vitals = vitals.withScore(score).beat(); // members accept a new score only with a higher heartbeat
+        vitals = vitals.withScore(score).beat(); // others accept a new health score only with a higher heartbeat
     }
 
     void profile(Profile changed) {

@@ -14,13 +14,13 @@ final class Peer {
     NodeId accuser;
     long sinceMs;
 
-    /** How long the member has left to refute; null unless its state is {@link MemberState#SUSPECT}. */
+    /** The timer after which this member is declared dead; null unless its state is {@link MemberState#SUSPECT}. */
     @Nullable
     Suspicion suspicion;
 
     /**
-     * Whether the member last sent lower counters than this node remembers: it has restarted, and does not know its
-     * former incarnation.
+     * Whether the member's last packet had a lower incarnation or heartbeat counter than this node remembers. The
+     * member has then restarted, and must be told its former incarnation.
      */
     boolean knowsLessOfItself;
 
@@ -41,12 +41,15 @@ final class Peer {
         return new Member(id, profile, state, vitals, sinceMs);
     }
 
-    /** The member, with the address that it gives for itself. */
+    /** The member's id, with the address that it advertises. */
     Seed seed() {
         return new Seed(id, profile.contact());
     }
 
-    /** Whether packets to this member must say what this node holds of it, so that the member can refute that. */
+    /**
+     * Whether packets to this member must include the state that this node has recorded for it. The member needs that
+     * to refute being suspect, dead or departed, or to learn its incarnation after a restart.
+     */
     boolean mustBeTold() {
         return state != MemberState.ALIVE || knowsLessOfItself;
     }

@@ -35,8 +35,8 @@ final class Probe {
     }
 
     /**
-     * Whether an answer from this node counts: it is the target itself, or one of the members that were asked to ping
-     * the target.
+     * Whether an ack from the node {@code from} counts for this probe. It does if that node is the target, or was asked
+     * to ping the target.
      */
     boolean trusts(NodeId from) {
         return from.equals(target) || relays.contains(from);

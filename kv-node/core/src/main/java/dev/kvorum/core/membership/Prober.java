@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes one member per interval. It sends a ping by datagram first. If no answer comes in time, it asks other members
- * to ping the target, and pings it over a stream as well. Only if all of these stay unanswered until the interval ends
- * does this node suspect the member.
+ * Probes one member per interval. It pings the member over UDP first. If no answer comes in time, it asks other members
+ * to ping the target, and pings it over TCP as well. This node suspects the member only if all these pings stay
+ * unanswered until the interval ends.
  */
 final class Prober {
 
@@ -74,7 +74,8 @@ final class Prober {
     }
 
     /**
-     * Drops the probe in flight without a verdict, because this node was paused and may not have read the answer yet.
+     * Drops the probe in flight without suspecting its target, because this node was paused and may not have read the
+     * answer yet.
      */
     void abandon(long nowMs) {
         probe = null;
@@ -119,7 +120,7 @@ final class Prober {
             return;
         }
         if (target.vitals.incarnation() != failed.incarnation) {
-            return; // the member has restarted or refuted since the ping
+            return; // the ping is outdated: the member has restarted or proved to be alive since it was sent
         }
         out.accept(new Trace(new MembershipTrace.ProbeFailed(failed.target, failed.missingNacks())));
         health.worsen(failed.relays() == 0 ? 1 : failed.missingNacks(), out);

@@ -19,7 +19,7 @@ public record Profile(String name, String zone, String host, Ports ports) {
         Names.require("host", host, Names.MOST_HOST_CHARACTERS);
     }
 
-    /** The profile that the bootstrap document gives to the node. */
+    /** The name, zone and address of a node, taken from its description in the ring. */
     public static Profile of(RingNode node) {
         return new Profile(node.name(), node.zone(), node.host(), node.ports());
     }

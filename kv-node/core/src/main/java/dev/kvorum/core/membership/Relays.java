@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The pings that this node has sent on behalf of other nodes. Each is kept until the node that asked for it has its
- * answer. Their number is limited.
+ * The indirect pings that this node has sent on behalf of other nodes. Each is kept until the target's answer has been
+ * passed on, or until it expires. Their number is limited.
  */
 final class Relays {
 
@@ -76,7 +76,7 @@ final class Relays {
     }
 
     private Relay relay(long nowMs, Seed origin, PingRequest request) {
-        // tell the origin early enough, before its probe of the target ends
+        // the nack must reach the node that asked for the ping before that node's own probe times out
         int nackAfterMs = config.probing().directTimeoutMs() * 4 / 5;
         int keptMs = 2 * config.probing().intervalMs();
         return new Relay(origin, request.sequence(), request.target(), nowMs + nackAfterMs, nowMs + keptMs);

@@ -56,8 +56,8 @@ final class Roster {
     }
 
     /**
-     * Handles a statement about another member, made by that member itself or by any other node. It is never about this
-     * node.
+     * Merges a statement about another member into the member list. The statement may come from that member or from any
+     * other node. The caller filters out statements about the local node.
      */
     void hear(long nowMs, Rumour rumour, Consumer<? super MembershipEffect> out) {
         Peer peer = peers.get(rumour.subject());
@@ -77,9 +77,9 @@ final class Roster {
     }
 
     /**
-     * Handles what a member says about itself. If its counters are lower than those that this node remembers, the
-     * member has restarted and does not know how far its former process had come. The next packet to the member then
-     * tells it.
+     * Handles the state that a member reports for itself in a packet header. If its incarnation or heartbeat counter is
+     * lower than the one remembered here, the member has restarted. The next packet to it then carries the remembered
+     * values, so that it can continue above them.
      */
     void hearSpeaker(long nowMs, Rumour word, Consumer<? super MembershipEffect> out) {
         hear(nowMs, word, out);
@@ -98,7 +98,7 @@ final class Roster {
         }
     }
 
-    /** Declares the suspects dead that did not refute in time, and removes the members that left long ago. */
+    /** Declares suspected members dead when their timeout has passed, and removes the members that left long ago. */
     void onTick(long nowMs, Consumer<? super MembershipEffect> out) {
         for (Peer peer : peers.values()) {
             Suspicion suspicion = peer.suspicion;
@@ -109,7 +109,10 @@ final class Roster {
         peers.values().removeIf(peer -> leftLongAgo(nowMs, peer));
     }
 
-    /** Gives all suspects the time back in which this node was paused and could not hear a refutation. */
+    /**
+     * Extends the deadline of each suspected member by the time for which this node was paused. During the pause the
+     * node could not hear that the member is alive.
+     */
     void putOff(long nowMs, long gapMs) {
         for (Peer peer : peers.values()) {
             if (peer.suspicion != null) {
@@ -118,7 +121,7 @@ final class Roster {
         }
     }
 
-    /** Removes these members for good. */
+    /** Forgets the nodes that were removed from the cluster for good, and ignores later gossip about them. */
     void forget(long nowMs, SortedSet<NodeId> gone, Consumer<? super MembershipEffect> out) {
         retired = gone;
         for (NodeId id : gone) {
@@ -136,7 +139,7 @@ final class Roster {
 
     private void meet(long nowMs, Rumour rumour, Consumer<? super MembershipEffect> out) {
         if (rumour.state() == MemberState.LEFT || retired.contains(rumour.subject())) {
-            return; // otherwise nodes would keep telling each other of members that left long ago
+            return; // not added to the list, or gossip about members that left long ago would circulate for ever
         }
         if (peers.size() >= config.upkeep().maxMembers()) {
             out.accept(new Trace(new MembershipTrace.RosterFull(rumour.subject())));

@@ -3,10 +3,11 @@ package dev.kvorum.core.membership;
 import dev.kvorum.core.ring.NodeId;
 
 /**
- * What one node says about a member: in gossip, in exchanges, and about itself at the head of each packet.
+ * One statement about the state of a member. Nodes send such statements as gossip, in exchanges of their whole member
+ * lists, and about themselves in each packet header.
  *
- * @param accuser who suspects the subject or declared it dead; the subject itself when it is alive or has left, since
- *     only it can say so
+ * @param accuser the node that suspects the subject or declared it dead; the subject itself when it is alive or has
+ *     left, since only it can say so
  */
 public record Rumour(NodeId subject, Profile profile, MemberState state, Vitals vitals, NodeId accuser) {
 

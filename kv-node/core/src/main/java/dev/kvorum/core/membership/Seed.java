@@ -4,8 +4,8 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.RingNode;
 
 /**
- * A node and the address at which it is reached. The nodes of the bootstrap document are contacted at the start, and
- * again from time to time while they are unknown or dead.
+ * A node's id and the address of its membership port. A starting node gets a list of these as its seed nodes. It
+ * contacts them to join the cluster, and again from time to time while they are unknown or dead.
  */
 public record Seed(NodeId id, Contact contact) {
 

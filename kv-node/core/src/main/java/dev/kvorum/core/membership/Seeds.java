@@ -7,8 +7,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes of the ring. This node contacts them to join the cluster, and later to find those again that
- * it holds dead or has never heard of.
+ * The seed nodes, which are all other nodes of the cluster's ring. This node contacts them to join the cluster, and
+ * later to reconnect with those that it considers dead or has never heard from.
  */
 final class Seeds {
 
@@ -22,7 +22,7 @@ final class Seeds {
         this.roster = roster;
     }
 
-    /** Keeps the order of the seeds that stay. */
+    /** Replaces the list of seed nodes. Seeds that remain keep their order, and new ones go to the end. */
     void become(List<Seed> seeds) {
         order.retainAll(seeds);
         order.addAll(seeds.stream().filter(seed -> !order.contains(seed)).toList());
@@ -37,7 +37,9 @@ final class Seeds {
         return order.size();
     }
 
-    /** The next node of the ring that this node does not know or holds dead; null when there is none. */
+    /**
+     * The next seed node to contact: one that this node has never heard of or considers dead. Null when there is none.
+     */
     @Nullable
     Seed nextMissing() {
         for (int tried = 0; tried < order.size(); tried++) {

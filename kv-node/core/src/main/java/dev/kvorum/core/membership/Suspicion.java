@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How long a suspect has time to refute: long while a single node accuses it, shorter with each further accuser. The
- * formula is Lifeguard's (section 4.B), {@code most − (most − least) · log(C + 1) / log(K + 1)}, with C further
- * accusers so far and K expected.
+ * The timeout after which a suspected member is declared dead. It is long while only one node suspects the member, and
+ * shrinks with each further node that does. The formula is from the Lifeguard paper (section 4.B): {@code most − (most
+ * − least) · log(C + 1) / log(K + 1)}, with C further nodes so far and K expected.
  */
 final class Suspicion {
 
@@ -18,8 +18,10 @@ final class Suspicion {
     private long startMs;
 
     /**
-     * @param expected the number of further accusers after which only {@code leastMs} remains; 0 when no other node
-     *     could accuse the member
+     * Starts the timeout for a member that the node {@code accuser} suspects.
+     *
+     * @param expected how many further nodes must suspect the member for the timeout to shrink to {@code leastMs}; 0
+     *     when the cluster has no further nodes
      */
     Suspicion(long startMs, long leastMs, long mostMs, int expected, NodeId accuser) {
         this.startMs = startMs;
@@ -30,8 +32,8 @@ final class Suspicion {
     }
 
     /**
-     * Counts a further accuser. Returns false if that node was counted before, or if as many as expected have accused
-     * already.
+     * Counts one more node that suspects the member, which shortens the timeout. Returns false if that node was counted
+     * before, or if the timeout is at its minimum already.
      */
     boolean confirm(NodeId accuser) {
         if (confirmations() >= expected || accusers.contains(accuser)) {
@@ -54,14 +56,14 @@ final class Suspicion {
     }
 
     /**
-     * Gives the suspect back the time in which this node was paused. If the suspicion came from a packet that was read
-     * only after the pause, the suspect's time starts now.
+     * Extends the suspected member's deadline by the time for which this node was paused. If this node learned of the
+     * suspicion only after the pause, the timeout starts now.
      */
     void putOff(long nowMs, long gapMs) {
         startMs = Math.min(nowMs, startMs + gapMs);
     }
 
-    /** The base-2 logarithm of a number from 1 to 2^20, in 1/1024, by repeated squaring. */
+    /** The base-2 logarithm of a number from 1 to 2^20, in units of 1/1024. Computed by repeated squaring. */
     static long log2(int value) {
         int whole = 31 - Integer.numberOfLeadingZeros(value);
         long mantissa = ((long) value << 20) >> whole;

@@ -2,8 +2,11 @@ package dev.kvorum.core.membership;
 
 /** How a packet of the membership protocol travels. */
 public enum Transport {
-    /** One datagram, at most {@code packetBytes} long; may be lost, doubled, reordered. */
+    /** One datagram, at most {@code packetBytes} long. It may be lost, duplicated or reordered. */
     UDP,
-    /** One frame on a stream. Used for full exchanges, and for probes where datagrams do not get through. */
+    /**
+     * One frame on a TCP connection. Used to exchange whole member lists, and for probes where UDP does not get
+     * through.
+     */
     TCP
 }

@@ -5,9 +5,9 @@ import dev.kvorum.core.membership.MembershipMessage.Ping;
 import java.util.function.Consumer;
 
 /**
- * Periodic work that probing and gossip do not cover: exchanging the whole state with a member, pinging a dead member,
- * contacting a seed that is missing. Without it, two halves of a cluster that were separated until each declared the
- * other dead would never talk to each other again.
+ * Periodic work besides probing and gossip: exchanging the whole member list with a member, pinging a dead member, and
+ * contacting a seed node that is unknown or dead. Without it, two halves of a cluster that declared each other dead
+ * during a partition would never talk again.
  */
 final class Upkeep {
 
@@ -57,14 +57,17 @@ final class Upkeep {
         }
     }
 
-    /** Called when a node has sent its whole state. This node has then joined the cluster. */
+    /**
+     * Called when another node has sent its whole member list. From then on the local node counts as joined, and
+     * contacts seed nodes less often.
+     */
     void onExchanged() {
         joined = true;
     }
 
     /**
-     * Called when a member that was held dead or gone has sent a packet. Both sides may have missed much, so exchange
-     * everything.
+     * Called when a member that was considered dead or departed has sent a packet. Both sides may have missed much
+     * gossip, so they exchange their whole member lists.
      */
     void onReturned(long nowMs, Peer peer, Consumer<? super MembershipEffect> out) {
         if (nowMs >= nextGreetingMs) {
@@ -74,8 +77,8 @@ final class Upkeep {
     }
 
     /**
-     * Called when this node was paused: exchanges the whole state with a member at once, to learn what happened
-     * meanwhile.
+     * Called after this node was paused. Brings the next exchange of member lists forward to now, so that the node
+     * learns what happened meanwhile.
      */
     void onGap(long nowMs) {
         nextExchangeMs = nowMs;

@@ -1,19 +1,20 @@
 package dev.kvorum.core.membership;
 
 /**
- * The counters that tell which of two statements about a member is newer. Only the member itself raises them.
+ * A member's health score, and the counters that tell which of two statements about the member is newer. Only the
+ * member itself raises the counters.
  *
- * @param incarnation 1 to 2^62; raised by the member to refute a suspicion, and to change its profile
+ * @param incarnation 1 to 2^62; raised by the member to refute a suspicion, and when its name or address changes
  * @param heartbeat at least 0; grows with each probe interval and each change of the score, and starts at 0 with each
  *     process
- * @param score how well the member works by its own judgement, in per cent: 100 is healthy
+ * @param score the member's own rating of its health: 0 to 100, where 100 is healthy
  */
 public record Vitals(long incarnation, long heartbeat, int score) {
 
     /** The highest incarnation that is accepted from other nodes. */
     public static final long MOST_INCARNATION = 1L << 62;
 
-    /** The score of a node that has no problem. */
+    /** The highest health score, which a node reports while it has no problem. */
     public static final int HEALTHY = 100;
 
     public Vitals {

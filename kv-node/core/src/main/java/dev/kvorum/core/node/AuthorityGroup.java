@@ -47,14 +47,14 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * One node's part of the authority: its copy of the Raft log ({@link Consensus}) and the state machine that applies the
- * log's commands ({@link Authority}), wired together. Requests between the two stay inside this class, and the writes
- * of both go to the disk in one order. The shell (the server or the simulator) calls {@link #begin} before anything
- * else.
+ * One node's part of the authority, the Raft group that decides the cluster's nodes, shards and buckets. Wires the
+ * node's Raft replica ({@link Consensus}) to the state machine that applies the log's commands ({@link Authority}).
+ * Requests between the two stay inside this class, and the disk writes of both leave it in a single order. The server
+ * or the simulator calls {@link #begin} before anything else.
  */
 public final class AuthorityGroup implements Machine<AuthorityGroupInput, AuthorityGroupEffect> {
 
-    /** How often the shell sends a {@link Tick}, in milliseconds. */
+    /** How often the caller must pass in a {@link Tick}, in milliseconds. */
     public static final int TICK_MS = Consensus.TICK_MS;
 
     private final Consensus log;
@@ -73,7 +73,10 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
     private long toldApplied;
     private Consumer<? super AuthorityGroupEffect> out = effect -> {};
 
-    /** Whether the log or the authority asked for a write to the disk, and under which id. */
+    /**
+     * A disk write in flight: whether the Raft log or its state machine requested it, and the id that the requester
+     * gave it.
+     */
     private record Write(Writer writer, long opId) {}
 
     private enum Writer {
@@ -81,24 +84,34 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
         AUTHORITY
     }
 
-    /** A snapshot of the authority's state that is being sent to a replica which lags behind. */
-    @SuppressWarnings("ArrayRecordComponent") // nobody calls equals() on it
+    /** An encoded snapshot of the Raft state machine, kept while it is sent to a replica that lags behind. */
+    @SuppressWarnings("ArrayRecordComponent") // this record is never compared with equals()
     private record Sent(Mark mark, byte[] bytes) {}
 
-    /** @param log the copy of the authority's log on this node, under the id of this node's {@link Seat} */
+    /**
+     * Connects this node's Raft replica to the state machine that applies its log.
+     *
+     * @param log the Raft replica; its id is that of this node's {@link Seat}, the node together with its data
+     *     directory
+     */
     public AuthorityGroup(Consensus log, Authority authority) {
         this.log = log;
         this.authority = authority;
     }
 
-    /** The voters with which the log of every founding node begins. */
+    /**
+     * The initial Raft configuration of a new cluster, with these nodes as voters. All the cluster's first nodes begin
+     * with the same one.
+     */
     public static Configuration founding(Collection<NodeId> voters) {
         TreeSet<ReplicaId> replicas = new TreeSet<>();
         voters.forEach(voter -> replicas.add(replica(new Seat(voter, Seat.FOUNDING))));
         return Configuration.ofVoters(replicas);
     }
 
-    /** The id by which the log knows a replica of the authority. */
+    /**
+     * Converts a seat, which is a node together with the data directory that holds its Raft log, to a Raft replica id.
+     */
     public static ReplicaId replica(Seat seat) {
         return MemberSteps.replica(seat);
     }
@@ -111,7 +124,9 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
         return authority;
     }
 
-    /** Hands over the log and state that were found on disk. Must be the first call. */
+    /**
+     * Starts the Raft replica with the log and the applied position that were found on disk. Must be the first call.
+     */
     public void begin(long nowMs, Saved saved, Damage damage, Consumer<? super AuthorityGroupEffect> sink) {
         Invariants.check(
                 saved.applied().index() == authority.appliedIndex(),
@@ -163,7 +178,10 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
         }
     }
 
-    /** Passes requests and answers between log and authority until neither has any left. */
+    /**
+     * Passes queued inputs to the Raft replica and to its state machine until both queues are empty. A step of one may
+     * queue further input for the other.
+     */
     private void exchange(long nowMs) {
         while (!toLog.isEmpty() || !toAuthority.isEmpty()) {
             ConsensusInput next = toLog.poll();
@@ -277,7 +295,10 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
         toLog.add(new ConsensusInput.ChunkLoaded(transfer, sent.mark(), offset, sent.bytes().length, piece));
     }
 
-    /** Called when the log refused a request. Even request ids are proposals, odd ones are changes of configuration. */
+    /**
+     * Called when the Raft replica refused a request. Even request ids belong to proposed commands, odd ones to changes
+     * of the group's members.
+     */
     private void onRefused(long requestId) {
         if (requestId % 2 == 0) {
             toAuthority.add(new AuthorityInput.ProposalRefused(requestId / 2));
@@ -314,8 +335,9 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
     }
 
     /**
-     * Makes one change of the log's configuration at a time. Each is based on the state at that moment, because a
-     * volume may have been given up since the last change. A refused change is tried again at the next tick.
+     * Proposes the next change that brings the Raft group's members closer to the wanted ones, one change at a time.
+     * The wanted members are read anew each time, because a node may have lost its disk since the last change. A
+     * refused change is tried again at the next tick.
      */
     private void goOnChanging() {
         if (!mustChange || changing) {

@@ -5,29 +5,36 @@ import dev.kvorum.core.consensus.ConsensusPacket;
 import dev.kvorum.core.consensus.ConsensusTrace;
 import dev.kvorum.core.consensus.Role;
 
-/** What a node's part of the authority asks of its shell. */
+/**
+ * The outputs of {@link AuthorityGroup}, a node's part of the cluster's Raft group: I/O that the server or the
+ * simulator must perform, and events.
+ */
 public sealed interface AuthorityGroupEffect {
 
     /**
-     * Send a Raft packet to {@code packet.to().node()}. If that fails, the packet is lost, and the authority need not
-     * know.
+     * Send a Raft packet to {@code packet.to().node()}. A failed send is not reported back, because Raft tolerates lost
+     * packets.
      */
     record SendPacket(ConsensusPacket packet) implements AuthorityGroupEffect {}
 
-    /** Write this to the disk. When it is durable, answer {@link AuthorityGroupInput.Stored}. */
+    /** Write this Raft data to the disk. When it is durable, answer with {@link AuthorityGroupInput.Stored}. */
     record Store(long opId, AuthorityGroupWrite write) implements AuthorityGroupEffect {}
 
     /** The log entries up to this index are no longer needed and may be deleted at any time. */
     record Compact(long throughIndex) implements AuthorityGroupEffect {}
 
-    /** An effect of the authority that concerns the node: messages, ring changes, registration, answers, traces. */
+    /**
+     * An output of the Raft group's state machine that the rest of the node must handle. It can be a message to send, a
+     * ring change, the result of this node's registration, the answer to a command, or a trace event.
+     */
     record Decided(AuthorityEffect effect) implements AuthorityGroupEffect {}
 
-    /** This node has another role or term in the authority's log, or another node leads; for metrics and status. */
+    /** This node's Raft role has changed, or it has learned of another leader. Used for metrics and status. */
     record RoleChanged(Role role, long term) implements AuthorityGroupEffect {}
 
     /**
-     * This node lost its copy of the authority's log. It must take a new volume id and come back as another replica.
+     * This node's copy of the Raft log is damaged or lost. The node must give its data directory a new volume id, and
+     * rejoin the group as a new replica.
      */
     record LogLost(String what) implements AuthorityGroupEffect {}
 

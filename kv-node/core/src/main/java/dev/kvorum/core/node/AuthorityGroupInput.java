@@ -5,33 +5,49 @@ import dev.kvorum.core.authority.AuthorityMessage;
 import dev.kvorum.core.consensus.ConsensusPacket;
 import dev.kvorum.core.ring.NodeId;
 
-/** What the shell (the server or the simulator) passes to a node's part of the authority. */
+/**
+ * The inputs that the server or the simulator passes to {@link AuthorityGroup}, a node's part of the cluster's Raft
+ * group.
+ */
 public sealed interface AuthorityGroupInput {
 
-    /** Time has passed; the shell sends this input about every {@link AuthorityGroup#TICK_MS} ms. */
+    /** Lets Raft and its state machine check their timers; comes about every {@link AuthorityGroup#TICK_MS} ms. */
     record Tick() implements AuthorityGroupInput {}
 
-    /** A packet of the authority's Raft log arrived. */
+    /** A Raft packet from another node arrived. */
     record PacketReceived(ConsensusPacket packet) implements AuthorityGroupInput {}
 
-    /** A message from another node's authority arrived, such as a command for the leader. */
+    /**
+     * A message for the Raft group's state machine arrived from another node, such as a command that is forwarded to
+     * the leader.
+     */
     record MessageReceived(NodeId from, AuthorityMessage message) implements AuthorityGroupInput {}
 
     /** The {@link AuthorityGroupEffect.Store} with this id and all before it are durable. */
     record Stored(long opId) implements AuthorityGroupInput {}
 
-    /** A command was submitted at this node, usually through its admin API. */
+    /** A command for the cluster's Raft group was submitted at this node, usually through its admin API. */
     record Submit(AuthorityInput.Submit command) implements AuthorityGroupInput {}
 
-    /** All replication machines of this node use the ring of this epoch and have ended what they began before. */
+    /**
+     * All data replication on this node now uses the ring of this epoch. Every operation begun under an earlier ring
+     * has ended.
+     */
     record Settled(long epoch) implements AuthorityGroupInput {}
 
-    /** This node has copied all data of a shard that it lacked, while the shard's entry was of this epoch. */
+    /**
+     * This node has finished copying a shard's missing data from other replicas.
+     *
+     * @param epoch the shard's epoch in the ring while the copy was made
+     */
     record Rebuilt(int shard, long epoch) implements AuthorityGroupInput {}
 
-    /** The set of nodes that membership considers alive has changed. */
+    /** The set of nodes that the failure detector considers alive has changed. */
     record MembersChanged(AuthorityInput.MembersChanged members) implements AuthorityGroupInput {}
 
-    /** This node has heard of other nodes of its cluster. */
+    /**
+     * This node has learned of further nodes of its cluster. It may ask them for the Raft leader, even if its own,
+     * possibly outdated state does not list them.
+     */
     record Introduced(AuthorityInput.Introduced nodes) implements AuthorityGroupInput {}
 }

@@ -14,30 +14,42 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A message between the control threads of two nodes, which run membership and authority (the cluster's Raft group).
- * Each message is sent in a frame of its own ({@link Frames}).
+ * A message between the control threads of two nodes, which run the failure detector and the cluster's Raft group. Each
+ * message is sent in a frame of its own ({@link Frames}).
  */
 public sealed interface ControlMessage {
 
     /** The version of the binary form of these messages. */
     int VERSION = 1;
 
-    /** The first message that each side of a connection sends. */
+    /**
+     * The first message that each side of a connection sends. It names the sender's cluster, data directory and ring,
+     * so that the receiver can decide whether to accept it.
+     */
     record Hello(Greeting greeting) implements ControlMessage {}
 
-    /** Tells a node why its greeting was rejected, for that node's log. Then the connection is closed. */
+    /**
+     * Tells a connecting node why its {@link Hello} was rejected, so that it can log the reason. Then the connection is
+     * closed.
+     */
     record TurnedAway(String why) implements ControlMessage {}
 
-    /** A Raft packet of the authority's log. */
+    /** A packet of the cluster's Raft group. */
     record LogPacket(ConsensusPacket packet) implements ControlMessage {}
 
-    /** A message between the authorities of two nodes, such as a command for the leader. */
+    /** A message between the Raft state machines of two nodes, such as a command that is forwarded to the leader. */
     record Command(AuthorityMessage message) implements ControlMessage {}
 
-    /** Tells a node that the authority has retired it. It has left the log, so it may never get that entry. */
+    /**
+     * Tells a node that it was removed from the cluster for good. It no longer receives the Raft log, so it may never
+     * see the log entry that says so.
+     */
     record Retired(NodeId node) implements ControlMessage {}
 
-    /** The nodes of the sender's ring, for a node with an older ring that may not name the leader. */
+    /**
+     * Lists the nodes in the sender's ring. Sent to a node whose ring is older, and so may not contain the current Raft
+     * leader.
+     */
     record Neighbours(List<RingNode> nodes) implements ControlMessage {
         private static Neighbours read(WireReader in) {
             List<RingNode> nodes = new ArrayList<>();
@@ -52,7 +64,7 @@ public sealed interface ControlMessage {
         }
     }
 
-    /** A part of a scan over the keys of the whole cluster. */
+    /** A request for one page of a shard's keys, or its answer; used to list the keys of the whole cluster. */
     record Scan(ScanMessage message) implements ControlMessage {}
 
     default void write(WireWriter out) {

@@ -29,20 +29,20 @@ import dev.kvorum.core.step.Machine;
 import java.util.function.Consumer;
 
 /**
- * Decides whether this process may act as a member of its cluster, and which ring it uses. It goes by what the
- * authority (the cluster's Raft group) and other nodes say about this process.
+ * Decides whether this process may act as a member of its cluster, and which ring it uses. The decision follows from
+ * what the cluster's Raft group and other nodes report about this process.
  *
- * <p>If the volume has kept its data, the process serves at once with the ring that it last adopted. If the data were
- * lost, it waits until the authority has registered the new volume. An older ring still lists this node as a complete
- * replica, so reads would rely on data that are gone.
+ * <p>If the data directory has kept its data, the process serves at once with the ring that it last adopted. If the
+ * data were lost, it waits until the Raft group has registered the new, empty directory. An older ring still says that
+ * this node holds all data of its shards, so reads would rely on data that are gone.
  */
 public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect> {
 
-    /** What the process found on its volume. */
+    /** Whether the process found the node's data in its data directory, or starts with an empty one. */
     public enum Volume {
-        /** The volume has the data that the previous process left. */
+        /** The data directory still has the data that the previous process left. */
         KEPT,
-        /** The volume is empty: it replaces one whose data were lost. */
+        /** The data directory started out empty: it replaces one whose data were lost. */
         ANEW
     }
 
@@ -56,8 +56,10 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
     private boolean ended;
 
     /**
-     * @param generation the generation of the cluster in which this process takes part; each forced recovery of the
-     *     authority begins a new one
+     * Creates the state of a process that has not joined its cluster yet.
+     *
+     * @param generation identifies the Raft group in which this process takes part. The number grows each time an
+     *     administrator rebuilds the group after the loss of most voters
      */
     public Enrolment(NodeId self, VolumeId volumeId, Volume volume, long generation) {
         this.self = self;
@@ -66,7 +68,10 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
         this.generation = generation;
     }
 
-    /** Whether a reason has been found for which this process must no longer take part in the authority. */
+    /**
+     * Whether this process has been shut out of the cluster's Raft group, for example because its data cannot be
+     * trusted. This is final for the process.
+     */
     public boolean hasEnded() {
         return ended;
     }
@@ -101,8 +106,9 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
     }
 
     /**
-     * Called when this node leads the authority. After a forced recovery, the new group must first agree on its
-     * generation. Until then no node uses its state.
+     * Called when this node is the Raft leader. If an administrator has rebuilt the Raft group by force, the leader
+     * proposes the group's new generation number. No node uses the rebuilt group's state until that number is
+     * committed.
      */
     private void onLeads(AuthorityState durable, Consumer<? super EnrolmentEffect> out) {
         if (durable.isFounded() && durable.charter().generation() < generation) {
@@ -126,8 +132,8 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
     }
 
     /**
-     * Called when the authority does not register this process yet. While another process runs under this node's
-     * identity, this process must not use its data.
+     * Called when the Raft group postpones the registration of this process. If the reason is that another process runs
+     * under this node's identity, this process stops using its data until it is registered.
      */
     private void onWaits(RefusalCode code, String reason, Consumer<? super EnrolmentEffect> out) {
         if (code == RefusalCode.IDENTITY_TAKEN && !suspended) {
@@ -152,7 +158,10 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
         }
     }
 
-    /** Fences the node at once, so that its data are not used any more while the reason is written to disk. */
+    /**
+     * Shuts this process out of the cluster. It first stops all use of the node's data, because the effect {@code end}
+     * may take time to write the reason to disk.
+     */
     private void end(String why, End end, Consumer<? super EnrolmentEffect> out) {
         ended = true;
         out.accept(new ToNode(new NodeInput.Fenced(why)));

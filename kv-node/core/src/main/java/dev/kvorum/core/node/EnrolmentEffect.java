@@ -4,45 +4,62 @@ import dev.kvorum.core.authority.AuthorityState;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 
-/** What a node has to do because of what it learned about its place in the cluster. */
+/**
+ * The actions that {@link Enrolment} asks of a node after deciding whether the process may act as a member of the
+ * cluster, and with which ring.
+ */
 public sealed interface EnrolmentEffect {
 
-    /** Start to serve requests with this ring and state. Emitted once, before any {@link Adopt}. */
+    /**
+     * Start to serve requests with this ring and this state of the cluster's Raft group. Emitted once, before any
+     * {@link Adopt}.
+     */
     record Join(Ring ring, AuthorityState state) implements EnrolmentEffect {}
 
-    /** Use this ring and state from now on, in place of the former ones. */
+    /** Switch to this ring and this state of the cluster's Raft group, in place of the former ones. */
     record Adopt(Ring ring, AuthorityState state) implements EnrolmentEffect {}
 
     /** Pass this input to the {@link NodeMachine}. */
     record ToNode(NodeInput input) implements EnrolmentEffect {}
 
     /**
-     * The authority (the cluster's Raft group) has registered the volume, and this node's disk has a state that says
-     * so. Later starts need not announce it as a new one. Without that state, the next process would begin with an
-     * older one, in which the replicas of a new volume count as complete.
+     * The cluster's Raft group has registered this node's data directory, so later starts need not announce it as a new
+     * one. For a directory that replaces a lost one, this is emitted only when a Raft state with the registration is on
+     * the local disk. Otherwise the next process could start from an older state, which says that the empty node holds
+     * all data of its shards.
      */
     record Known() implements EnrolmentEffect {}
 
-    /** Propose the command that declares the generation to which the cluster is being recovered by force. */
+    /**
+     * Propose the Raft command that records the new generation number of a Raft group that an administrator has rebuilt
+     * by force.
+     */
     record ProposeRecovery(long generation) implements EnrolmentEffect {}
 
     /**
-     * The process no longer takes part in the authority. Except after {@link Stay}, it ends once the reason is durable.
+     * The process no longer takes part in the cluster's Raft group. Except after {@link Stay}, it exits once the reason
+     * is written to disk.
      */
     sealed interface End extends EnrolmentEffect {}
 
-    /** The data on the volume cannot be trusted. The next process starts with a new volume. */
+    /**
+     * The node's data cannot be trusted. The process exits, and the next one starts with an empty store under a new
+     * volume id.
+     */
     record Forsake(String why) implements End {}
 
     /**
-     * A recovery by force replaced the group in which this process took part. The next process takes part in the group
-     * of this generation.
+     * An administrator has replaced this process's Raft group by a rebuilt one, which has this generation number. The
+     * process exits, and the next one joins the rebuilt group.
      */
     record Supersede(long generation) implements End {}
 
-    /** The authority knows this node under another id, which the next process uses. */
+    /** The cluster's Raft group knows this node under another id. The process exits, and the next one uses that id. */
     record Rename(NodeId id) implements End {}
 
-    /** Only a person can help. The process goes on running, so that its API can give the reason. */
+    /**
+     * The cluster does not accept this process, and a restart would not change that; an administrator must act. The
+     * process keeps running, so that its API can report the reason.
+     */
     record Stay() implements End {}
 }

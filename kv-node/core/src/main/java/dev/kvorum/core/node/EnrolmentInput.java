@@ -6,37 +6,45 @@ import dev.kvorum.core.authority.GreetingVerdict;
 import dev.kvorum.core.authority.RefusalCode;
 import dev.kvorum.core.ring.Ring;
 
-/** What a node learns about its place in the cluster. */
+/**
+ * The events from which {@link Enrolment} decides whether this process may act as a member of the cluster. They come
+ * from the cluster's Raft group, from other nodes, and from the local disk.
+ */
 public sealed interface EnrolmentInput {
 
-    /** The authority (the cluster's Raft group) decided this ring and state, and they are durable on this node. */
+    /** The cluster's Raft group has committed this ring and state, and they are durable on this node. */
     record Decided(Ring ring, AuthorityState state) implements EnrolmentInput {}
 
     /**
-     * This node leads the authority's log.
+     * This node is the leader of the cluster's Raft group.
      *
-     * @param durable the state that a restart would find on this node
+     * @param durable the group's state as it is on this node's disk, where a restart would find it
      */
     record Leads(AuthorityState durable) implements EnrolmentInput {}
 
-    /** The authority registered this process, as the node named in the answer. */
+    /** The cluster's Raft group has registered this process, as the node named in the answer. */
     record Registered(Answer.Registered answer) implements EnrolmentInput {}
 
-    /** The authority does not register this process yet. */
+    /** The cluster's Raft group does not register this process yet, but may do so later. */
     record Waits(RefusalCode code, String reason) implements EnrolmentInput {}
 
-    /** The authority refuses to register this process, and asking again does not help. */
+    /** The cluster's Raft group refuses to register this process, and asking again does not help. */
     record Refused(RefusalCode code, String detail) implements EnrolmentInput {}
 
-    /** This volume lacks something that the node had promised or acknowledged in the authority's log. */
+    /** This node's disk may have lost a Raft vote, or a log entry that the node had acknowledged. */
     record Forgotten(String what) implements EnrolmentInput {}
 
-    /** What another node's greeting revealed about this node. */
+    /**
+     * The conclusion from the first message on a connection to another node. It may show that this node has lost synced
+     * data, or that its Raft group was replaced by a rebuilt one.
+     */
     record WordOfOthers(GreetingVerdict verdict) implements EnrolmentInput {}
 
     /**
-     * An administrator rebuilt the authority with this node as its only voter, under this generation. That is durable
-     * now.
+     * An administrator has rebuilt the cluster's Raft group with this node as its only voter, and the result is on
+     * disk.
+     *
+     * @param generation the number that tells the rebuilt group from earlier ones
      */
     record Recovered(long generation) implements EnrolmentInput {}
 }

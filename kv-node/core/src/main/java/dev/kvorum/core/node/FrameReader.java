@@ -8,10 +8,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what the node at the other end of a data link (connection between nodes) sends: a handshake, then frames of
- * messages. Not thread-safe.
+ * Reads what another node sends on a replication connection: a handshake, then frames of messages. Not thread-safe.
  *
- * <p>Throws {@link MalformedException} if the bytes are not valid frames; the link cannot be used after that.
+ * <p>Throws {@link MalformedException} if the bytes are not valid frames; the connection cannot be used after that.
  */
 public final class FrameReader {
 
@@ -19,20 +18,20 @@ public final class FrameReader {
     private final LinkAge age = new LinkAge();
     private long syncedCommit;
 
-    /** Appends bytes that were received on the link. */
+    /** Appends bytes that were received on the connection. */
     public void feed(byte[] piece) {
         frames.feed(piece);
     }
 
-    /** The handshake, which is the first thing that the other node sends; null until it is complete. */
+    /** The handshake, which is the first thing that the other node sends; null until all its bytes have arrived. */
     public @Nullable Handshake nextHandshake() {
         WireReader in = frames.next();
         return in == null ? null : Handshake.read(in);
     }
 
     /**
-     * Hands over the messages of all complete frames, in order. The time that a frame spent in transit or in a queue is
-     * taken off the time that the senders of its messages still wait.
+     * Passes the messages of all fully received frames to {@code out}, in order. The time that a frame spent in transit
+     * or in a queue is subtracted from the timeouts of its messages.
      *
      * @param nowMs the receiver's monotonic clock
      */
@@ -48,7 +47,10 @@ public final class FrameReader {
         }
     }
 
-    /** The highest commit number that the other node has reported as synced; 0 if it has not reported any. */
+    /**
+     * The number of the latest batch of writes that the other node has reported as synced to its disk; 0 if it has not
+     * reported any.
+     */
     public long syncedCommit() {
         return syncedCommit;
     }

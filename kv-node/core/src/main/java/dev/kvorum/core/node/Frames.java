@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class Frames {
 
     /**
-     * The longest frame accepted, in bytes: far more than one turn of a loop produces, far less than would exhaust
-     * memory.
+     * The longest frame accepted, in bytes. This is far more than one iteration of an event loop produces, and far less
+     * than would exhaust memory.
      */
     public static final int MOST_BYTES = 16 << 20;
 
@@ -53,7 +53,7 @@ public final class Frames {
         end += piece.length;
     }
 
-    /** The content of the next frame, valid until the next {@link #feed}; null until it is complete. */
+    /** The content of the next frame, valid until the next {@link #feed}; null until all its bytes have arrived. */
     public @Nullable WireReader next() {
         if (end - start < PREFIX_BYTES) {
             return null;

@@ -7,12 +7,13 @@ import dev.kvorum.core.wire.WireWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first message that each side of a data link (connection between nodes) sends. It begins with the newest and the
- * oldest protocol version that its sender speaks; both sides then use the newest version that they have in common. A
- * later version may append fields, so bytes after the known ones are ignored.
+ * The first message that each side of a replication connection between two nodes sends. It begins with the newest and
+ * the oldest protocol version that its sender speaks; both sides then use the newest version that they have in common.
+ * A later version may append fields, so bytes after the known ones are ignored.
  *
- * @param greeting identifies the sender, its volume and its ring
- * @param lanes into how many groups (lanes) the sender divides the shards
+ * @param greeting identifies the sender, its data directory and its ring
+ * @param lanes into how many groups the sender divides the shards among its threads; both sides must use the same
+ *     number
  */
 public record Handshake(Greeting greeting, int lanes) {
 
@@ -48,7 +49,10 @@ public record Handshake(Greeting greeting, int lanes) {
         return new Handshake(Greeting.read(in), (int) in.getVar());
     }
 
-    /** Why the two nodes cannot exchange messages about shards; null if they can. */
+    /**
+     * Checks that both nodes divide the shards into the same number of groups, which replication between them requires.
+     * Returns the reason for refusing the connection, or null if the numbers match.
+     */
     public @Nullable String mismatch(Lanes here) {
         return here.count() == lanes ? null : "it divides the shards into " + lanes + " lanes, not " + here.count();
     }

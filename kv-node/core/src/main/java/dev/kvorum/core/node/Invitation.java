@@ -5,12 +5,12 @@ import dev.kvorum.core.ring.RingNode;
 import java.util.List;
 
 /**
- * What an empty node needs to join a running cluster. It holds no ring: the node gets that from the authority (the
- * cluster's Raft group), once it is registered.
+ * The information that an empty node needs to join a running cluster. It holds no ring: the node gets that from the
+ * cluster's Raft group, once the group has registered it.
  *
- * @param document with which the cluster was founded; none of its nodes need exist any more
- * @param generation of the authority at present
- * @param nodes where to ask for the authority's leader
+ * @param document the document from which the cluster was first created; the nodes named in it need not exist any more
+ * @param generation the current generation of the Raft group, which grows each time an administrator rebuilds the group
+ * @param nodes the nodes to ask for the Raft leader
  */
 public record Invitation(Bootstrap document, long generation, List<RingNode> nodes) {
     public Invitation {

@@ -29,12 +29,13 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the replication machines of one event loop ({@link Lanes}), and takes every request and message to the one
- * machine of the node that serves the shard. A connection belongs to a loop, not to a shard, so a request can arrive at
- * any loop. If that loop carried it out itself, two machines could write the same key without knowing of each other.
+ * Runs the replication state machines of one event loop, each of which serves a fixed group of shards ({@link Lanes}).
+ * Routes every request and message to the one state machine of the node that serves its shard, which may be on another
+ * loop. A connection belongs to a loop, not to a shard, so a request can arrive at any loop. If that loop carried it
+ * out itself, two threads could write the same key without knowing of each other.
  *
- * <p>Used only by the thread of its loop. Input that arrives while a machine is being stepped is handled after that
- * step.
+ * <p>Used only by the thread of its loop. Input that arrives while a state machine is handling another input is queued
+ * until it has finished.
  */
 public final class LaneLoop {
 
@@ -42,20 +43,27 @@ public final class LaneLoop {
     public interface Shell {
 
         /**
-         * Carries out an effect of a replication machine. Must not answer the client at a
-         * {@link ReplicationEffect.Reply}, whose request id is one that this class made up: {@link #answer} follows on
-         * the loop at which the request arrived.
+         * Carries out an action that a replication state machine asks for, such as a send or a disk write. Must not
+         * answer the client on a {@link ReplicationEffect.Reply}, because its request id is internal to {@link
+         * LaneLoop}. The client's answer comes separately, through {@link #answer} on the event loop at which the
+         * request arrived.
          */
         void perform(ReplicationEffect effect);
 
         /** Answers a client request that arrived at this loop. */
         void answer(long requestId, ClientReply reply);
 
-        /** Passes the input to {@link LaneLoop#take(long, LoopInput)} of another loop, in the order of the calls. */
+        /**
+         * Passes the input to {@link LaneLoop#take(long, LoopInput)} on another event loop. Inputs must arrive there in
+         * the order of the calls.
+         */
         void hand(int loop, LoopInput input);
     }
 
-    /** The most loops that a node can have: each request id contains the number of the loop at which it arrived. */
+    /**
+     * The most event loops that a node can have. Internal request ids encode the loop at which the request arrived as
+     * their remainder modulo this number.
+     */
     public static final int MOST_LOOPS = 64;
 
     private final int number;
@@ -72,8 +80,10 @@ public final class LaneLoop {
     private boolean stepping;
 
     /**
+     * Creates the replication state machines for the lanes, or groups of shards, that this event loop serves.
+     *
      * @param number the number of this event loop
-     * @param machines creates the machine of a lane (group of shards); called for the lanes of this loop
+     * @param machines creates the state machine for a lane number
      */
     public LaneLoop(int number, Lanes lanes, IntFunction<Replication> machines, Shell shell) {
         this.number = number;
@@ -89,22 +99,24 @@ public final class LaneLoop {
         }
     }
 
-    /** The machines that this loop drives, in the order of their lanes. */
+    /** The replication state machines that this event loop runs, one per group of shards, ordered by group number. */
     public List<Replication> machines() {
         return own;
     }
 
     /**
-     * For each shard of one of this loop's lanes: which replica coordinates its writes, and which replicas are live.
-     * Can be called from any thread.
+     * For each shard in a group that this event loop serves: which replica coordinates its writes, and how many
+     * replicas can serve it. Can be called from any thread.
+     *
+     * @param lane the number of the group of shards
      */
     public ShardOutlook outlook(int lane) {
         return Objects.requireNonNull(byLane[lane]).outlook();
     }
 
     /**
-     * Takes a client request that arrived at this loop. The client is answered once, within this call or later. After a
-     * pause of the loop, the deadline of the request may have passed already.
+     * Accepts a client request that arrived at this event loop. The client is answered once, within this call or later.
+     * If the loop was just paused, the pause is subtracted from the request's timeout, which may leave no time at all.
      */
     public void ask(long now, long requestId, ClientRequest request) {
         long waitedMs = backlog.mayHaveWaitedMs(now);
@@ -114,14 +126,14 @@ public final class LaneLoop {
     }
 
     /**
-     * Whether the loop is paused, or has just resumed, so that {@link #ask} shortens deadlines and may refuse even a
-     * new request. Can be called from any thread, which may see a slightly old value.
+     * Whether the event loop is paused or has just resumed. In that state {@link #ask} subtracts the pause from
+     * timeouts, and may refuse even a new request. Can be called from any thread, which may see a slightly old value.
      */
     public boolean isCatchingUp(long now) {
         return backlog.mayHaveWaitedMs(now) > 0;
     }
 
-    /** Handles what another loop of the node handed over. */
+    /** Handles an input or a client's answer that another event loop of the node passed to this one. */
     public void take(long now, LoopInput input) {
         switch (input) {
             case LoopInput.ForLane handed -> take(now, handed.aged(now));
@@ -133,7 +145,10 @@ public final class LaneLoop {
         }
     }
 
-    /** Handles an event of the node, of the store, or of a link whose socket belongs to this loop. */
+    /**
+     * Routes an input to the replication state machines that it concerns. The input may be a node-wide event, a result
+     * from the store, or a message from a connection of this event loop.
+     */
     public void take(long now, ReplicationInput input) {
         nowMs = now;
         if (stepping) {
@@ -206,7 +221,8 @@ public final class LaneLoop {
     }
 
     /**
-     * The lane whose machine must carry out the request. Without a ring every machine refuses it, so any lane will do.
+     * The group of shards to which the request's key belongs. Before the node has a ring, the request is refused
+     * wherever it goes, so group 0 will do.
      */
     private int laneOf(ClientRequest request) {
         return ring == null ? 0 : lanes.of(ring.shardOf(request.key().slot()));

@@ -11,9 +11,9 @@ package dev.kvorum.core.node;
 public record Lanes(int count, int loops) {
 
     /**
-     * The number of lanes in every cluster: enough for all event loops that a node has by default, and few enough to
-     * cost nothing on a node with one loop. Nodes with different numbers of lanes refuse each other, so a change needs
-     * a new protocol version.
+     * The number of lanes, the groups into which every cluster divides its shards among event loops. It is enough for
+     * all loops that a node has by default, and small enough to cost nothing on a node with one loop. Nodes with
+     * different numbers refuse each other's connections, so a change needs a new protocol version.
      */
     public static final int OF_CLUSTERS = 8;
 
@@ -23,12 +23,12 @@ public record Lanes(int count, int loops) {
         }
     }
 
-    /** The lane of a shard. */
+    /** The number of the lane (group of shards) to which this shard belongs. */
     public int of(int shard) {
         return shard % count;
     }
 
-    /** The event loop that drives the machine of a lane. */
+    /** The event loop that serves the shards of this lane (group of shards). */
     public int loopOf(int lane) {
         return lane % loops;
     }

@@ -1,10 +1,10 @@
 package dev.kvorum.core.node;
 
 /**
- * Estimates how long the frames of one link (connection between nodes) were in transit, although the clocks of the two
- * nodes do not agree. The smallest recent difference between receiving and sending time counts as no delay; what a
- * frame took beyond that is its age. The clocks only have to run at about the same speed. The smallest difference is
- * forgotten after one to two minutes, so that drift does not add up.
+ * Estimates how long the frames on a connection between two nodes were in transit, although the nodes' clocks do not
+ * agree. The smallest recent difference between receiving and sending time counts as no delay; a frame's age is the
+ * amount by which its own difference exceeds that. The clocks only have to run at about the same speed. The smallest
+ * difference is forgotten after one to two minutes, so that drift does not add up.
  */
 final class LinkAge {
 
@@ -15,7 +15,7 @@ final class LinkAge {
     private long leastBefore = Long.MAX_VALUE;
 
     /**
-     * How many milliseconds a frame was in transit, by this estimate.
+     * Estimates how many milliseconds longer this frame was in transit than the fastest recent one.
      *
      * @param sentMs the sender's monotonic clock
      * @param nowMs the receiver's monotonic clock

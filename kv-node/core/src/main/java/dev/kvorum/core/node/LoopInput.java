@@ -6,13 +6,16 @@ import dev.kvorum.core.lane.ReplicationInput.Submit;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 
-/** What one event loop of a node hands over to another one. */
+/**
+ * A message from one event loop of a node to another. Each shard is served by one loop, so requests that arrive
+ * elsewhere are passed to it, and their answers are passed back.
+ */
 public sealed interface LoopInput {
 
-    /** Input for the machine of a lane (group of shards) that the other loop drives. */
+    /** A request, message or storage result that concerns a shard which the receiving event loop serves. */
     record ForLane(ReplicationInput input, long handedMs) implements LoopInput {
 
-        /** The input, with the time that it has waited for the other loop taken off its timeout. */
+        /** The input, with the time that it spent queued between the two event loops subtracted from its timeout. */
         public ReplicationInput aged(long nowMs) {
             long ageMs = nowMs - handedMs;
             if (ageMs > 0 && input instanceof Submit(long tag, ClientRequest request)) {
@@ -24,6 +27,6 @@ public sealed interface LoopInput {
         }
     }
 
-    /** The answer to a client request that arrived at the other loop. */
+    /** The answer to a client request, on its way back to the event loop that has the client's connection. */
     record Answer(long requestId, ClientReply reply) implements LoopInput {}
 }

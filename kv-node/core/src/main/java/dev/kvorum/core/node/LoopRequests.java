@@ -12,13 +12,13 @@ import java.util.function.BiConsumer;
 
 /**
  * Client requests that arrived at this event loop and are carried out by another loop of the node. If that loop hangs,
- * this class answers the requests when their deadline has passed.
+ * this class answers the requests with a timeout error when their deadline has passed.
  */
 final class LoopRequests {
 
     /**
-     * How many milliseconds longer than the replication machine this loop waits, so that the machine's answer can
-     * arrive.
+     * How many milliseconds this event loop waits beyond a request's timeout, so that the answer of the loop that
+     * carries out the request can still arrive.
      */
     private static final int GRACE_MS = 250;
 
@@ -35,14 +35,14 @@ final class LoopRequests {
     }
 
     /**
-     * Called when the other loop has answered. Returns false if the client was answered already, because that loop was
-     * late.
+     * Called when the event loop that carried out the request has answered. Returns false if the answer is too late,
+     * and the client has already been sent a timeout error.
      */
     boolean end(long requestId) {
         return away.remove(requestId) != null;
     }
 
-    /** Answers the requests that the other loop has not answered in time. */
+    /** Sends a timeout error for each request that was passed to another event loop and not answered in time. */
     void tick(long nowMs, BiConsumer<Long, ClientReply> answer) {
         if (away.isEmpty() || nowMs < lookAtMs) {
             return;

@@ -12,20 +12,22 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the next change of configuration on the way from the log's present members to the wanted ones. Raft allows only
- * one change at a time.
+ * Finds the next configuration change that leads from the Raft group's present members to the wanted ones. Raft allows
+ * only one change at a time.
  */
 final class MemberSteps {
 
     private MemberSteps() {}
 
     /**
-     * The next change, in this order: add future voters as learners; remove volumes that were replaced; promote the
-     * future voters; remove nodes that should not stay; remove voters that should become learners; add the remaining
-     * learners, including those former voters. Nodes that should not stay may be dead. They are removed before live
-     * voters, because otherwise the voters that are left could lose their majority.
+     * The next change to the Raft group's members. First the future voters are added as learners, replicas whose node
+     * now has another disk are removed, and the future voters are promoted. Then unwanted nodes are removed, and after
+     * them the voters that should become learners. Last, the missing learners are added, including those former voters.
      *
-     * @return null when the log has the wanted members
+     * <p>Unwanted nodes may be dead. They are removed before live voters, because otherwise the remaining voters could
+     * lose their majority.
+     *
+     * @return null when the group has the wanted members
      */
     static @Nullable ConfigurationChange next(
             Configuration now, SortedSet<ReplicaId> voters, SortedSet<ReplicaId> learners) {
@@ -67,7 +69,10 @@ final class MemberSteps {
         return null;
     }
 
-    /** Whether the wanted members contain the node of this replica, but on another volume. */
+    /**
+     * Whether the wanted Raft members contain this replica's node with another data directory, which replaces this
+     * replica's.
+     */
     private static boolean isReplaced(ReplicaId id, SortedSet<ReplicaId> all) {
         return all.stream().anyMatch(other -> other.node().equals(id.node()) && !other.equals(id));
     }

@@ -8,7 +8,7 @@ import dev.kvorum.core.ring.NodeId;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Turns changes in membership into inputs for the replication machines of the same node. */
+/** Turns the failure detector's events into inputs for data replication on the same node. */
 public final class MemberWatch {
 
     private final NodeId self;
@@ -18,14 +18,14 @@ public final class MemberWatch {
         this.self = self;
     }
 
-    /** The other nodes that membership considers alive. */
+    /** The other nodes that the failure detector considers alive. */
     public ReplicationInput.MembersChanged members() {
         return new ReplicationInput.MembersChanged(new TreeSet<>(alive));
     }
 
     /**
-     * The input that every replication machine of this node must get because of a membership event; null if there is
-     * none.
+     * Translates an event of the failure detector into an input for all replication state machines of this node.
+     * Returns null if the event does not concern them.
      */
     public @Nullable ReplicationInput onEffect(MembershipEffect effect) {
         return switch (effect) {

@@ -37,7 +37,7 @@ import dev.kvorum.core.shard.Links;
 import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Replica;
 
-/** Passes the messages of other nodes on to those parts of the machine that they concern. */
+/** Dispatches each replication message from another node to the component of {@link Replication} that handles it. */
 final class MessageRouting {
     private final MachineContext here;
     private final Links links;
@@ -107,7 +107,10 @@ final class MessageRouting {
         }
     }
 
-    /** Refuses requests that arrive before the ring, so that their senders do not wait until the deadline. */
+    /**
+     * Handles a message that arrives before this node knows the ring. Requests for data are refused at once, so that
+     * their senders do not wait until the deadline.
+     */
     private void refuseUnready(NodeId from, ReplicationMessage message) {
         switch (message) {
             case WriteReplica ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);

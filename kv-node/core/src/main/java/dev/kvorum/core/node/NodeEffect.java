@@ -2,21 +2,27 @@ package dev.kvorum.core.node;
 
 import dev.kvorum.core.lane.Standing;
 
-/** What a node's shell (the server or the simulator) must do because of a {@link NodeInput}. */
+/** The actions that {@link NodeMachine} asks of the server or the simulator when the node's state changes. */
 public sealed interface NodeEffect {
 
     /** Report this state of the node to clients and administrators from now on. */
     record Shows(NodeStanding standing) implements NodeEffect {}
 
-    /** Tell the replication machines of all lanes (groups of shards) what they may do with their data from now on. */
+    /**
+     * Tell the replication state machines on all event loops what they may now do with the node's data, such as
+     * answering reads or accepting writes.
+     */
     record TellLanes(Standing standing) implements NodeEffect {}
 
-    /** Write to disk that the data are complete again, then answer {@link NodeInput.MergeKept}. */
+    /**
+     * Record on disk that this node has recovered from other replicas the unsynced writes that it may have lost. Then
+     * answer with {@link NodeInput.MergeKept}.
+     */
     record KeepMerge() implements NodeEffect {}
 
     /**
-     * Tell the authority (the cluster's Raft group) that all lanes use the ring of this epoch and have ended what they
-     * began before.
+     * Tell the cluster's Raft group that this node uses the ring of this epoch for all shards, and has ended every
+     * operation begun under an earlier ring.
      */
     record Settled(long epoch) implements NodeEffect {}
 }

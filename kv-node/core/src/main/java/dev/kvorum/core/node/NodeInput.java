@@ -2,7 +2,9 @@ package dev.kvorum.core.node;
 
 import dev.kvorum.core.lane.Standing;
 
-/** Everything that changes what a node may do with its data. */
+/**
+ * The events from which {@link NodeMachine} derives the node's state, and with it whether the node may use its data.
+ */
 public sealed interface NodeInput {
 
     /** The node has not joined its cluster yet; {@code what} says what it waits for. */
@@ -11,26 +13,38 @@ public sealed interface NodeInput {
     /**
      * The store on this node's disk is open.
      *
-     * @param found what the node may do with the data in it
+     * @param found whether the data in it can be used as they are, or must first be recovered from other replicas
      */
     record Opened(Standing found) implements NodeInput {}
 
-    /** The node belongs to a cluster, and the replication machines of all lanes (groups of shards) take requests. */
+    /** The node belongs to a cluster, and data replication is ready for requests on all its event loops. */
     record Joined() implements NodeInput {}
 
-    /** All shards of one lane were merged from enough other replicas. Sent once for each lane. */
+    /**
+     * One group of shards has recovered from other replicas the unsynced writes that this node may have lost in a crash
+     * of its host. Sent once for each group.
+     */
     record LaneMerged() implements NodeInput {}
 
-    /** The disk now says that the data are complete again, so the next start need not merge them. */
+    /**
+     * The disk now records that the node has recovered its unsynced writes from other replicas, so the next start need
+     * not repeat that.
+     */
     record MergeKept() implements NodeInput {}
 
-    /** Whether this node still has to copy data that its lost volume held. */
+    /** Whether this node, after losing its disk, still has to copy data of its shards from other replicas. */
     record Rebuilds(boolean lacksData) implements NodeInput {}
 
-    /** A lane uses the ring of this epoch and has ended everything that it began under an earlier one. */
+    /**
+     * The group of shards with the number {@code lane} now uses the ring of this epoch, and has ended every operation
+     * begun under an earlier ring.
+     */
     record LaneSettled(int lane, long epoch) implements NodeInput {}
 
-    /** The node must not use its data until {@link Resumed} arrives. */
+    /**
+     * The node must not use its data until {@link Resumed} arrives, for example because another process runs under its
+     * identity.
+     */
     record Suspended(String why) implements NodeInput {}
 
     /** The reason for {@link Suspended} has ended, so the node may use its data again. */

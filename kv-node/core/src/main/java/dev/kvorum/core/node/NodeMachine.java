@@ -24,9 +24,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what this process may do with its data, and which state the node reports. Several conditions can hold at
- * once, such as a failed disk on a node that is about to stop; the most severe one counts, in whatever order they
- * arose. Also combines the reports of the lanes (groups of shards): the node has merged its data, or ended earlier
- * work, once every lane has.
+ * once, such as a failed disk on a node that is about to stop. The most severe one counts, in whatever order they
+ * arose.
+ *
+ * <p>Also combines the reports of the lanes, the groups into which the shards are divided. Recovery after a host crash,
+ * or the switch to a new ring, is finished for the node once every lane has reported it.
  */
 public final class NodeMachine implements Machine<NodeInput, NodeEffect> {
 
@@ -44,7 +46,12 @@ public final class NodeMachine implements Machine<NodeInput, NodeEffect> {
     private @Nullable String suspended;
     private @Nullable String fenced;
 
-    /** @param lanes how many lanes report that they have merged their data or ended earlier work */
+    /**
+     * Creates the state of a node that is starting.
+     *
+     * @param lanes into how many groups the shards are divided. Each group reports separately when it has recovered its
+     *     data or switched to a new ring
+     */
     public NodeMachine(int lanes) {
         settledEpochs = new long[lanes];
     }
@@ -54,7 +61,10 @@ public final class NodeMachine implements Machine<NodeInput, NodeEffect> {
         return shown;
     }
 
-    /** What the replication machines may do once the node has joined. */
+    /**
+     * Which operations data replication may perform on this node's data, given the node's state. Applies once the node
+     * has joined its cluster.
+     */
     public Standing ofReplicas() {
         if (retired) {
             return Standing.DRAINING;

@@ -6,18 +6,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of a node, and the reason if it is not ready.
  *
- * @param reason for people: what the node waits for, or which file is damaged if it is fenced; null if there is nothing
+ * @param reason a text for people, such as what the node waits for or which file is damaged; null if there is nothing
  *     to say
  */
 public record NodeStanding(State state, @Nullable String reason) {
 
     /** The states of a node. */
     public enum State {
-        /** The store is not open yet, or the authority (the cluster's Raft group) does not know the volume yet. */
+        /** The store is not open yet, or the cluster's Raft group has not registered this node's data directory yet. */
         STARTING,
-        /** The store is open. The node belongs to no cluster yet and waits for the bootstrap document. */
+        /**
+         * The store is open, but the node belongs to no cluster yet. It waits for the document that describes a new
+         * cluster, or for an invitation to an existing one.
+         */
         EMPTY,
-        /** The node belongs to a cluster and merges data from other replicas. It does not vote in reads yet. */
+        /**
+         * The node belongs to a cluster, and copies data that it may have lost from other replicas. Until a shard is
+         * recovered, this node does not count towards its read quorum.
+         */
         RECOVERING,
         /** The node serves requests. */
         READY,

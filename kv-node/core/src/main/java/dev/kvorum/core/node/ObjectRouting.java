@@ -10,7 +10,10 @@ import dev.kvorum.core.shard.LocalObjects.Modification;
 import dev.kvorum.core.shard.LocalObjects.Sweeper;
 import dev.kvorum.core.version.KvObject;
 
-/** Passes the results of look-ups and stores on to those parts of the machine that asked for them. */
+/**
+ * Dispatches the results of reading and writing objects in the local store to the component of {@link Replication} that
+ * asked for them.
+ */
 final class ObjectRouting implements LocalObjects.Listener {
 
     private final Replication machine;
@@ -55,7 +58,7 @@ final class ObjectRouting implements LocalObjects.Listener {
         switch (look) {
             case Look.ForGather gather -> machine.coordinator.onLookFailed(gather);
             case Look.ForPeer peer -> machine.replica.onLookFailed(peer);
-            case Look.ForHint ignored -> {} // The hint stays on the disk and is tried again later.
+            case Look.ForHint ignored -> {} // The write kept for another replica stays on disk for a retry.
             case Look.ForCondition condition -> machine.coordinator.onLookFailed(condition);
         }
     }

@@ -56,11 +56,12 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * The replication state machine of one {@link Lane}: coordinator and replica of the lane's shards. A lane is a group of
- * shards that one thread serves.
+ * The replication state machine for one {@link Lane}, a group of shards that one thread serves. It both coordinates
+ * client requests for these shards and acts as their replica.
  *
- * <p>A write is coordinated by its shard's home, a read by any complete replica; any other node forwards it there.
- * {@code docs/internals/replication.md} explains what R, W and N guarantee and what each failure means.
+ * <p>One replica of each shard, its home, coordinates all writes. Any replica that holds all the shard's data can
+ * coordinate a read. Other nodes forward the request to such a replica. {@code docs/internals/replication.md} explains
+ * what R, W and N guarantee and what each failure means.
  */
 public final class Replication implements Machine<ReplicationInput, ReplicationEffect> {
 
@@ -80,7 +81,9 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     private final MessageRouting messages;
 
     /**
-     * @param random generates the ids under which this node numbers its writes (actors), which must be unique, so two
+     * Creates the replication state machine for one group of shards.
+     *
+     * @param random generates the writer ids that this node uses in version vectors. They must be unique, so two
      *     processes must never share a seed
      */
     public Replication(NodeId self, ReplicationConfig config, Lane lane, RandomGenerator random) {
@@ -101,8 +104,8 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     }
 
     /**
-     * Loads the stored {@link Note#HORIZON} notes, which say up to when each shard's tombstones may have been removed.
-     * Must be called before the first step.
+     * Loads the stored {@link Note#HORIZON} records, each of which gives the time up to which a shard's tombstones may
+     * have been purged. Must be called before the first {@link #step}.
      */
     public void restore(List<Note> horizons) {
         horizons.forEach(here.horizons::restore);
@@ -118,7 +121,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         return objects.pendingStores();
     }
 
-    /** The writes that this node keeps for replicas that lack them. */
+    /** The hinted handoff: writes that this node keeps for replicas that missed them. */
     public Hints hints() {
         return hints;
     }
@@ -128,12 +131,18 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         return removal.obstacles();
     }
 
-    /** How far this lane is with copying and comparing shards. May be called from any thread. */
+    /**
+     * The progress of copying missing data and of anti-entropy for this instance's shards. May be called from any
+     * thread.
+     */
     public RepairProgress repairProgress() {
         return repair.progress();
     }
 
-    /** Homes and live replicas of the lane's shards, as this node sees them. */
+    /**
+     * For each shard of this instance, as this node sees it: which replica coordinates writes, and how many replicas
+     * can serve.
+     */
     public ShardOutlook outlook() {
         return here;
     }

@@ -5,18 +5,18 @@ import dev.kvorum.core.lane.ReplicationInput.RingChanged;
 import dev.kvorum.core.ring.Ring;
 
 /**
- * Turns the authority's state into the input that the replication machines of the same node need. The authority is the
- * Raft group that decides nodes, shards and buckets.
+ * Converts the state of the cluster's Raft group, which decides nodes, shards and buckets, into the input that data
+ * replication on this node needs.
  */
 public final class Rows {
 
     private Rows() {}
 
     /**
-     * The ring, the settings of the buckets, and the state of each shard's replicas (its row), as input for the
-     * replication machines.
+     * Builds the input that tells data replication the ring, the settings of the buckets, and which replicas of each
+     * shard hold all its data.
      *
-     * @param ring the ring of this state; the caller creates it only once for each epoch
+     * @param ring the ring of {@code state}; passed in so that the caller builds it only once per epoch
      */
     public static RingChanged of(Ring ring, AuthorityState state) {
         return new RingChanged(ring, state.buckets(), state.rows(), state.unsettled(), state.features());

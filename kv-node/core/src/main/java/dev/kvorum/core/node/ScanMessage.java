@@ -8,16 +8,25 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The messages with which a node lists the keys of a shard at its replicas. Known from feature level 5 on. */
+/**
+ * The messages with which a node asks a replica for the keys of a shard, page by page. Older builds cannot read them,
+ * so they are sent only when every node has registered with feature level 5 or higher.
+ */
 public sealed interface ScanMessage {
 
     /** The most keys in one page. */
     int MOST_KEYS = 1_000;
 
-    /** Which keys a page shall have. */
-    @SuppressWarnings("ArrayRecordComponent") // nobody compares these records
+    /**
+     * Selects the keys of one page: at most {@code limit} keys of the bucket that begin with {@code prefix} and follow
+     * the position {@code after}.
+     */
+    @SuppressWarnings("ArrayRecordComponent") // this record is never compared with equals()
     record Wanted(int bucket, byte[] prefix, ScanPosition after, int limit) {
-        /** What is left to list once so many keys were found up to this position. */
+        /**
+         * The selection for the rest of the page, after {@code found} keys were listed up to the position {@code
+         * reached}.
+         */
         public Wanted rest(ScanPosition reached, int found) {
             return new Wanted(bucket, prefix, reached, limit - found);
         }
@@ -27,13 +36,24 @@ public sealed interface ScanMessage {
         }
     }
 
-    /** Asks for live keys of the shard in which the position lies, whose entry has this epoch at the sender. */
+    /**
+     * Asks a replica for a page of keys that are neither deleted nor expired, from the shard that contains the start
+     * position.
+     *
+     * @param epoch the shard's epoch in the sender's ring; the replica declines if its own differs
+     */
     record Ask(long id, long epoch, Wanted wanted) implements ScanMessage {}
 
-    /** All wanted keys that the replica has up to {@code reached}. */
+    /**
+     * Answers an {@link Ask} with all matching keys that the replica has, from the start position up to {@code
+     * reached}.
+     */
     record Listed(long id, ScanPosition reached, List<Key> keys) implements ScanMessage {}
 
-    /** The replica has another epoch of the shard, or cannot answer reads now. */
+    /**
+     * Refuses an {@link Ask}: the replica's ring has another epoch for the shard, or the replica cannot answer reads
+     * now.
+     */
     record Declined(long id) implements ScanMessage {}
 
     default void write(WireWriter out) {

@@ -8,10 +8,11 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.Arrays;
 
 /**
- * A place among the keys of one bucket in the order of the store, which is the same on all nodes and under all rings.
- * It lies just behind {@code key}, or at the start of the slot if that is empty.
+ * A cursor for listing the keys of one bucket. Keys are ordered by hash slot and then by their bytes, so a cursor is
+ * valid on every node and after ring changes. It points just after {@code key}, or to the start of the slot if {@code
+ * key} is empty.
  */
-@SuppressWarnings("ArrayRecordComponent") // compared by compareTo only
+@SuppressWarnings("ArrayRecordComponent") // positions are compared with compareTo(), never with equals()
 public record ScanPosition(int slot, byte[] key) implements Comparable<ScanPosition> {
     public static ScanPosition before(int slot) {
         return new ScanPosition(slot, new byte[0]);

@@ -1,8 +1,8 @@
 package dev.kvorum.core.step;
 
 /**
- * Thrown when a protocol machine finds a state that its protocol rules out, which means a bug. The shell (the server or
- * the simulator) stops the machine and keeps the evidence.
+ * Thrown when a protocol's state machine reaches a state that the protocol rules out, which means a bug. The server
+ * then exits, because the state may be half updated; the simulator reports a failed run.
  */
 public final class InvariantViolation extends RuntimeException {
 

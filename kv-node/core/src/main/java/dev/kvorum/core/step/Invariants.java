@@ -2,13 +2,16 @@ package dev.kvorum.core.step;
 
 import java.util.Locale;
 
-/** Checks that are always on, also in production: a machine whose state is impossible must stop and not answer. */
+/**
+ * Assertions that are always on, also in production. A protocol in an impossible state must stop, because it could
+ * otherwise give wrong answers.
+ */
 public final class Invariants {
 
     private Invariants() {}
 
     /**
-     * Stops the machine unless {@code holds}.
+     * Asserts a condition that only a bug in a protocol can make false.
      *
      * @throws InvariantViolation with the formatted message when the condition is false
      */

@@ -7,21 +7,22 @@ import java.util.Base64;
 import java.util.zip.CRC32C;
 
 /**
- * The opaque text that a client gets with each answer and sends back with its next request. It says what the client has
- * seen of one key.
+ * The opaque text that a client gets with each answer and sends back with its next request. It says which writes to one
+ * key the client has seen.
  *
- * <p>Base64url without padding of: form (1 byte), timestamp (8 bytes), version, CRC32C of bucket and key (4 bytes),
- * CRC32C of all before (4 bytes). A token is valid for one key only, because actors number their writes to all keys in
- * one sequence. Used with another key it would cover, and so delete, values that its client has never seen.
+ * <p>The text is base64url without padding of: format number (1 byte), timestamp (8 bytes), version, CRC32C of bucket
+ * and key (4 bytes), CRC32C of all before (4 bytes). A token is valid for one key only, because a process numbers its
+ * writes to all keys in one sequence. Used with another key, it would mark values as seen that its client never read,
+ * and a write would delete them.
  *
- * @param version the dots (write ids) that the client has seen
+ * @param version the ids of the writes that the client has seen
  * @param hlc the highest timestamp that the client has seen, see {@link Hlc}; 0 for none
  */
 public record ContextToken(Version version, long hlc) {
 
     /**
-     * The context of a client that has seen nothing. A write with this context replaces nothing: its value becomes a
-     * sibling of the values that are there.
+     * The token of a client that has not read the key. A write with it replaces nothing: the new value is kept beside
+     * the existing ones, as concurrent with them.
      */
     public static final ContextToken EMPTY = new ContextToken(Version.EMPTY, 0);
 
@@ -30,8 +31,9 @@ public record ContextToken(Version version, long hlc) {
     private static final int MOST_BYTES = Limits.CONTEXT_MOST_CHARACTERS / 4 * 3;
 
     /**
-     * The text of this context for the client. If it would exceed {@link Limits#CONTEXT_MOST_CHARACTERS}, the oldest
-     * dots are left out. Then the client's next write may leave more siblings than necessary, but never loses one.
+     * Encodes this token as text for the client. If the text would exceed {@link Limits#CONTEXT_MOST_CHARACTERS}, the
+     * ids of the oldest writes are left out. The client's next write may then keep values that it could have replaced,
+     * but never deletes one that the client has not seen.
      */
     public String encode(String bucket, byte[] key) {
         int scope = scope(bucket, key);

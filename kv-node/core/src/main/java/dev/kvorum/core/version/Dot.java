@@ -3,9 +3,9 @@ package dev.kvorum.core.version;
 import dev.kvorum.core.step.Invariants;
 
 /**
- * The name of one write: the {@code sequence}-th that {@code actor} made. An actor is a random 64-bit number. The
- * counter of its sequences is kept in memory only, so a process that starts draws a new actor. Otherwise it could give
- * one dot to two different writes.
+ * The unique id of one write: the {@code sequence}-th that {@code actor} made. An actor is a random 64-bit number that
+ * identifies a writing process. Its sequence counter is kept in memory only, so a process that starts draws a new
+ * actor. Otherwise it could give the same id to two different writes.
  *
  * @param actor the process that made the write; any 64 bits, ordered as an unsigned number
  * @param sequence from 1 upwards, counted per actor over all keys

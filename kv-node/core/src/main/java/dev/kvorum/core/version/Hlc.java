@@ -2,8 +2,8 @@ package dev.kvorum.core.version;
 
 /**
  * Timestamps of a hybrid logical clock: 48 bits of wall-clock milliseconds, then a counter of 16 bits. Each timestamp
- * is higher than the one that it follows, even when the wall clock jumps back, and stays as close to the real time as
- * the clocks of the nodes do. Timestamps are compared as signed numbers.
+ * is higher than its predecessor, even when the wall clock jumps back, and stays as close to the real time as the
+ * clocks of the nodes do. Timestamps are compared as signed numbers.
  *
  * <p>Source: Kulkarni, Demirbas, Madappa, Avva, Leone: "Logical Physical Clocks", 2014.
  */

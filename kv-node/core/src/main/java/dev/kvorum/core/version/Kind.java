@@ -2,7 +2,7 @@ package dev.kvorum.core.version;
 
 import dev.kvorum.core.wire.MalformedException;
 
-/** What kind of value a sibling is. The codes are stored on disks and sent over the network, so they never change. */
+/** The data type of a stored value. The codes are stored on disks and sent over the network, so they never change. */
 public enum Kind {
     /** The key was deleted; the value is empty. */
     TOMBSTONE(0),

@@ -5,15 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a replica stores for one key: its siblings, sorted by dot, and a version that covers every write that they
- * take into account, including writes that were replaced. Replicas exchange whole objects. {@link #merge} combines two
- * of them, with the same result in any order and however often. A dot is the id of one write.
+ * Everything that a replica stores for one key: its concurrent values (siblings) and a version. The version is the set
+ * of all writes that the replica has seen for the key, including those replaced since. Siblings are sorted by their
+ * dot, the id of the write that made them. Replicas exchange whole objects, and {@link #merge} combines two of them,
+ * with the same result in any order and however often.
  *
  * <p>Immutable and safe to share between threads. Operations return {@code this} when nothing changes.
  */
 public final class KvObject {
 
-    /** The object of a key that was never written: no siblings, the empty version. */
+    /** The state of a key that was never written: no values, and an empty version. */
     public static final KvObject ABSENT = new KvObject(new Sibling[0], Version.EMPTY);
 
     private final Sibling[] siblings;
@@ -21,15 +22,17 @@ public final class KvObject {
     private volatile byte @Nullable [] encoded;
 
     /**
-     * @param siblings sorted by dot; the array is not copied, so the caller must not change it
-     * @param version covers the dot of each sibling
+     * Creates an object from the concurrent values of a key and its version.
+     *
+     * @param siblings sorted by write id; the array is not copied, so the caller must not change it
+     * @param version must contain the write id of each sibling
      */
     KvObject(Sibling[] siblings, Version version) {
         this.siblings = siblings;
         this.version = version;
     }
 
-    /** All siblings, sorted by dot, tombstones and expired values included. */
+    /** All concurrent values of the key, sorted by write id, tombstones and expired values included. */
     public List<Sibling> siblings() {
         return List.of(siblings);
     }
@@ -47,30 +50,33 @@ public final class KvObject {
         return siblings.length == 0 && version.isEmpty();
     }
 
-    /** The siblings that clients are shown at this time: neither deleted nor expired. */
+    /** The concurrent values that are neither tombstones nor expired at this time; only these are shown to clients. */
     public List<Sibling> live(long nowMs) {
         return Arrays.stream(siblings).filter(sibling -> sibling.isLive(nowMs)).toList();
     }
 
     /**
-     * The value for readers that take only one and send no contexts: the latest write by (timestamp, dot). Null if that
-     * was a deletion or has expired, even if an older sibling is still live. That sibling may be a write that nobody
-     * acknowledged: the coordinator stored it and died, the next coordinator deleted the key, and then the first one
-     * came back. Clients would see the deleted key again.
+     * The value for clients that cannot handle concurrent values: the latest write by timestamp, then by write id. Null
+     * if that write was a deletion or has expired, even if an older concurrent value exists. Otherwise a deleted key
+     * could reappear: one coordinator stores a write and dies before replicating it, the next deletes the key, and then
+     * the first returns with its value.
      */
     public @Nullable Sibling newest(long nowMs) {
         Sibling newest = latest();
         return newest != null && newest.isLive(nowMs) ? newest : null;
     }
 
-    /** The sibling with the highest (timestamp, dot), live or not; null without any. */
+    /**
+     * The latest of the concurrent values by timestamp, then by write id, even if it is a tombstone or has expired.
+     * Null if there are none.
+     */
     public @Nullable Sibling latest() {
         return siblings.length == 0 ? null : latest(siblings[0], siblings);
     }
 
     /**
-     * The time since which the key has had only deleted or expired siblings, in milliseconds since 1970; it may lie
-     * ahead. {@link Long#MAX_VALUE} if a value never expires, or if there is no sibling.
+     * The time from which all values of the key are tombstones or expired, in milliseconds since 1970; it may lie in
+     * the future. {@link Long#MAX_VALUE} if a value never expires, or if the key has neither values nor tombstones.
      */
     public long deadSinceMs() {
         long sinceMs = siblings.length == 0 ? Long.MAX_VALUE : 0;
@@ -92,7 +98,9 @@ public final class KvObject {
         return bytes;
     }
 
-    /** The highest timestamp of all siblings, 0 without any. The next write gets a higher one. */
+    /**
+     * The highest timestamp of the key's values and tombstones; 0 if there are none. The next write gets a higher one.
+     */
     public long highestHlc() {
         long highest = 0;
         for (Sibling sibling : siblings) {
@@ -102,20 +110,21 @@ public final class KvObject {
     }
 
     /**
-     * Whether the actor (writer id) can use this dot for its next write to the key. It cannot if the object or the
-     * context covers the same or a higher dot of the actor. Then some client has sent a forged context that covers
-     * writes not made yet. Replicas would take the new write for one that was replaced long ago, so another actor must
-     * make it.
+     * Whether {@code dot} may be used as the id of a new write to this key. It may not if the object or the client's
+     * context already contains that sequence number, or a higher one, of the same writer. Then some client has sent a
+     * forged context that names writes not made yet. Replicas would take the new write for one that was replaced long
+     * ago, so the node must switch to a new writer id.
      */
     public boolean canIssue(Dot dot, Version context) {
         return version.highest(dot.actor()) < dot.sequence() && context.highest(dot.actor()) < dot.sequence();
     }
 
     /**
-     * A client's write: keeps the siblings that the client has not seen, and adds the new one.
+     * Applies a client's write: removes the values that the client has seen, keeps the others, and adds the new one.
      *
-     * @param context what the client has seen of this key
-     * @param fresh the new value, under a dot that this node made after it had read this object; see {@link #canIssue}
+     * @param context the writes to this key that the client has seen
+     * @param fresh the new value, under a write id that this node issued after it had read this object; see {@link
+     *     #canIssue}
      */
     public KvObject write(Version context, Sibling fresh) {
         KvObject written = new KvObject(new Sibling[] {fresh}, context.withDot(fresh.dot()));
@@ -123,17 +132,18 @@ public final class KvObject {
     }
 
     /**
-     * Applies a write without a context: replaces all siblings of this object. The dot of {@code fresh} is as for
-     * {@link #write}.
+     * Applies a write that replaces all values of this object, whether or not the client has seen them.
+     *
+     * @param fresh the new value, under a write id that this node issued after it had read this object
      */
     public KvObject overwriteAll(Sibling fresh) {
         return new KvObject(new Sibling[] {fresh}, version.advance(fresh.dot()));
     }
 
     /**
-     * Combines the objects of two replicas. A sibling stays if both replicas have it, or if the other one has never
-     * seen it, which means that the other version does not cover its dot. A sibling that the other version covers but
-     * the other replica lacks was replaced there. The new version covers what either version covers.
+     * Combines two replicas' copies of a key. A value stays if both replicas have it, or if the replica without it has
+     * never seen its write. If that replica's version contains the write, the value was replaced there, and is dropped.
+     * The new version is the union of both versions.
      */
     public KvObject merge(KvObject other) {
         Version merged = version.merge(other.version);
@@ -145,8 +155,9 @@ public final class KvObject {
     }
 
     /**
-     * The context to return with a read. If the client was shown all live siblings it is the whole version, else only
-     * the dots of the siblings shown. Otherwise the client's next write would replace a sibling that it has not seen.
+     * The set of writes to report as seen to a client that has read the values {@code shown}. It is the object's whole
+     * version if the client was shown every value that is neither deleted nor expired, else only the writes shown.
+     * Otherwise the client's next write would replace a value that it has not seen.
      */
     public Version contextOf(List<Sibling> shown, long nowMs) {
         Version dots = Version.EMPTY;
@@ -162,8 +173,9 @@ public final class KvObject {
     }
 
     /**
-     * The context to return with the write that made this object. If the write left no other sibling it is the whole
-     * version, else what the client sent and the dot of the write itself.
+     * The set of writes to report as seen to the client whose write produced this object. If no concurrent value
+     * remains, it is the object's whole version. Otherwise it is the set that the client sent plus its new write, so
+     * that its next write cannot replace a value that it has not seen.
      */
     public Version contextAfterWrite(Version sent, Dot written) {
         boolean alone = siblings.length == 1 && siblings[0].dot().equals(written);
@@ -208,8 +220,8 @@ public final class KvObject {
     }
 
     /**
-     * The siblings that stay after a merge, sorted by dot. If both objects have a sibling, this object's instance is
-     * used.
+     * The values that survive a merge with the other object, sorted by write id. If both objects have a value, this
+     * object's instance is used.
      */
     private Sibling[] keptOfBoth(KvObject other) {
         Sibling[] kept = new Sibling[siblings.length + other.siblings.length];

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * The binary form of an object: form (1 byte), version, number of siblings, each sibling, CRC32C of all before (4
- * bytes). An actor is the id under which a process numbers its writes.
+ * The binary form of a {@link KvObject}: format number (1 byte), version, number of concurrent values, each value,
+ * CRC32C of all before (4 bytes).
  *
- * <p>A sibling: actor (8 bytes), sequence, kind (1 byte), content type, expiry, timestamp (8 bytes), request id, value.
- * A common content type is written as its index in {@link #USUAL_TYPES}, any other as 0 and its text. Numbers for which
- * no size is given are variable-length.
+ * <p>Each value is written as: writer id (8 bytes), sequence, kind (1 byte), content type, expiry, timestamp (8 bytes),
+ * request id, content. A common content type is written as its index in {@link #USUAL_TYPES}, any other as 0 and its
+ * text. Numbers for which no size is given are variable-length.
  */
 final class KvObjectCodec {
 
@@ -22,7 +22,8 @@ final class KvObjectCodec {
     private static final int USUAL_OVERHEAD_BYTES = 80;
 
     /**
-     * Objects on disks hold the index in this list, so new types go to its end. Index 0 means that the text follows.
+     * Common content types, which are stored as their index in this list. Objects on disk hold these indexes, so new
+     * types must go to the end. Index 0 means that the type follows as text.
      */
     private static final List<String> USUAL_TYPES = List.of(
             "spelled out",
@@ -108,8 +109,8 @@ final class KvObjectCodec {
     }
 
     /**
-     * Checks what a merge relies on: siblings are sorted, and the version covers each of them. A sibling that is not
-     * covered would come back after every write that replaced it.
+     * Checks what a merge relies on: the values are sorted by write id, and the object's version contains each of these
+     * ids. A value whose id is missing from the version would come back after every write that replaced it.
      */
     private static void checkPlace(Sibling[] siblings, int i, Version version) {
         Dot dot = siblings[i].dot();

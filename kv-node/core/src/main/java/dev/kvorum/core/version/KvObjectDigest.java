@@ -3,9 +3,9 @@ package dev.kvorum.core.version;
 import java.util.zip.CRC32C;
 
 /**
- * A 64-bit hash over version and siblings (write id, kind, content type, expiry, timestamp, checksum of the value),
- * equal on all replicas with equal state. Request ids are left out, so that replicas may forget them at different
- * times.
+ * A 64-bit hash of a stored object, equal on all replicas with equal state. It includes the version and, for each
+ * concurrent value, its write id, kind, content type, expiry, timestamp and content checksum. Request ids are left out,
+ * so that replicas may forget them at different times.
  */
 final class KvObjectDigest {
 

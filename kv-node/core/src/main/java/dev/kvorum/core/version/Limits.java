@@ -1,9 +1,9 @@
 package dev.kvorum.core.version;
 
 /**
- * Limits for keys, values and objects. They apply to what clients write. What other replicas hold can be merged
- * whatever its size, except that a replica refuses a write from another node that makes an object grow beyond
- * {@link #OBJECT_MOST_BYTES}.
+ * Size limits for keys, values and stored objects. They are enforced on clients' writes. Data that other replicas hold
+ * is merged whatever its size. The exception: a replica refuses a write from another node that makes an object grow
+ * beyond {@link #OBJECT_MOST_BYTES}.
  */
 public final class Limits {
 
@@ -13,21 +13,24 @@ public final class Limits {
     /** The length of the longest key, in bytes. */
     public static final int KEY_MOST_BYTES = 1_024;
 
-    /** The most that key and value of one client's write take together, in bytes. */
+    /** The limit on the combined size of key and value in one client write, in bytes. */
     public static final int ENTRY_MOST_BYTES = 10_240;
 
     /**
-     * The largest encoded object, in bytes. An object that is larger already, as a merge may leave it, accepts only
-     * writes that do not make it grow.
+     * The limit on the encoded size of a key's concurrent values and their version, in bytes. Merging replicas can
+     * exceed it; such a key then accepts only writes that do not make it grow.
      */
     public static final int OBJECT_MOST_BYTES = 512 * 1_024;
 
-    /** From this many siblings of a key on, a client probably writes without a fresh context. */
+    /**
+     * This many concurrent values of a key suggest that a client writes without reading the key first, so that its
+     * writes replace nothing.
+     */
     public static final int SIBLINGS_WARN = 8;
 
     /**
-     * The most siblings of a key. A client's write that would leave more is refused; the client must read the key
-     * first.
+     * The most concurrent values of a key. A client's write that would leave more is refused; the client must read the
+     * key first, so that its write replaces them.
      */
     public static final int SIBLINGS_MOST = 32;
 
@@ -37,7 +40,9 @@ public final class Limits {
     /** The longest request id, in bytes. */
     public static final int REQUEST_ID_MOST_BYTES = 64;
 
-    /** The longest context token, in characters. */
+    /**
+     * The longest context token, the text with which a client says which writes to a key it has seen, in characters.
+     */
     public static final int CONTEXT_MOST_CHARACTERS = 4_096;
 
     private Limits() {}

@@ -8,12 +8,12 @@ import java.util.Arrays;
  *
  * <p>Equal by content. The arrays are not copied, in or out: nobody may modify them.
  *
- * @param dot the name of the write that made this value
+ * @param dot the unique id of the write that made this value
  * @param contentType as the client gave it; at most {@link Limits#CONTENT_TYPE_MOST_CHARACTERS}
  * @param expiresAtMs wall-clock milliseconds since 1970 from which on this counts as a tombstone; 0 for never
  * @param hlc the coordinator's timestamp, see {@link Hlc}
- * @param requestId reserved for an id by which a repeated request is recognised; empty so far. At most
- *     {@link Limits#REQUEST_ID_MOST_BYTES}; not part of the {@link KvObject#digest}
+ * @param requestId reserved for an id by which a repeated request is recognised; empty so far. At most {@link
+ *     Limits#REQUEST_ID_MOST_BYTES}; not part of the {@link KvObject#digest}
  * @param value empty in a tombstone
  */
 @SuppressWarnings("ArrayRecordComponent") // equals() compares the content; a copy would slow down each read

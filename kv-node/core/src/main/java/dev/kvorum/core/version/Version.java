@@ -6,13 +6,14 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.Arrays;
 
 /**
- * A set of dots, each of which names one write to the key. The version of an object covers the writes that the object
- * takes into account, also those replaced since. The context of a client covers the writes that the client has seen.
+ * A set of writes to one key, as a dotted version vector. Each write is identified by a dot: the id of the writing
+ * process (its actor) and a sequence number. A version "covers" the dots in its set. A stored object's version covers
+ * all writes that it reflects, including replaced ones; a client's version covers those that the client has seen.
  *
  * <p>The set is kept as a version vector and single dots beyond it. A vector entry {@code actor → n} covers all writes
- * of that actor (writer id) to this key up to n. A single dot that the vector covers, or that follows it without a gap,
- * always becomes part of the vector. So two versions are equal exactly if they cover the same dots, and {@link #merge}
- * is set union.
+ * of that actor to this key up to n. A single dot that the vector covers, or that follows it without a gap, always
+ * becomes part of the vector. So two versions are equal exactly if they cover the same dots, and {@link #merge} is set
+ * union.
  *
  * <p>A single dot must never be widened to the dots before it. Sequences are counted per actor, not per key. So an
  * earlier dot may name another value of this key, which the client never saw and its next write would then delete. Only
@@ -22,18 +23,19 @@ import java.util.Arrays;
  */
 public final class Version {
 
-    /** The version that covers no write. */
+    /** The version that contains no write. */
     public static final Version EMPTY = new Version(new long[0], new long[0]);
 
     /**
-     * The vector as pairs (actor, n), sorted by unsigned actor, n ≥ 1. A pair covers the actor's writes to this key up
-     * to n.
+     * The version vector as flattened pairs (writer id, n), sorted by unsigned writer id, with n ≥ 1. A pair stands for
+     * all writes of that writer to this key up to sequence number n.
      */
     final long[] vector;
 
     /**
-     * The single dots as pairs (actor, sequence), sorted like {@link Dot}. The vector neither covers them nor reaches
-     * them without a gap.
+     * The individual writes that this version contains beyond its vector, as flattened pairs (writer id, sequence),
+     * sorted like {@link Dot}. Each sequence is at least 2 above the writer's vector entry; otherwise it would be part
+     * of the vector.
      */
     final long[] dots;
 
@@ -46,12 +48,12 @@ public final class Version {
         return vector.length == 0 && dots.length == 0;
     }
 
-    /** The number of actors with a vector entry. */
+    /** The number of writers that have an entry in the version vector. */
     public int vectorSize() {
         return vector.length / 2;
     }
 
-    /** The number of single dots beyond the vector. */
+    /** The number of writes that are listed individually, because the version vector does not include them. */
     public int dotCount() {
         return dots.length / 2;
     }
@@ -60,14 +62,14 @@ public final class Version {
         return covers(dot.actor(), dot.sequence());
     }
 
-    /** Whether this version covers every dot that {@code other} covers. */
+    /** Whether this version contains every write that {@code other} contains. */
     public boolean covers(Version other) {
         return coversVector(other.vector) && coversDots(other.dots);
     }
 
     /**
-     * The highest sequence of the actor that this version covers, by the vector or by a single dot; 0 when there is
-     * none.
+     * The highest sequence number of the writer {@code actor} that this version contains, in its vector or as an
+     * individual write; 0 when there is none.
      */
     public long highest(long actor) {
         int last = VersionForm.firstNotBelow(dots, actor, Long.MAX_VALUE);
@@ -78,9 +80,9 @@ public final class Version {
     }
 
     /**
-     * The version that covers what either version covers. The vector entries of a client's context are taken over as
-     * they are: they come from versions of this key's object, so they hold for every replica. Its single dots stay
-     * single, unless the merged vector covers them or reaches them without a gap.
+     * The union of the writes in both versions. Individually listed writes stay individual, unless the merged vector
+     * includes them or reaches them without a gap. Vector entries are taken as they are, even from a client's context:
+     * the client got them from a stored version of this key, so they hold for every replica.
      */
     public Version merge(Version other) {
         if (covers(other)) {
@@ -94,9 +96,9 @@ public final class Version {
     }
 
     /**
-     * The version that also covers the new dot and all earlier writes of its actor to this key. Only the actor that
-     * makes the write may do this, on the object that it has just read: that object takes all its earlier writes into
-     * account, so none is replaced unseen.
+     * This version plus a new write and all earlier writes of the same writer to this key. Only that writer may call
+     * this, on the version of the object that it has just read. That object already reflects all the writer's earlier
+     * writes; any other caller could mark an unseen write as replaced.
      */
     public Version advance(Dot ownDot) {
         Invariants.check(highest(ownDot.actor()) < ownDot.sequence(), "%s does not advance %s", ownDot, this);
@@ -104,7 +106,7 @@ public final class Version {
         return VersionForm.canonical(VersionForm.unionOfVectors(vector, one), dots);
     }
 
-    /** This version with the given dot added. The actor's earlier dots are not added. */
+    /** This version plus the one given write. Earlier writes of the same writer are not added. */
     public Version withDot(Dot dot) {
         return covers(dot) ? this : merge(VersionForm.ofDot(dot));
     }
@@ -138,9 +140,9 @@ public final class Version {
     }
 
     /**
-     * Whether this version covers all vector entries of the other one. Both vectors are sorted. Only this vector is
-     * looked at: single dots cannot cover a vector entry, because dots from 1 upwards without a gap are always part of
-     * the vector.
+     * Whether this version contains all writes in the other version's vector; both vectors are sorted. Comparing the
+     * vectors is enough: an entry stands for a gapless run of sequence numbers from 1, and such a run is never kept as
+     * individual writes.
      */
     private boolean coversVector(long[] other) {
         int here = 0;
@@ -156,8 +158,8 @@ public final class Version {
     }
 
     /**
-     * Whether this version covers all single dots of the other one. Goes through the arrays only once, because a client
-     * may send a context with thousands of dots.
+     * Whether this version contains all writes that the other version lists individually. Goes through the sorted
+     * arrays only once, because a client may send a version with thousands of them.
      */
     private boolean coversDots(long[] other) {
         int entry = 0;
@@ -191,7 +193,10 @@ public final class Version {
         return 31 * Arrays.hashCode(vector) + Arrays.hashCode(dots);
     }
 
-    /** The version as text, such as {@code [a1→7 b2→3 +b2:9]}: two vector entries and a single dot. */
+    /**
+     * The version as text. {@code [a1→7 b2→3 +b2:9]} means the writes of writer a1 up to 7, those of b2 up to 3, and
+     * the individual write 9 of b2.
+     */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("[");

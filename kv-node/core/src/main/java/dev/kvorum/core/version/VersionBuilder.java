@@ -3,8 +3,9 @@ package dev.kvorum.core.version;
 import java.util.Arrays;
 
 /**
- * Builds a {@link Version} in its only valid form. Actors (writer ids) are added in unsigned order, the sequences of
- * each actor in ascending order. Sequences that follow the vector entry without a gap become part of it.
+ * Builds a {@link Version} in canonical form. The caller adds writer ids in unsigned order, and each writer's sequence
+ * numbers in ascending order. Numbers that follow the writer's version vector entry without a gap are folded into that
+ * entry.
  */
 final class VersionBuilder {
 
@@ -20,13 +21,13 @@ final class VersionBuilder {
         dots = dotsCapacity == 0 ? Version.EMPTY.dots : new long[dotsCapacity];
     }
 
-    /** Starts the next actor. All its dots (write ids) up to {@code upTo} are covered; 0 for none. */
+    /** Starts the next writer, whose version vector entry is {@code upTo}; 0 if it has none. */
     void begin(long nextActor, long upTo) {
         actor = nextActor;
         claimed = upTo;
     }
 
-    /** Adds a dot of the actor that was started last. */
+    /** Adds one write of the writer that was last passed to {@link #begin}. */
     void add(long sequence) {
         if (sequence == claimed + 1) {
             claimed = sequence;

@@ -6,12 +6,12 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.Arrays;
 
 /**
- * How {@link Version}s are kept in arrays of sorted pairs, and how they are written as bytes. A dot is the id of one
- * write. An actor is the id under which a process numbers its writes.
+ * Operations on the sorted arrays inside a {@link Version}, and its binary form. A version is a version vector plus
+ * individually listed writes, both kept as pairs of writer id and sequence number.
  *
- * <p>On the wire: the number of actors, then for each actor, in unsigned order, its 8 bytes, its vector entry (0 when
- * it has none), the number of its single dots, and each of these as the difference to the sequence before it. All
- * numbers but the actor are variable-length.
+ * <p>The binary form begins with the number of writers. For each writer, in unsigned order, follow its id (8 bytes),
+ * its vector entry (0 when it has none), and the number of its individual writes. Each of these is then written as the
+ * difference to the sequence number before it. All numbers but the writer id are variable-length.
  */
 final class VersionForm {
 
@@ -24,7 +24,11 @@ final class VersionForm {
         return dot.sequence() == 1 ? new Version(one, Version.EMPTY.dots) : new Version(Version.EMPTY.vector, one);
     }
 
-    /** Makes a version in its only valid form out of a sorted vector and sorted dots. May keep both arrays. */
+    /**
+     * Builds a version from a sorted version vector and sorted individual writes. Writes that the vector includes, or
+     * reaches without a gap, are folded into it, so that equal sets have equal arrays. The result may share both
+     * arrays.
+     */
     static Version canonical(long[] vector, long[] dots) {
         if (dots.length == 0) {
             return new Version(vector, dots);
@@ -46,7 +50,7 @@ final class VersionForm {
         return builder.version();
     }
 
-    /** The entries of both vectors, sorted by actor. If an actor is in both, the larger entry counts. */
+    /** The entries of both version vectors, sorted by writer id. If a writer is in both, the larger entry counts. */
     static long[] unionOfVectors(long[] left, long[] right) {
         return left.length == 0 ? right : right.length == 0 ? left : union(left, right, true);
     }

@@ -107,7 +107,7 @@ public final class WireWriter {
      * Appends the constant's ordinal as one byte. New constants of an enum that is written like this must go to its
      * end.
      */
-    @SuppressWarnings("EnumOrdinal") // the ordinal is meant to be stored, see above
+    @SuppressWarnings("EnumOrdinal") // the ordinal is deliberately the constant's code in the binary form
     public WireWriter putEnum(Enum<?> constant) {
         return putByte(constant.ordinal());
     }
