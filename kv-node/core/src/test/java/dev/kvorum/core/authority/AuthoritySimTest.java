@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulates the authority (the cluster's Raft group) on several nodes, one run per seed; {@code -Dauthority.seed=S}
- * replays one.
+ * Simulates several nodes that run the replicated state machine for the cluster's metadata, under random faults. Each
+ * seed is one run; {@code -Dauthority.seed=S} replays one.
  */
 class AuthoritySimTest {
 
@@ -35,7 +35,10 @@ class AuthoritySimTest {
         assertThat(census).containsKeys("Registered", "SessionOpened", "Refused", "Done");
     }
 
-    /** Whether some seed violates an invariant. The simulator's {@code CoreChecksTest} calls this with bugs planted. */
+    /**
+     * Whether the run of some seed violates an invariant. The simulator's {@code CoreChecksTest} puts known bugs into a
+     * copy of the code and calls this, to show that the checks find them.
+     */
     static boolean findsABug() {
         for (long seed = 0; seed < SEEDS_PER_BUG; seed++) {
             try {

@@ -190,7 +190,7 @@ class AuthorityTest {
         take(fresh, new Received(sent.to(), new Reply(asked, 4, new Answer.Refused(code, "no"))));
     }
 
-    /** The command that was proposed under this id; null when none was. */
+    /** The command that was proposed to the Raft log under this id, or null if there is none. */
     private @Nullable Command proposed(CommandId id) {
         return of(Propose.class).stream()
                 .map(Propose::submission)

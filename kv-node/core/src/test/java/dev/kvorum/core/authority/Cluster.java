@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Applies a test's commands to the authority's state, without Raft. Nodes are named by small numbers. The authority is
- * the Raft group that decides nodes, shards and buckets.
+ * A cluster's metadata (nodes, shards and buckets) for tests. Commands are applied to it directly, by the real rules
+ * but without Raft. Nodes are named by small numbers.
  */
 final class Cluster {
 
@@ -32,7 +32,7 @@ final class Cluster {
         this.nodes = nodes;
     }
 
-    /** A bootstrapped cluster in which node n has registered its first start on volume 100 + n. */
+    /** A bootstrapped cluster in which every node has started once and registered. Node n has the disk id 100 + n. */
     static Cluster running(int nodes) {
         Cluster cluster = new Cluster(nodes);
         cluster.apply(new Found(document(nodes)));
@@ -60,7 +60,7 @@ final class Cluster {
         return ((Answer.Refused) apply(command)).code();
     }
 
-    /** The node as the current ring describes it. */
+    /** The node's name, zone, weight and address, as the cluster's metadata has them now. */
     RingNode placeOf(int node) {
         return Objects.requireNonNull(state.ring().node(id(node)));
     }

@@ -32,7 +32,10 @@ class FeatureLevelsTest {
         assertThat(levels.due(4 * HOUR, cluster.state)).isNull();
     }
 
-    /** A new cluster has no earlier build to roll back to, so it need not wait. */
+    /**
+     * An upgraded cluster waits an hour before it raises its protocol version, so that the upgrade can be rolled back.
+     * A new cluster has no earlier build to roll back to, so it raises the version at once.
+     */
     @Test
     void aNewClusterDoesNotWait() {
         for (int node = 0; node < 3; node++) {

@@ -26,13 +26,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the authority's state machines on a fault-free log, under crashes, wiped and old volumes, lost messages and
- * changing leaders. This tests the machines apart from Raft. The authority is the Raft group that decides nodes, shards
- * and buckets.
+ * Simulates several nodes that run the state machine for the cluster's metadata: its nodes, shards and buckets. Nodes
+ * crash or lose their disks, messages get lost, and the leader changes. A fault-free log replaces Raft, so that the
+ * state machine is tested by itself.
  */
 final class Group {
 
-    /** Some three minutes of virtual time. */
+    /** The most events that the nodes may need to converge after the faults end: about 3 minutes of virtual time. */
     private static final int MOST_CALM_EVENTS = 20_000;
 
     private final SplittableRandom random;
@@ -137,7 +137,7 @@ final class Group {
         }
     }
 
-    /** Commits one of the leader's proposals. */
+    /** Appends the leader's oldest proposal to the log, or up to five of them once the faults have ended. */
     private void commit() {
         for (int left = calm ? 5 : 1; left > 0 && !proposed.isEmpty(); left--) {
             log.append(term, proposed.removeFirst());
@@ -164,7 +164,7 @@ final class Group {
         hosts.forEach(Host::tellOfLog);
     }
 
-    /** A simulated host: an address and the volume that is mounted there. */
+    /** A simulated host with a fixed address, its disk, and the node process that runs on it. */
     private final class Host {
         private final int number;
         private StoredState disk = StoredState.EMPTY;
@@ -259,7 +259,7 @@ final class Group {
             take(new Submit(++lastTicket, 0, Doors.draw(random, log.latest())));
         }
 
-        /** Crashes, and perhaps loses its volume or gets an old one. */
+        /** Starts the node if it is down. Otherwise it may crash the node, and sometimes wipes its disk too. */
         void suffer() {
             if (machine == null) {
                 start();

@@ -22,9 +22,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks the authority's invariants. It sees every log entry with the state before and after, and throws at the first
- * violation. It keeps its own records, so that a wrong state cannot hide a bug. The authority is the Raft group that
- * decides nodes, shards and buckets.
+ * Checks the invariants of the Raft state machine that holds the cluster's nodes, shards and buckets. The checker sees
+ * every log entry with the state before and after, and throws at the first violation. It keeps its own records, so that
+ * a wrong state cannot hide a bug.
  */
 final class LawBook {
 
@@ -60,8 +60,8 @@ final class LawBook {
     }
 
     /**
-     * A checker for a log that branches off here, as after a forced recovery. Both share the record of numbers already
-     * used.
+     * Copies this checker for a log that branches off here, as after a forced recovery. Both checkers share the record
+     * of shard epochs and operator session numbers, because the new branch must not reuse those of the lost one.
      */
     LawBook fork() {
         LawBook other = new LawBook(ownersByEpoch, sessions);
@@ -248,7 +248,10 @@ final class LawBook {
         }
     }
 
-    /** Expects a possible loss if too few replicas are complete. Accepting an earlier loss does not cover this one. */
+    /**
+     * Records that the shard must report a possible data loss, if too few of its replicas still hold all their data. An
+     * administrator's acceptance of an earlier loss does not cover the new one.
+     */
     private void doubt(ShardState shard, Set<NodeId> without) {
         if (!isEnough(shard, without)) {
             accepted.remove(shard.shard());
@@ -256,7 +259,10 @@ final class LawBook {
         }
     }
 
-    /** Counts a replica as complete again if it copied the shard at its current epoch, after the barrier had passed. */
+    /**
+     * Handles a node's report that it has copied a shard. The replica counts as holding all writes again only if it
+     * copied the shard's current epoch, and no node was still working under an older one.
+     */
     private void complete(AuthorityState before, NodeId node, ShardEpoch copied) {
         Set<NodeId> without = incomplete.getOrDefault(copied.shard(), new TreeSet<>());
         ShardState was =
@@ -278,15 +284,19 @@ final class LawBook {
     }
 
     /**
-     * Whether N−W+1 replicas are left. W is the lowest up to the loss: later writes with a lower W went to the
-     * survivors.
+     * Whether N−W+1 of the shard's N replicas still hold their data, so that every acknowledged write survives on one
+     * of them. W is the lowest write quorum of any bucket up to now. Lowering W after the loss does no harm, because
+     * those writes go to the survivors.
      */
     private boolean isEnough(ShardState shard, Set<NodeId> without) {
         int replicas = shard.entry().replicas().size();
         return replicas - without.size() >= replicas - Math.min(replicas, weakestWrite) + 1;
     }
 
-    /** Whether what the node held before this entry is gone after it. */
+    /**
+     * Whether this log entry makes the node's data count as lost: the node is declared lost, or returns with a new
+     * disk.
+     */
     private boolean isGone(AuthorityState before, AuthorityState after, NodeId node) {
         NodeEntry was = before.node(node);
         NodeEntry is = at(after, node);

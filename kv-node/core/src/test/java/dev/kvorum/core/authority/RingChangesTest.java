@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Eight shards begin on nodes 0 to 2. Nodes 3 to 8 have joined and hold none. Node n is in zone n % 3. */
+/**
+ * Tests moving shards between nodes. At the start of each test, nodes 0 to 2 hold all eight shards, and nodes 3 to 8
+ * have joined but hold none. Node n is in zone n % 3.
+ */
 class RingChangesTest {
 
     private final Cluster cluster = Cluster.running(3);
@@ -167,7 +170,10 @@ class RingChangesTest {
         }
     }
 
-    /** The first nodes report all that the authority waits for at present. */
+    /**
+     * Lets the first {@code nodes} nodes send every report that the shard moves are waiting for. Each confirms the
+     * shard's current epoch, and reports the copies that it had to make or delete.
+     */
     private void report(int nodes) {
         for (ShardState shard : cluster.state.shards()) {
             List<ShardEpoch> at = List.of(new ShardEpoch(shard.shard(), shard.epoch()));
@@ -183,7 +189,10 @@ class RingChangesTest {
         }
     }
 
-    /** The state survives a restart, each shard stays in three zones, and no node copies more than two at once. */
+    /**
+     * Checks that the cluster's metadata survives encoding and decoding, and that each shard's replicas are in
+     * different zones. Also checks that no node is the source or target of more than two copies at once.
+     */
     private void requireLaws() {
         var snapshot = new StateForm.Snapshot(1, 1, cluster.state);
         assertThat(StateForm.decode(StateForm.encode(snapshot))).isEqualTo(snapshot);

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the authority's invariants on random logs; {@code -Dauthority.seed=S} replays one. The authority is the Raft
- * group that decides nodes, shards and buckets.
+ * Applies random logs of commands to the state machine that holds the cluster's nodes, shards and buckets, and checks
+ * its invariants. {@code -Dauthority.seed=S} replays one log.
  */
 class RulesPropertyTest {
 
@@ -28,14 +28,17 @@ class RulesPropertyTest {
             entries += tell(seed, answers);
         }
         System.out.println("authority: " + SEEDS + " logs, " + entries + " entries; " + answers);
-        // These logs are short and change no ring; RingChangesTest meets CHANGE_RUNNING.
+        // TOO_LATE needs a longer log. CHANGE_RUNNING needs moving shards, which RingChangesTest covers.
         for (RefusalCode code : EnumSet.complementOf(EnumSet.of(RefusalCode.TOO_LATE, RefusalCode.CHANGE_RUNNING))) {
             boolean met = answers.containsKey(code.name()) || SEEDS < 400;
             assertThat(met).as("some log meets %s", code).isTrue();
         }
     }
 
-    /** Whether some seed violates an invariant. The simulator's {@code CoreChecksTest} calls this with bugs planted. */
+    /**
+     * Whether the random log of some seed violates an invariant. The simulator's {@code CoreChecksTest} puts known bugs
+     * into a copy of the code and calls this, to show that the checks find them.
+     */
     static boolean findsABug() {
         for (long seed = 0; seed < SEEDS_PER_BUG; seed++) {
             try {
@@ -110,7 +113,8 @@ class RulesPropertyTest {
     }
 
     /**
-     * Plays a random log, then a forced recovery from an earlier index, as if the tail had been lost with the majority.
+     * Applies a random log and checks each entry. Then forces a recovery from an earlier index, as if the log's tail
+     * had been lost with a majority of the Raft voters. Returns roughly the number of entries.
      */
     private static int tell(long seed, Map<String, Integer> answers) {
         Story story = new Story(seed);
@@ -135,7 +139,7 @@ class RulesPropertyTest {
         return entries + 32;
     }
 
-    /** A log whose entries a {@link LawBook} checks. */
+    /** A log that applies each added command at once, and has {@link LawBook} check the invariants after it. */
     private static final class Log {
         private final Rules rules;
         private final LawBook laws;

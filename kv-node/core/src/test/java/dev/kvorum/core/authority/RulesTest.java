@@ -237,7 +237,10 @@ class RulesTest {
         assertThat(Objects.requireNonNull(cluster.state.node(id(0))).state()).isEqualTo(NodeState.ACTIVE);
     }
 
-    /** Replaces the volume of node 0. Returns the shards with their epochs after that. */
+    /**
+     * Declares the disk of node 0 lost, and registers the node again with a new one. Returns all shards with the epochs
+     * that they have afterwards.
+     */
     private List<ShardEpoch> comeBackOnANewVolume() {
         cluster.apply(new DeclareLost(id(0), volume(100), Cause.VOLUME_GONE));
         cluster.apply(new NewVolume(start(0, 200, 1), new Proof.None()));

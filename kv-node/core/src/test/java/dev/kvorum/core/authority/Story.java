@@ -31,7 +31,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws random commands: valid ones, and those of copied volumes, impostors, mistaken operators and delayed messages.
+ * Draws random commands for the Raft log of the cluster's metadata. Some are valid. Others imitate nodes that start
+ * from an old copy of their disk, nodes with a false identity, mistaken operators and delayed messages.
  */
 final class Story {
 
@@ -64,7 +65,7 @@ final class Story {
         return send(0, 0, new OpenSession("early"));
     }
 
-    /** The next entry for a log that has come to {@code state} at {@code index}. */
+    /** Draws the next command for a log whose entries up to {@code index} have produced {@code state}. */
     Submission next(AuthorityState state, long index) {
         if (random.nextInt(7) == 0) {
             return sent.get(random.nextInt(4) == 0 ? random.nextInt(sent.size()) : recent());
@@ -153,7 +154,10 @@ final class Story {
         return new VolumeStart(last.volume(), last.boot() + starts, random.nextLong(), last.syncedCommit() + commits);
     }
 
-    /** The start of a copied volume: its count of starts is lower, equal, or one higher with fewer writes. */
+    /**
+     * What a node reports when it starts from an old copy of its disk. Compared with the last registration, its restart
+     * counter is one lower, equal or one higher, and it may have fewer writes.
+     */
     private VolumeStart old(VolumeStart last) {
         long boot = Math.max(1, last.boot() + random.nextInt(-1, 2));
         return new VolumeStart(

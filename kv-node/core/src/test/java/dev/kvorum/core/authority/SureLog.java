@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A fault-free log that records the result of each entry, and has a {@link LawBook} check it. */
+/**
+ * A fault-free replacement for the Raft log. It applies each entry at once, records the resulting state and answer, and
+ * has {@link LawBook} check the invariants.
+ */
 final class SureLog {
 
     private final Rules rules = Rules.standard();

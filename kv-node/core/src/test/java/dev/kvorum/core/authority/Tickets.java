@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Compares the answers that clients got with the results in the log. */
+/** Checks that each client gets the answer that its command produced in the Raft log. */
 final class Tickets {
 
     private final Map<Long, Long> sessions = new TreeMap<>();

@@ -1,6 +1,6 @@
 /**
- * Tests of the authority (the cluster's Raft group): single rules, laws over random logs, and whole groups on a log
- * that cannot fail.
+ * Tests of the Raft state machine that holds the cluster's nodes, shards and buckets. They cover single commands,
+ * invariants over random logs, and several simulated nodes that share a fault-free log.
  */
 @NullMarked
 package dev.kvorum.core.authority;

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 
-/** The machine of replica 0 with its disk; the test speaks for all others. */
+/** Runs the Raft state machine of replica 0 on a fake disk. The test plays all other replicas. */
 final class OneReplica {
 
     static final int GROUP = 3;
@@ -28,7 +28,7 @@ final class OneReplica {
 
     final Consensus machine;
 
-    /** Whether stores wait for {@link #sync}. */
+    /** If set, the replica's disk writes complete only when the test calls {@link #sync}. */
     boolean storesWait;
 
     /** Whether applying committed entries never completes. */
@@ -51,7 +51,10 @@ final class OneReplica {
         return new OneReplica(saved, new Damage.None(), ConsensusConfig.standard());
     }
 
-    /** The leader of so many founding voters, in term 1, whose no-op is committed. */
+    /**
+     * Replica 0 as the leader of a new group with this many voters. It is in term 1, and has committed the no-op entry
+     * that begins its term.
+     */
     static OneReplica leading(int voters) {
         OneReplica replica = of(voters);
         replica.win();
@@ -93,7 +96,7 @@ final class OneReplica {
         }
     }
 
-    /** Lets time pass by ticks. */
+    /** Advances the clock by {@code ms}, tick by tick, and returns the replica's outputs during that time. */
     List<ConsensusEffect> pass(long ms) {
         List<ConsensusEffect> effects = new ArrayList<>();
         for (long end = nowMs + ms; nowMs < end; ) {
@@ -131,7 +134,7 @@ final class OneReplica {
         return effects;
     }
 
-    /** All stores so far become durable. */
+    /** Completes all waiting disk writes, and returns what the replica does in response. */
     List<ConsensusEffect> sync() {
         List<ConsensusEffect> effects = new ArrayList<>();
         while (!unsynced.isEmpty()) {
@@ -144,7 +147,7 @@ final class OneReplica {
         return effects.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    /** What was sent of this kind, by receiver. */
+    /** Picks from {@code effects} the messages of this type that were sent to replica {@code to}. */
     static <T extends ConsensusMessage> List<T> sent(List<ConsensusEffect> effects, int to, Class<T> type) {
         return only(effects, Send.class).stream()
                 .map(Send::packet)

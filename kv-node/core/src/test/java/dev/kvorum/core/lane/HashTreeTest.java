@@ -30,7 +30,10 @@ class HashTreeTest {
         }
     }
 
-    /** With another hash, all stored trees would be wrong, and nodes of two builds would differ in every slot. */
+    /**
+     * The hash function must never change. Otherwise the hash trees on disk would be wrong after an upgrade, and
+     * anti-entropy between an old and a new build would find differences everywhere.
+     */
     @Test
     void hashOfAnObjectIsTheSameInEveryBuild() {
         Sibling value = new Sibling(new Dot(1, 2), Kind.BYTES, "text/plain", 3, 4, new byte[0], new byte[] {5});

@@ -27,10 +27,12 @@ final class Checks {
     /** Set if the run has no fault that could justify a suspicion. */
     boolean nothingWrong;
 
-    /** Set to count events without failing, to measure the harm of a planted bug. */
+    /**
+     * If set, violated invariants do not fail the run, so that a test can count the false suspicions that a bug causes.
+     */
     boolean lenient;
 
-    /** Selects the nodes for which being suspected or declared dead is counted. */
+    /** Selects, by node number, the nodes that the counters of suspicions and of wrongly declared deaths cover. */
     IntPredicate victims = number -> true;
 
     long suspicions;
@@ -47,7 +49,7 @@ final class Checks {
         this.config = config;
     }
 
-    /** A hash of all packets in order: the same for the same seed. */
+    /** A hash of all packets sent so far, in order. Tests compare it to check that a seed always gives the same run. */
     long story() {
         return story;
     }

@@ -14,7 +14,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Drives one membership machine. The test plays all other nodes and inspects the effects. */
+/**
+ * Drives the gossip membership state machine of one node. The test plays all other nodes, and inspects the packets and
+ * events that the state machine puts out.
+ */
 final class Conversation {
 
     static final String CLUSTER = "cluster-1";
@@ -62,7 +65,7 @@ final class Conversation {
         return input(new Tick());
     }
 
-    /** Ticks every 100 ms for so long, and returns all effects. */
+    /** Advances the clock by {@code ms} in ticks of 100 ms, and returns all outputs of the node during that time. */
     List<MembershipEffect> pass(long ms) {
         List<MembershipEffect> effects = new ArrayList<>();
         for (long untilMs = nowMs + ms; nowMs < untilMs; ) {
@@ -72,7 +75,7 @@ final class Conversation {
         return effects;
     }
 
-    /** Like {@link #pass}, but each ping is answered at once by its target, in its first incarnation. */
+    /** Advances the clock by {@code ms}, while every pinged node answers at once, with incarnation number 1. */
     List<MembershipEffect> passAnswered(long ms) {
         List<MembershipEffect> effects = new ArrayList<>();
         for (long untilMs = nowMs + ms; nowMs < untilMs; ) {
@@ -86,7 +89,7 @@ final class Conversation {
         return effects;
     }
 
-    /** Alive node {@code from} sends the message, with these rumours riding along. */
+    /** Delivers a message from node {@code from}, which reports itself alive, with this gossip piggybacked. */
     List<MembershipEffect> hear(int from, MembershipMessage message, Rumour... gossip) {
         return hear(word(from, 1), message, gossip);
     }
@@ -107,7 +110,7 @@ final class Conversation {
                 transport, source, new MembershipPacket(cluster, to, sender, message, Arrays.asList(gossip)));
     }
 
-    /** Makes these nodes known, alive. */
+    /** Delivers a packet from each of these nodes, so that the node under test knows them as alive. */
     Conversation knowing(int... numbers) {
         for (int number : numbers) {
             hear(number, new MembershipMessage.Gossip());
@@ -135,7 +138,7 @@ final class Conversation {
                 .toList();
     }
 
-    /** What was sent with this kind of message. */
+    /** Picks from {@code effects} the sent packets that carry a message of this kind. */
     static List<Send> sent(List<MembershipEffect> effects, Class<? extends MembershipMessage> kind) {
         return only(effects, Send.class).stream()
                 .filter(send -> kind.isInstance(send.packet().message()))

@@ -11,7 +11,10 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** An exception in the membership machine ends the process, so no packet may be able to cause one. */
+/**
+ * Feeds random, well-formed packets to the membership protocol. An exception there would end the node's process, so no
+ * packet may cause one.
+ */
 class MembershipHostilePacketsTest {
 
     private static final int LIVES = 300;
@@ -28,7 +31,7 @@ class MembershipHostilePacketsTest {
         assertThat(answers).isGreaterThan(LIVES * PACKETS / 10);
     }
 
-    /** Feeds random packets to one machine, and returns how much it sent. */
+    /** Feeds random packets to one node, and returns how many packets it sent. */
     private static long live(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Conversation talk = new Conversation(Conversation.seed(1), Conversation.seed(2));

@@ -34,7 +34,10 @@ class MembershipSimTest {
         assertThat(SEEDS < 500 ? Set.of(Swarm.Fault.values()) : faults).containsExactlyInAnyOrder(Swarm.Fault.values());
     }
 
-    /** Whether some seed violates an invariant. The simulator's {@code CoreChecksTest} calls this with bugs planted. */
+    /**
+     * Whether the run of some seed violates an invariant. The simulator's {@code CoreChecksTest} puts known bugs into a
+     * copy of the code and calls this, to show that the checks find them.
+     */
     static boolean findsABug() {
         for (long seed = 0; seed < SEEDS_PER_BUG; seed++) {
             try {

@@ -407,7 +407,7 @@ class MembershipTest {
         long told = only(talk.passAnswered(60_000), Send.class).stream()
                 .filter(send -> send.packet().gossip().contains(word(4, 1)))
                 .count();
-        // three times ceil(log2(6)), of which some went to the node itself, which is not told
+        // The limit is 3 * ceil(log2(6)) = 9 sends. Packets to node 4 use up a send but omit the news about node 4.
         assertThat(told).isBetween(4L, 9L);
     }
 
@@ -479,7 +479,7 @@ class MembershipTest {
         assertThat(talk.machine.view().members()).hasSize(3);
     }
 
-    /** Six nodes, of which number 1 is suspected by number 2. */
+    /** A cluster of six, in which the node under test has just heard that node 2 suspects node 1. */
     private static Conversation accused() {
         Conversation talk = new Conversation().knowing(1, 2, 3, 4, 5);
         talk.tick();

@@ -102,7 +102,11 @@ class MembershipTimesSimTest {
         }
     }
 
-    /** The simulator's {@code CoreChecksTest} compares this with plain SWIM, which it makes by patches. */
+    /**
+     * Counts how often healthy nodes are declared dead, and how often suspected, with the Lifeguard extensions of SWIM
+     * switched on. The simulator's {@code CoreChecksTest} compares the two counts with those of plain SWIM, which it
+     * gets by patching the code.
+     */
     static long[] harmWithLifeguard() {
         return slowNodes("all of it", MembershipConfig.standard());
     }
@@ -112,8 +116,8 @@ class MembershipTimesSimTest {
     }
 
     /**
-     * Six seeds of 16 nodes, 4 of which read late and stand still half of the time; counts how often the other 12 are
-     * suspected or declared dead.
+     * Simulates 16 nodes with six seeds. Four of the nodes read packets late and are paused at least half of the time.
+     * Returns how often the other 12 were declared dead, and how often they were suspected.
      */
     private static long[] slowNodes(String what, MembershipConfig config) {
         long deaths = 0;

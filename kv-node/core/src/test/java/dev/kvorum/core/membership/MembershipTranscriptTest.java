@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Replays recorded conversations, and compares the machine's effects with the recorded ones. */
+/** Replays the inputs recorded in text files, and checks that the membership protocol gives the recorded outputs. */
 class MembershipTranscriptTest {
 
     @ParameterizedTest

@@ -20,7 +20,10 @@ import java.util.SplittableRandom;
  */
 record RandomPackets(SplittableRandom random, List<NodeId> nodes) {
 
-    /** A packet within one cluster of few nodes, so that its rumours often concern sender or receiver. */
+    /**
+     * A random packet that mentions only these nodes. With few nodes, its gossip is often about its own sender or
+     * receiver.
+     */
     static MembershipPacket between(SplittableRandom random, String clusterId, List<NodeId> nodes) {
         return new RandomPackets(random, nodes).packet(clusterId);
     }

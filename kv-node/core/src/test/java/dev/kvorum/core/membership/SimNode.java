@@ -7,7 +7,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A node of the simulated world: the machine while its process runs, and what the checks remember of it. */
+/**
+ * One simulated node. It holds the membership state machine while the node is up, and the records that the invariant
+ * checks keep about the node.
+ */
 final class SimNode {
 
     static final Ports PORTS = new Ports(8080, 6379, 7600, 7601, 9600);
@@ -25,7 +28,7 @@ final class SimNode {
     @Nullable
     Membership machine;
 
-    /** It left or crashed, and the scenario does not bring it back. */
+    /** Whether the node has left or crashed for good, so that the scenario will not restart it. */
     boolean gone;
 
     long downSinceMs = NEVER;
@@ -37,7 +40,7 @@ final class SimNode {
     long pausedSinceMs = NEVER;
     long resumedMs = NEVER;
 
-    /** How long its process stood still so far, in pauses long enough to be noticed. */
+    /** The total time for which this node has been paused. Pauses too short for the node to notice are left out. */
     long pausedTotalMs;
 
     final ArrayDeque<World.Arrival> buffered = new ArrayDeque<>();

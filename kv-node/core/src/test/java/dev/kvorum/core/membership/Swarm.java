@@ -38,15 +38,16 @@ final class Swarm {
     private static final long QUIET_MS = 15_000;
 
     /**
-     * The time allowed to declare a crashed node dead. It is long because nodes probe more slowly just after faults.
+     * The time that the live nodes get to declare a crashed node dead. It is long because nodes probe more slowly just
+     * after faults.
      */
     private static final long BURY_MS = 60_000;
 
     /**
      * The result of a run.
      *
-     * @param convergedMs how long after healing all live nodes had the same view
-     * @param story a hash of all packets
+     * @param convergedMs how long after the end of the faults all live nodes had the same view
+     * @param story a hash of all packets, which is equal for two runs of one seed
      */
     record Outcome(Set<Fault> faults, long convergedMs, long virtualMs, long story) {}
 
@@ -156,7 +157,10 @@ final class Swarm {
         }
     }
 
-    /** Half of the nodes stay where the bootstrap document says: if all moved at once, nobody could find anybody. */
+    /**
+     * Gives the node a new address, unless it is in the half of the cluster that never moves. That half stays at the
+     * seed addresses, because nodes could not find each other again if all moved at once.
+     */
     private void maybeMove(SimNode node) {
         if (!isAnchor(node)) {
             world.move(node, "moved-" + ++addresses);
@@ -181,7 +185,7 @@ final class Swarm {
             case PARTITION -> {
                 cut(side, true);
                 if (plan.nextInt(3) == 0) {
-                    world.runUntil(world.nowMs + 40_000); // each side declares the other dead
+                    world.runUntil(world.nowMs + 40_000); // long enough for each side to declare the other dead
                 }
             }
             case ONE_WAY -> cut(side, false);
@@ -218,7 +222,7 @@ final class Swarm {
         });
     }
 
-    /** A node crashes for good, and another one, which restarts, finds itself at its address. */
+    /** Crashes one node for good, and restarts another node at the address of the crashed one. */
     private void takeAddress() {
         someone(node -> node.isUp() && !isAnchor(node), victim -> {
             world.stop(victim);
@@ -324,7 +328,7 @@ final class Swarm {
             long told = world.checks.pureGossipSent;
             world.runUntil(world.nowMs + 2_000);
             if (world.checks.pureGossipSent == told) {
-                return; // else try again: a member may have changed from dead to left
+                return; // else try again: news that a dead member had in fact left may still be spreading
             }
         }
         demand(false, "gossip goes on although there is no news");
@@ -334,7 +338,10 @@ final class Swarm {
         return quarrel(all -> true).isEmpty();
     }
 
-    /** The first difference among the views of live nodes, or nothing. */
+    /**
+     * Describes the first case in which a live node has a wrong view of a node selected by {@code about}. Returns the
+     * empty string if all views are right.
+     */
     private String quarrel(Predicate<SimNode> about) {
         List<SimNode> live = world.live();
         for (SimNode observer : live) {

@@ -21,15 +21,20 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Plays the inputs of a recorded conversation and writes it down again with what the machine does. The node under
- * test is number 0; {@code #1}, {@code #2} are its own sequences in the order in which they first appear.
+ * Feeds the inputs of a text transcript to one node's membership protocol, and writes the transcript anew with the
+ * node's actual outputs. The node under test is number 0. {@code #1}, {@code #2} and so on stand for the sequence
+ * numbers of its pings, in the order in which they first appear. A transcript has these kinds of line:
  *
  * <pre>
- * seeds 1 2                      the bootstrap document (first line)
- * tick | pass 500 | stall 3000   time: one tick, ticks for so long, one tick after so long
+ * seeds 1 2     the nodes that node 0 contacts at its start (first line only)
+ * tick          one timer tick
+ * pass 500      500 ms of ticks
+ * stall 3000    a pause of 3000 ms, then one tick
  * hear 2@1 ping 7 | suspect 0@1 by 3, alive 4@2
- * leave | score 40
- *   ...                          indented: what the machine does
+ *               node 2, in incarnation 1, sends ping 7 with the gossip after the bar
+ * leave         node 0 leaves the cluster
+ * score 40      node 0's health score changes to 40
+ *   ...         indented: an output of node 0
  * </pre>
  */
 final class Transcript {
@@ -41,7 +46,7 @@ final class Transcript {
     String replay(List<String> lines) {
         for (String line : lines) {
             if (line.startsWith("  ")) {
-                continue; // a recorded effect; it is generated anew
+                continue; // an indented line is a recorded output, which the replay produces anew
             }
             written.append(line).append('\n');
             if (!line.isBlank() && !line.startsWith("#")) {
@@ -120,7 +125,7 @@ final class Transcript {
         return rumours;
     }
 
-    /** {@code suspect 3@1 by 2}: state, subject, incarnation, accuser. */
+    /** Parses a gossip item such as {@code suspect 3@1 by 2}: node 2 suspects node 3 in its incarnation 1. */
     private static Rumour rumour(String text) {
         String[] words = text.split("[ @]", -1);
         MemberState state = MemberState.valueOf(words[0].toUpperCase(Locale.ROOT));
@@ -174,7 +179,8 @@ final class Transcript {
     }
 
     /**
-     * Prints the tested node's sequence numbers as #1, #2 and so on. Numbers below 1,000 are the test's own, and stay.
+     * Prints the sequence numbers that the node under test chose as #1, #2 and so on, in order of appearance. Numbers
+     * below 1,000 come from the test's input, and are printed unchanged.
      */
     private String label(long sequence) {
         if (sequence < 1_000) {

@@ -14,8 +14,9 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Many machines on virtual time, over a network that loses, doubles, delays and cuts. Two sources of randomness: one
- * for the machines, one for the network; a third belongs to whoever plans the faults.
+ * Runs the membership protocol of many nodes on virtual time. The simulated network loses, duplicates and delays
+ * packets, and can be partitioned. The nodes and the network have separate random generators, and the scenario that
+ * plans the faults brings its own.
  */
 final class World {
 
@@ -25,14 +26,17 @@ final class World {
     /** An event that is scheduled in virtual time. */
     sealed interface Event {}
 
-    /** A node's next tick, unless it was restarted or woken since. */
+    /**
+     * A node's next timer tick. It is dropped if the node has since been restarted or woken from a pause, which starts
+     * a new series of ticks with a higher {@code clock}.
+     */
     record TickDue(SimNode node, int clock) implements Event {}
 
     /** A packet reaches an address. */
     record Arrival(SimNode from, String host, Transport transport, Contact source, MembershipPacket packet)
             implements Event {}
 
-    /** Something that the scenario does to the world. */
+    /** A scheduled action of the test scenario, such as starting or crashing a node. */
     record Act(Runnable what) implements Event {}
 
     private record Timed(long atMs, long serial, Event event) {}
@@ -69,7 +73,7 @@ final class World {
         }
     }
 
-    /** A node of another cluster that was given our addresses. */
+    /** Adds a misconfigured node that belongs to another cluster, but has this cluster's addresses as its seeds. */
     SimNode addForeigner() {
         SimNode foreigner = new SimNode(nodes.size() + 1, "cluster-2");
         add(foreigner);
@@ -119,7 +123,7 @@ final class World {
         node.stop(nowMs);
     }
 
-    /** The node's old address leads nowhere any more, or to whoever takes it. */
+    /** Gives the node a new address. Packets to the old address are lost, until another node takes that address. */
     void move(SimNode node, String host) {
         byHost.remove(node.host, node);
         node.host = host;
@@ -132,7 +136,7 @@ final class World {
         at(node.pausedUntilMs, () -> resume(node, life));
     }
 
-    /** Ends a pause before its time. */
+    /** Resumes a paused node now, before its pause was due to end. */
     void wake(SimNode node) {
         node.pausedUntilMs = nowMs;
         resume(node, node.life);

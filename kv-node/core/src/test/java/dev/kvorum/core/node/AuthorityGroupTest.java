@@ -11,8 +11,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests Raft and the authority (the replicated state machine on top of it) together on several nodes, on virtual time
- * and a reliable network.
+ * Tests Raft together with the state machine on top of it, which holds the cluster's metadata. Several nodes run on
+ * virtual time and a reliable network.
  */
 class AuthorityGroupTest {
 

@@ -21,7 +21,10 @@ class BacklogTest {
         assertThat(backlog.mayHaveWaitedMs(nowMs)).isZero();
     }
 
-    /** What waited in the sockets is read before the timers of the loop run. */
+    /**
+     * After a pause, an event loop reads its sockets before it runs its timers. So the pause must be noticed even
+     * before the next timer tick.
+     */
     @Test
     void requestsThatAreReadAfterAPauseMayHaveWaitedForAllOfIt() {
         tick(5);
@@ -45,7 +48,7 @@ class BacklogTest {
         assertThat(backlog.mayHaveWaitedMs(nowMs)).isGreaterThanOrEqualTo(3_000);
     }
 
-    /** The first tick comes when a loop begins, however late that is. */
+    /** An event loop may start long after it was created. The time before its first tick must not count as a pause. */
     @Test
     void aStartIsNoPause() {
         assertThat(backlog.mayHaveWaitedMs(nowMs)).isZero();

@@ -121,7 +121,7 @@ class FrameReaderTest {
             } catch (MalformedException malformed) {
                 noticed = true;
             }
-            // a longer length only makes the reader wait for more, which never comes or fails the checksum
+            // A flip that enlarges the length field raises no error yet: the reader waits for more bytes.
             assertThat(noticed || messages.isEmpty()).as("bit %d", bit).isTrue();
         }
     }
@@ -149,7 +149,7 @@ class FrameReaderTest {
             writer.add(new Forward(3, 4, 5, Detour.NONE, request(key, 1_500)));
             writer.add(new WriteAck(6, 1));
             reader.feed(writer.finish(sentMs, 77, 5));
-            // The clocks are 900,000 ms apart; the second frame takes 400 ms longer than the others, on a link of 7 ms.
+            // The two clocks are 900,000 ms apart. Frames take 7 ms, but the second one takes 400 ms more.
             reader.drain(sentMs + 900_007 + (sentMs == 2_000 ? 400 : 0), this.read::add);
         }
         assertThat(this.read.subList(0, 4)).isEqualTo(this.read.subList(8, 12));
@@ -171,7 +171,7 @@ class FrameReaderTest {
         LinkAge age = new LinkAge();
         long oldest = 0;
         for (long second = 0; second < 24 * 3_600; second++) {
-            // 100 parts in a million
+            // The receiver's clock runs faster than the sender's by 100 parts per million.
             oldest = Math.max(oldest, age.ageMs(second * 1_000, second * 1_000 + second / 10));
         }
         assertThat(oldest).isLessThanOrEqualTo(13);

@@ -138,7 +138,7 @@ final class GroupTown {
         return Objects.requireNonNull(houses.get(node).group);
     }
 
-    /** The node that leads; -1 while there is none. */
+    /** The number of the node that is the Raft leader, or -1 while there is none. */
     int leader() {
         for (House house : houses) {
             AuthorityGroup group = house.group;
@@ -154,8 +154,8 @@ final class GroupTown {
     }
 
     /**
-     * Whether all nodes are registered and have the leader's state, all replicas have confirmed each change of their
-     * shards, and the chosen nodes vote.
+     * Whether the cluster has converged. All nodes are registered and have the leader's state, and no change of a shard
+     * awaits confirmation. Raft's voters are the nodes that the state machine has chosen.
      */
     boolean isAtRest() {
         if (leader() < 0) {

@@ -26,7 +26,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Tests the only event loop of a cluster of one node, which is paused while a request waits in its socket. */
+/**
+ * Tests what an event loop does with a client request that waited in its socket while the process was paused. The
+ * cluster has one node with one event loop.
+ */
 class LaneLoopTest {
 
     private static final int TICK_MS = 10;
@@ -56,7 +59,10 @@ class LaneLoopTest {
         tick(300);
     }
 
-    /** Its client has given up and may have written again through another node, so it must not be applied now. */
+    /**
+     * The client of such a write has given up, and may have written a newer value through another node. Applying the
+     * old write now would overwrite that value.
+     */
     @Test
     void writeThatIsReadAfterAPauseBeyondItsTimeoutIsNotApplied() {
         nowMs += 30_000;
@@ -100,7 +106,9 @@ class LaneLoopTest {
         }
     }
 
-    /** An empty disk that answers at once, and a record of the replies to clients. */
+    /**
+     * Fakes the event loop's surroundings: an empty disk that answers at once, and a list of the replies to clients.
+     */
     private final class Shell implements LaneLoop.Shell {
 
         final List<ClientReply> replies = new ArrayList<>();

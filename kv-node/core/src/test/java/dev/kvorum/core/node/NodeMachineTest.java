@@ -39,7 +39,10 @@ class NodeMachineTest {
         requires(State.DRAINING, DRAINING);
     }
 
-    /** A node that is being rebuilt serves what it can, but no other node may be stopped meanwhile. */
+    /**
+     * A node that lost its disk serves what it can while it copies its data back. It must not report itself ready yet,
+     * or a rolling restart could stop another replica meanwhile.
+     */
     @Test
     void whoLostItsVolumeIsNotReadyBeforeItHasTheDataAgain() {
         take(new NodeInput.Rebuilds(true));

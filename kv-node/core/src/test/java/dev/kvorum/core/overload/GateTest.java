@@ -132,7 +132,10 @@ class GateTest {
         return run(() -> perMs, forMs);
     }
 
-    /** Returns the number of answers. */
+    /**
+     * Simulates {@code forMs} milliseconds, each with as many new requests as {@code arrivals} says. Returns how many
+     * requests were answered.
+     */
     private int run(IntSupplier arrivals, int forMs) {
         int answered = 0;
         for (long endMs = nowMs + forMs; nowMs < endMs; nowMs++) {

@@ -25,12 +25,18 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Version;
 import org.junit.jupiter.api.Test;
 
-/** Tests how the role of a shard's home (write coordinator) passes between nodes; node 0 is the machine under test. */
+/**
+ * Tests how the job of coordinating a shard's writes passes from one node to another. The code calls the coordinator
+ * the shard's home. Node 0 is under test, and the test plays the other replicas.
+ */
 class ClaimsTest {
 
     private final OneOfThree node = new OneOfThree();
 
-    /** Tells node 0 that it was paused, so that it must ask the replicas before it is the home again. */
+    /**
+     * Tells node 0 that it was paused, so that it must ask the other replicas again to accept it as the shard's write
+     * coordinator. They do not answer until the test makes them.
+     */
     private void becomeHomeAnew() {
         node.yielding = false;
         node.step(new ReplicationInput.WasAway());
@@ -41,7 +47,10 @@ class ClaimsTest {
         node.step(new Received(id(from), new Yielded(claim.id(), 0)));
     }
 
-    /** From now on node 1 is the home here, and node 0 a replica that warms up. */
+    /**
+     * Makes node 0 regard node 1 as the shard's write coordinator. Node 0 is told that it was paused, and a node that
+     * has just paused leaves that job to one that runs without pauses.
+     */
     private void leaveTheHomeToNode1() {
         node.peers = Pace.STEADY;
         node.run(WarmUp.SHORTEST_MS);
@@ -57,7 +66,7 @@ class ClaimsTest {
         return node.ask(OneOfThree.request(new Operation.Add(1), null));
     }
 
-    /** The counter has been read by this home and incremented once. */
+    /** Increments the counter once, so that node 0 has already read it from the other replicas when the test begins. */
     private void beginCounting() {
         increment();
         node.answerReads(KvObject.ABSENT);

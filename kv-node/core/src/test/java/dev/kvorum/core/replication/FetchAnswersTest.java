@@ -23,7 +23,10 @@ import dev.kvorum.core.version.Sibling;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How a replica answers another one that compares its keys. */
+/**
+ * Tests how a replica answers during anti-entropy, when another replica sends the hashes of its objects and asks for
+ * those that differ.
+ */
 class FetchAnswersTest {
 
     private final OneOfThree node = new OneOfThree();

@@ -85,7 +85,10 @@ class ForwardsTest {
         assertThat(home.replyTo(write)).isInstanceOf(ClientReply.Failed.class);
     }
 
-    /** Node 0 warms up, so node 1 is the home (write coordinator). */
+    /**
+     * Submits a write to node 0, which forwards it to node 1, and returns the request's id. Node 1 coordinates the
+     * shard's writes because node 0 has only just started.
+     */
     private long forwardedWrite() {
         home = OneOfThree.justStarted();
         home.peers = Pace.STEADY;

@@ -29,7 +29,10 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests writes of one key that are applied together, and writes that depend on the present value. */
+/**
+ * Tests how queued writes of one key are batched into one disk write. Also tests writes that depend on the key's
+ * present value, such as increments.
+ */
 class GroupsTest {
 
     private static final Operation INCREMENT = new Operation.Add(1);
@@ -37,8 +40,8 @@ class GroupsTest {
     private final OneOfThree home = new OneOfThree();
 
     /**
-     * The home (write coordinator) has read the key from the other replicas, and two stores of it are under way: the
-     * next writes wait.
+     * Leaves two disk writes of the key unfinished, so that the test's writes queue up behind them. Before that, the
+     * node reads the key from the other replicas, as a new write coordinator must do once.
      */
     @BeforeEach
     void keepStoresWaiting() {
@@ -64,7 +67,7 @@ class GroupsTest {
                 new ClientRequest(KEY, operation, new Levels(2, write, Durability.FSYNC, 1), null, 0, timeoutMs));
     }
 
-    /** What the request was answered with. */
+    /** The reply to this request, which must be of the given kind. */
     private <R extends ClientReply> R reply(long request, Class<R> kind) {
         assertThat(home.replyTo(request)).isInstanceOf(kind);
         return kind.cast(Objects.requireNonNull(home.replyTo(request)));

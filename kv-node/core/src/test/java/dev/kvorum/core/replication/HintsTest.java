@@ -19,7 +19,7 @@ import dev.kvorum.core.version.Version;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How a replica that was away gets the writes that it missed. */
+/** Tests hinted handoff: how a replica that was unreachable gets the writes that it missed. */
 class HintsTest {
 
     private final OneOfThree home = new OneOfThree();

@@ -35,8 +35,9 @@ class LastWriteWinsTest {
     }
 
     /**
-     * Without the read, the new home (write coordinator) could miss a value with a later timestamp, which would win
-     * over its write.
+     * In a last-write-wins bucket, a node that has just become the write coordinator must read the key from other
+     * replicas before writing. That holds even if the client sends the version that it has seen. Otherwise the node
+     * could miss a value with a later timestamp, which would win over the new write.
      */
     @Test
     void aContextDoesNotSpareANewHomeTheRead() {

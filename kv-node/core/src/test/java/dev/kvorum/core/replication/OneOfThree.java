@@ -58,8 +58,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The machine of node 0, home (write coordinator) of the only shard, with its disk. Nodes 1 and 2 hold the other
- * replicas; they answer probes and leave the rest to the test.
+ * Runs the replication state machine of node 0 on a fake disk. Node 0 coordinates the writes of the only shard, whose
+ * other replicas are nodes 1 and 2. Those two answer liveness probes by themselves; the test supplies their answers to
+ * reads and writes.
  */
 final class OneOfThree {
 
@@ -68,21 +69,24 @@ final class OneOfThree {
     final List<ReplicationEffect> effects = new ArrayList<>();
     final TreeSet<NodeId> deaf = new TreeSet<>();
 
-    /** Whether the peers report themselves as steady. While all nodes warm up, the first replica is the home. */
+    /**
+     * Whether the peers say that they run without pauses, or that they have just started. Nodes of the first kind are
+     * preferred as write coordinators. If there is none, the first replica, node 0, coordinates.
+     */
     Pace peers = Pace.WARMING_UP;
 
-    /** Whether peers accept node 0 as the home as soon as it asks. */
+    /** Whether the peers accept node 0 as the shard's write coordinator as soon as it asks. */
     boolean yielding = true;
 
-    /** By how much the peers' wall clocks are ahead of the home's. */
+    /** How far the peers' wall clocks are ahead of node 0's. */
     long peersAheadMs;
 
-    /** The shard's epoch, which the peers put into their answers. */
+    /** The version of the shard's replica configuration, which the peers put into their answers. */
     long epoch = 1;
 
     List<BucketSettings> buckets = List.of(bucket("default", 2));
 
-    /** Shards of which some replica may still be working under an earlier epoch. */
+    /** The shards whose replica configuration has changed, while some node may still be working under the old one. */
     final TreeSet<Integer> unsettled = new TreeSet<>();
 
     final EnumSet<Feature> features = EnumSet.noneOf(Feature.class);
@@ -92,7 +96,7 @@ final class OneOfThree {
     boolean readsWait;
     boolean storesWait;
 
-    /** A store that fails leaves the object where look-ups find it, as a failed sync does. */
+    /** If set, disk writes report a failure. Reads still find the written object, as they do after a failed fsync. */
     boolean storesFail;
 
     private Replication machine =
@@ -120,7 +124,7 @@ final class OneOfThree {
         return fresh;
     }
 
-    /** A new process on the same disk, which has met nobody yet. */
+    /** Restarts node 0 on the same disk. The new process has no connections to its peers yet. */
     void restart(RepairLimits limits) {
         machine = new Replication(
                 id(0), ReplicationConfig.standard().with(limits), Lane.WHOLE, new SplittableRandom(nowMs));
@@ -147,7 +151,13 @@ final class OneOfThree {
 
     // ---- the replicas of the only shard
 
-    /** Gives the shard a new epoch, loss state and incomplete replicas. The peers use that epoch from now on. */
+    /**
+     * Tells node 0 of a new configuration of the shard. The peers use the same one from now on.
+     *
+     * @param at the epoch, or version number, of the configuration
+     * @param loss whether acknowledged writes of the shard may have been lost
+     * @param incomplete the numbers of the replicas that have yet to copy the shard's data
+     */
     void become(long at, Loss loss, Integer... incomplete) {
         epoch = at;
         Ring ring = ring(at);
@@ -162,7 +172,7 @@ final class OneOfThree {
         return machine.hints().size();
     }
 
-    /** From this epoch on, node 3 has the place of node 2. */
+    /** Replaces node 2 with node 3 in the shard's replica set, in a new configuration with the epoch {@code at}. */
     void replaceLast(long at) {
         epoch = at;
         Ring ring = ring(at, 0, 1, 3);
@@ -171,7 +181,10 @@ final class OneOfThree {
         step(new ReplicationInput.RingChanged(ring, buckets, List.of(row), unsettled, features));
     }
 
-    /** From this epoch on, nodes 3 and 4 are replicas too, and a write needs three. */
+    /**
+     * Adds nodes 3 and 4 to the shard's replica set and raises W to 3, in a new configuration with the epoch {@code
+     * at}.
+     */
     void growToFive(long at) {
         epoch = at;
         Ring ring = ring(at, 0, 1, 2, 3, 4);
@@ -209,7 +222,7 @@ final class OneOfThree {
         nowMs += ms;
     }
 
-    /** Ticks every 10 ms for so long. */
+    /** Advances the clock by {@code ms}, with a timer tick every 10 ms. */
     void run(int ms) {
         for (int passed = 0; passed < ms; passed += 10) {
             pass(10);
@@ -268,17 +281,17 @@ final class OneOfThree {
         }
     }
 
-    /** The last claim that this node asked others to back. */
+    /** The last message in which node 0 asked a replica to accept it as the shard's write coordinator. */
     Yield claim() {
         return Objects.requireNonNull(claim);
     }
 
-    /** A peer says how steadily it runs. */
+    /** Delivers a probe in which the peer says whether it runs without pauses, or has just started or paused. */
     void saysPace(int peer, Pace pace) {
         step(new Received(id(peer), new Probe(1, Standing.VOTING, pace, nowMs)));
     }
 
-    /** The first of the look-ups and stores that had to wait is answered now. */
+    /** Completes the oldest of the disk reads and writes that the fake disk is holding back. */
     void finishOne() {
         step(late.remove());
     }
@@ -308,7 +321,7 @@ final class OneOfThree {
         return new ClientRequest(KEY, operation, new Levels(2, 2, Durability.FSYNC, 1), context, 0, 2_000);
     }
 
-    /** Answers all pending reads of other replicas with this object. */
+    /** Answers, with this object, every read request that node 0 has sent to another replica. */
     void answerReads(KvObject object) {
         for (var asked : sent(ReadReplica.class)) {
             step(new Received(asked.to(), new ReadAnswer(asked.message().id(), epoch, object.digest(), object)));
@@ -322,7 +335,10 @@ final class OneOfThree {
         }
     }
 
-    /** Makes the new home read the key from the other replicas, so that later writes need no such read. */
+    /**
+     * Writes the key once and completes that write. A new write coordinator reads a key from the other replicas before
+     * it first overwrites it, so the test's own writes then need no such read.
+     */
     void runUntilIdle() {
         put("first", null);
         answerReads(KvObject.ABSENT);
@@ -332,7 +348,7 @@ final class OneOfThree {
 
     // ---- what the machine did
 
-    /** All messages of a kind since the effects were cleared or taken. */
+    /** The messages of this kind that node 0 has sent since the test last cleared {@code effects}. */
     <M extends ReplicationMessage> List<Sent<M>> sent(Class<M> kind) {
         List<Sent<M>> sent = new ArrayList<>();
         for (ReplicationEffect effect : effects) {
@@ -357,7 +373,10 @@ final class OneOfThree {
         return found;
     }
 
-    /** The epochs of the {@code Settled} effects since the effects were cleared. */
+    /**
+     * The epochs for which node 0 has reported that all its work under older shard configurations is finished. Covers
+     * the time since the test last cleared {@code effects}.
+     */
     List<Long> settled() {
         return effects.stream()
                 .filter(ReplicationEffect.Settled.class::isInstance)

@@ -14,12 +14,12 @@ import dev.kvorum.core.ring.Loss;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How a node on a new volume gets the data of its shards. */
+/** Tests how a node with a new, empty disk copies the data of its shards from the other replicas. */
 class RebuildTest {
 
     private final OneOfThree node = new OneOfThree();
 
-    /** With W = 2 of 3 replicas, one of the two others may lack a write. */
+    /** With N = 3 and W = 2, either of the two other replicas may lack a write, so the node must copy from both. */
     @Test
     void copiesFromBothOthersAndReportsTheEntryUnderWhichItDid() {
         node.become(2, Loss.NONE, 0);
@@ -101,7 +101,7 @@ class RebuildTest {
                 .containsExactly(Refused.Reason.STORE_FAILED);
     }
 
-    /** Answers each page request since the last call with an empty last page. */
+    /** Answers each of the node's requests for a page of the shard's objects with an empty, final page. */
     private void answerPages() {
         List<OneOfThree.Sent<PageRequest>> asked = node.sent(PageRequest.class);
         node.effects.clear();

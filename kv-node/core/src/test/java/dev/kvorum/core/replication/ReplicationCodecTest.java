@@ -35,7 +35,10 @@ class ReplicationCodecTest {
         }
     }
 
-    /** Compares encoded bytes, because a put contains an array, which records compare by identity. */
+    /**
+     * Compares the messages by their encoded bytes. {@code equals} would fail, because a put holds a byte array, and
+     * records compare arrays by identity.
+     */
     @Test
     void everyMessageIsReadAsItWasWritten() {
         TreeSet<String> kinds = new TreeSet<>();

@@ -168,7 +168,10 @@ class ReplicationTest {
 
     // ---- when a key counts as present
 
-    /** What a former home left on its own disk, beside a deletion that the next one acknowledged later. */
+    /**
+     * An object with two concurrent versions: a value and a newer tombstone. That happens when one write coordinator
+     * stores a value only on its own disk, and the next coordinator acknowledges a deletion of the key.
+     */
     private static KvObject deletedBesideAnOlderValue() {
         byte[] none = new byte[0];
         Sibling left = new Sibling(new Dot(8, 1), Kind.BYTES, "", 0, 3, none, new byte[] {1});
@@ -227,7 +230,7 @@ class ReplicationTest {
         fresh.answerReads(KvObject.ABSENT);
         assertThat(fresh.replyTo(get)).isInstanceOf(ClientReply.Value.class);
 
-        // The second peer that it met may have been the home meanwhile, so the write reads once more.
+        // The peer that connected second may have coordinated writes until then, so the write reads the key again.
         fresh.answerReads(KvObject.ABSENT);
         fresh.acknowledgeWrites();
         assertThat(fresh.replyTo(put)).isInstanceOf(ClientReply.Written.class);

@@ -40,7 +40,10 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Tests shards with incomplete replicas, with a possible loss, and whose replicas change during requests. */
+/**
+ * Tests reads and writes of a shard in three unusual states. Some replicas have yet to copy the shard's data, or
+ * acknowledged writes may have been lost, or the replica set changes during a request.
+ */
 class RowsTest {
 
     private static final KvObject OBJECT =

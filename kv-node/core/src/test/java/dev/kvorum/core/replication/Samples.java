@@ -44,7 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Random messages of every kind, all from one seed. */
+/** Generates random replication messages of every kind from one seed. */
 final class Samples {
 
     private final SplittableRandom random;

@@ -9,7 +9,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests whose increments count as the newest after two nodes have both acted as a shard's home, its write coordinator.
+ * Tests which value of a counter wins after two nodes have coordinated its writes, one after the other. The former
+ * coordinator's unacknowledged increments must get older timestamps than the increments of the next one.
  */
 class StampsTest {
     @Test

@@ -26,8 +26,9 @@ class TakeOverReadsTest {
     private final OneOfThree home = new OneOfThree();
 
     /**
-     * With W = 1 a home (write coordinator) must read three replicas. Its own may lack writes, and there are only two
-     * others.
+     * With W = 1 a write may be on any single replica, so a new write coordinator must read all three before it
+     * overwrites a key. Here its own replica does not count, because it may have lost unsynced writes. The answers of
+     * the two others must then be enough.
      */
     @Test
     void homeThatStillMergesReadsBothOthersWhereOneReplicaMayHoldAWrite() {
@@ -41,7 +42,11 @@ class TakeOverReadsTest {
         assertThat(home.stored().siblingCount()).isEqualTo(1);
     }
 
-    /** Nodes 1 and 2 may still acknowledge a lock of the former home after they have answered. */
+    /**
+     * Before a put-if-absent, the new write coordinator must read from nodes 3 and 4, which have accepted it in that
+     * role. Nodes 1 and 2 have not, so they could answer "absent" and then acknowledge the former coordinator's write
+     * of the same key.
+     */
     @Test
     void newHomeOfFiveReplicasReadsOnlyItsBackersBeforeItGivesALock() {
         askForALockBackedByNodesThreeAndFour();

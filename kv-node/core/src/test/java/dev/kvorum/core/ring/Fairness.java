@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Whether the loads of a table are fair, judged without the planner's arithmetic: the exact shares are found by halving
- * the level to which all nodes are filled, and each load must be its share rounded down or up.
+ * Checks that a placement gives each node its fair number of shard replicas, without using the planner's own
+ * arithmetic. The exact, fractional share of each node is found by bisection on the number of replicas per unit of
+ * weight. Each node must hold its share, rounded down or up.
  */
 final class Fairness {
 
@@ -23,7 +24,10 @@ final class Fairness {
         this.table = table;
     }
 
-    /** The smallest limit per zone with which a shard finds {@code factor} nodes, the even share at least. */
+    /**
+     * How many replicas of one shard a zone may hold. This is the smallest limit under which {@code factor} replicas
+     * still find distinct nodes, so it is at least {@code factor} divided by the number of zones.
+     */
     static int perZone(int factor, List<RingNode> nodes) {
         List<String> zones = nodes.stream().map(RingNode::zone).toList();
         long distinct = zones.stream().distinct().count();
@@ -38,7 +42,7 @@ final class Fairness {
                 .orElseThrow();
     }
 
-    /** The exact share of each node. */
+    /** The fractional number of replicas that each node should hold, given its weight and the limit per zone. */
     static double[] shares(int factor, List<RingNode> nodes, int shards) {
         double level = levelFor(nodes, shards, shards * factor, everyZoneLimit(factor, nodes, shards));
         double[] shares = new double[nodes.size()];

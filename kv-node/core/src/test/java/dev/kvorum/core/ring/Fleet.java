@@ -3,7 +3,7 @@ package dev.kvorum.core.ring;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Nodes for tests: their id follows from a number, their ports are all the same. */
+/** Builds nodes for placement tests. A node's id is derived from its number, and all nodes use the same ports. */
 final class Fleet {
 
     static final Ports PORTS = new Ports(8080, 6379, 7600, 7601, 9600);
@@ -18,7 +18,7 @@ final class Fleet {
         return new RingNode(id(number), "node-" + number, zone, weight, "node-" + number + ".local", PORTS);
     }
 
-    /** As many nodes of weight 1, dealt to {@code zones} zones in turn. */
+    /** Builds {@code nodes} nodes of weight 1, assigned round-robin to {@code zones} zones. */
     static List<RingNode> even(int nodes, int zones) {
         List<RingNode> fleet = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {

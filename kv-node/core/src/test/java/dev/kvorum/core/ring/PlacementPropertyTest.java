@@ -12,7 +12,10 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What holds for every plan of every cluster, through seeded histories of growing, shrinking and replacing. */
+/**
+ * Checks the properties that every plan for placing shards on nodes must have. The plans are made for random clusters
+ * whose nodes are added, removed and replaced.
+ */
 class PlacementPropertyTest {
 
     private static final int HISTORIES = 200;

@@ -7,7 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** How long plans take; the bounds are generous for slow machines, the figures are printed. */
+/**
+ * Measures how long it takes to plan the placement of shards in large clusters, and prints the times. The limits are
+ * generous, so that the test also passes on slow computers.
+ */
 class PlacementScaleTest {
 
     @Test

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Nodes that come, go, are replaced and change weight at random, never fewer than asked for. */
+/** A random set of nodes for placement tests. Each change adds, removes or replaces a node, or alters its weight. */
 final class RandomFleet {
 
     private final SplittableRandom random;
@@ -33,7 +33,7 @@ final class RandomFleet {
         return nodes.size();
     }
 
-    /** One to three changes that leave at least {@code least} nodes. */
+    /** Makes one to three random changes to the nodes, leaving at least {@code least} of them. */
     void change(int least) {
         for (int i = random.nextInt(3); i >= 0; i--) {
             int at = random.nextInt(nodes.size());

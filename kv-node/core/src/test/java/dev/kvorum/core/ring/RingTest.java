@@ -50,7 +50,7 @@ class RingTest {
 
     @Test
     void fallbacksAreMetClockwiseAndPreferTheZoneTheyStandInFor() {
-        // Clockwise from shard 0 the walk meets 4, then 5; 3 holds nothing and comes last.
+        // The shards after shard 0 bring in node 4, then node 5. Node 3 holds no shard, so it is the last fallback.
         assertThat(RING.preferenceList(0)).isEqualTo(ids(0, 1, 2, 3, 4, 5));
         assertThat(RING.fallbacksFor(0, Fleet.id(2))).isEqualTo(ids(5, 4, 3));
         assertThat(RING.fallbacksFor(0, Fleet.id(1))).isEqualTo(ids(4, 5, 3));

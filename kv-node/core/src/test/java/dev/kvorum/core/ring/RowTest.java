@@ -13,8 +13,8 @@ class RowTest {
             new NodeId(0, 0, 1), new NodeId(0, 0, 2), new NodeId(0, 0, 3), new NodeId(0, 0, 4), new NodeId(0, 0, 5));
 
     /**
-     * For each number of replicas and each W: a loss is called possible exactly when some W replicas that acknowledged
-     * a write may all have lost their data.
+     * For every N and W, a shard must report a possible data loss exactly when W or more replicas have lost their data.
+     * Those could be all the replicas that acknowledged some write.
      */
     @Test
     void aLossIsPossibleOnceAsManyReplicasAreIncompleteAsAcknowledgeAWrite() {
@@ -30,7 +30,7 @@ class RowTest {
         }
     }
 
-    /** Any N−W+1 replicas include one of the W that acknowledged a write. */
+    /** A read of any N−W+1 replicas must include at least one of the W replicas that acknowledged a write. */
     @Test
     void thoseWhoReadToSeeAllMeetEveryWrite() {
         for (int write = 1; write <= 3; write++) {

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The best tables of a tiny cluster, found by trying every replica set for every shard. Tables are told apart only by
- * how much each node holds: for every such outcome the fewest moves that lead there.
+ * Finds the best placement of shards in a tiny cluster by brute force, as a reference for the real planner. It tries
+ * every replica set for every shard. Of the placements that give each node the same number of replicas, it keeps only
+ * the one with the fewest moves.
  */
 final class TriedPlans {
 
@@ -25,8 +26,9 @@ final class TriedPlans {
     }
 
     /**
-     * The fewest moves among the tables that fill every zone whose exact share is its limit, and whose loads come as
-     * close as possible to the exact shares.
+     * The fewest replica moves that lead to a best-balanced placement. There, each node's number of replicas is as
+     * close as possible to its fractional fair share. A zone whose fair share reaches the limit per zone must be filled
+     * to that limit.
      */
     int fewestMoves() {
         Map<List<Integer>, Integer> outcomes = new HashMap<>();
@@ -48,8 +50,9 @@ final class TriedPlans {
     }
 
     /**
-     * The fewest homes (write coordinators) that change among all ways to give every node the N-th part of what it
-     * holds, rounded.
+     * The fewest shards that must get another write coordinator if coordination is to be spread evenly over the
+     * replicas in {@code table}. Evenly means that each node coordinates 1/N of the shards that it holds, rounded up or
+     * down, where N is the replication factor.
      */
     int fewestHomeMoves(List<List<NodeId>> table) {
         Map<List<Integer>, Integer> outcomes = new HashMap<>();
@@ -106,7 +109,7 @@ final class TriedPlans {
         return next;
     }
 
-    /** Every set of as many nodes as there are replicas that respects the limit per zone. */
+    /** All possible replica sets of a shard: every choice of {@code factor} nodes that has not too many in one zone. */
     private List<int[]> sets() {
         List<int[]> sets = new ArrayList<>();
         int perZone = Fairness.perZone(factor, nodes);

@@ -20,7 +20,7 @@ class WarmUpTest {
         return stoodStill;
     }
 
-    /** Ticks on until it is steady; returns how long that took. */
+    /** Advances the clock without pauses until the node's warm-up period is over, and returns how long that took. */
     private int warmedUpAfterMs() {
         int passedMs = 0;
         while (!warmUp.isSteady()) {

@@ -9,7 +9,7 @@ final class BrokenRules {
 
     private BrokenRules() {}
 
-    /** Every mistake that needs a history to show. */
+    /** The deliberate bugs that show only in a sequence of reads, writes and crashes, not in a single merge. */
     static List<HistoryRules> all() {
         return Stream.of(inContexts(), inWrites(), inMergesAndRestarts())
                 .flatMap(List::stream)
@@ -90,8 +90,8 @@ final class BrokenRules {
     }
 
     /**
-     * Turns a version into a plain vector: each single dot (write id) then also covers all earlier writes of its actor
-     * (writer id).
+     * Turns a version into a plain version vector. A write that the version named singly then also covers all earlier
+     * writes of the same writer.
      */
     static Version flat(Version version) {
         Version flat = version;

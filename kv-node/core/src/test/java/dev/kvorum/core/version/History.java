@@ -7,11 +7,12 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plays a short random history of reads and writes of one key on a few replicas. Messages are lost, late or doubled. A
- * crash loses unsynced writes, and the id under which the replica numbered its writes (its actor).
+ * Plays a short random history of reads and writes of one key on a few replicas. Messages are lost, delayed or
+ * duplicated. A replica that crashes loses its unsynced writes, and numbers its later writes under a new writer id.
  *
- * <p>What clients were really shown is kept beside the protocol: each write's {@code kills} are the writes that its
- * client had seen. A write that is gone must have a killer that is there, or is gone for the same reason.
+ * <p>Independently of the version vectors under test, {@code kills} records for each write which earlier writes its
+ * client had seen, and so meant to replace. A durable write may disappear only if a surviving write has replaced it,
+ * directly or through a chain of writes.
  */
 final class History {
 
@@ -43,7 +44,10 @@ final class History {
         }
     }
 
-    /** What goes wrong in the history of this seed, step by step; null if nothing does. */
+    /**
+     * Plays the history of this seed. Returns the first violated invariant with the steps that led to it, or null if
+     * there is none.
+     */
     static @Nullable String violation(HistoryRules rules, long seed) {
         History history = new History(rules, seed);
         String violation;
@@ -89,12 +93,15 @@ final class History {
         }
     }
 
-    /** Reads show what is durable: an answer that shows more waits until it is. */
+    /**
+     * Lets client {@code c} read from the disk of replica {@code r}. Unsynced writes are left out, because a real
+     * replica answers a read only once the result is durable.
+     */
     private void read(int c, int r) {
         KvObject object = replicas[r].disk;
         List<Sibling> live = object.live(0);
         List<Sibling> shown = random.nextInt(3) == 0 && !live.isEmpty() ? List.of(live.getFirst()) : live;
-        // a client that was shown all live siblings has also seen that the others are deleted
+        // A client that was shown all live values of the key also counts as having seen its tombstones.
         long seen = maskOf(shown.size() == live.size() ? object.siblings() : shown);
         clients[c].shown(rules.contextOf(object, shown), seen, random.nextBoolean());
         transcript.add("client %d reads %s of %s at %d".formatted(c, shown, object, r));
@@ -123,7 +130,7 @@ final class History {
     }
 
     private Sibling issue(Replica replica, long killed) {
-        // writes to other keys take sequences of the same actor
+        // Sometimes skip a number: a real replica uses the same counter for its writes to other keys.
         replica.sequence += random.nextInt(3) == 0 ? 2 : 1;
         Dot dot = new Dot(replica.actor, replica.sequence);
         kills[writes.size()] = killed;
@@ -200,7 +207,10 @@ final class History {
                 : writes.get(Long.numberOfTrailingZeros(unexplained)) + " is gone without a killer: " + all;
     }
 
-    /** All writes that a surviving write has replaced, directly or through a chain of writes. */
+    /**
+     * The surviving writes and all writes that they have replaced, directly or through a chain of writes, as a bit
+     * mask.
+     */
     private long explained(long alive) {
         long explained = alive;
         // a write replaces only earlier ones, so one backward pass is enough

@@ -7,7 +7,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** No write that was durable disappears unless a client that had seen it replaced it, recursively. */
+/**
+ * Checks on random histories that no durable write is lost. A write may disappear only if a client that had seen it
+ * replaced it, and the same holds for the replacing write.
+ */
 class HistoryPropertyTest {
 
     private static final long SEED = Long.getLong("kvorum.seed", 42);

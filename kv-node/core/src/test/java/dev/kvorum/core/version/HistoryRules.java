@@ -2,7 +2,10 @@ package dev.kvorum.core.version;
 
 import java.util.List;
 
-/** The decisions of a replica in a {@link History}. This class decides as the product does; subclasses plant bugs. */
+/**
+ * How a replica in a simulated {@link History} writes, merges and restarts. This class uses the production logic.
+ * Subclasses override a method with a deliberate bug, which the tests must catch.
+ */
 class HistoryRules {
 
     /**

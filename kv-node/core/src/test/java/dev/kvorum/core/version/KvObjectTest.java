@@ -41,7 +41,10 @@ class KvObjectTest {
         assertThat(written.version()).hasToString("[a→3 +b:7]");
     }
 
-    /** Plain version vectors would lose a write here, with one replica, two clients and no failure. */
+    /**
+     * Shows why the version that a client gets back must name single writes. With a plain version vector, one client
+     * would overwrite a value of another that it never saw, even with one replica and no failure.
+     */
     @Test
     void plainVectorLosesAcknowledgedWrites() {
         KvObject first = KvObject.ABSENT.write(Version.EMPTY, value(A, 1));
@@ -57,7 +60,7 @@ class KvObjectTest {
                 .containsExactly(value(A, 3));
     }
 
-    /** The table in docs/internals/versions.md. */
+    /** Replays the worked example of docs/internals/versions.md, in which two clients write one key at two replicas. */
     @Test
     void workedExampleOfTheDocumentation() {
         KvObject a = KvObject.ABSENT.write(Version.EMPTY, value(A, 1));

@@ -6,12 +6,16 @@ import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for a triple of objects on which a merge breaks a law. The model of an object is two sets: the dots (write ids)
- * claimed and, among them, the dots dead; a merge must be the union of both.
+ * Searches random triples of stored objects for one on which a merge function is not commutative, associative or
+ * idempotent. Each merge is also compared with a simple model. There an object is two sets, the writes that it has seen
+ * and those among them that were replaced, and a merge unites each set.
  */
 final class MergeLaws {
 
-    /** Objects to draw triples from; building three for each triple would take most of the time. */
+    /**
+     * How many random objects are built in advance. Building three new ones for each check would take most of the
+     * test's time.
+     */
     private static final int POOL = 16_384;
 
     private final BinaryOperator<KvObject> merge;
@@ -57,7 +61,9 @@ final class MergeLaws {
         return null;
     }
 
-    /** An object and its model. */
+    /**
+     * An object with two bit masks that model it: the writes that it has seen, and those whose values it still holds.
+     */
     private record Sample(KvObject object, int claimed, int alive) {
 
         static Sample next(SplittableRandom random) {

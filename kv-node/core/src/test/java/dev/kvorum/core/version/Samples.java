@@ -4,9 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 
 /**
- * Values out of a small universe, so that random ones meet often: 3 actors × 8 sequences, a set of dots (write ids)
- * being a mask of 24 bits. The masks are the model that versions and objects are judged by. An actor is the id under
- * which a process numbers its writes.
+ * Builds versions and objects from only 24 possible writes, so that random samples often overlap. There are 3 writers
+ * with 8 sequence numbers each. A set of writes is thus a mask of 24 bits, and tests compare the real operations with
+ * bit operations on such masks.
  */
 final class Samples {
 
@@ -23,7 +23,10 @@ final class Samples {
         return new Dot(ACTORS[bit / SEQUENCES], bit % SEQUENCES + 1);
     }
 
-    /** The one value that the dot names; stamps do not follow the order of dots. */
+    /**
+     * The fixed value of the write with this bit number. The timestamps are deliberately not in the order of the
+     * writes' sequence numbers.
+     */
     static Sibling sibling(int bit) {
         return SIBLINGS[bit];
     }
@@ -42,7 +45,10 @@ final class Samples {
         return builder.version();
     }
 
-    /** The object at {@code version} with the siblings in {@code alive}, a part of it. */
+    /**
+     * Builds an object from two bit masks of writes. The object has seen the writes in {@code version}, and still holds
+     * the values of the subset {@code alive}.
+     */
     static KvObject object(int version, int alive) {
         Sibling[] siblings = new Sibling[Integer.bitCount(alive)];
         int count = 0;
@@ -69,8 +75,8 @@ final class Samples {
     }
 
     /**
-     * A random set of writes, one bit for each. It is sparse, dense, or each writer's first writes without a gap,
-     * because a version vector stores writes after a gap in another way.
+     * A random set of writes, one bit for each. The set is sparse, dense, or holds each writer's first writes without a
+     * gap. All three shapes are needed, because a version encodes writes after a gap differently.
      */
     static int mask(SplittableRandom random) {
         int bits = random.nextInt() & ALL;

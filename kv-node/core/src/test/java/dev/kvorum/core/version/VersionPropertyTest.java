@@ -9,7 +9,10 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Versions are sets of dots (write ids): each law is judged by plain set algebra on masks. */
+/**
+ * Checks that versions behave as sets of write ids. Each operation on random versions is compared with the same set
+ * operation on bit masks.
+ */
 class VersionPropertyTest {
 
     private static final long SEED = Long.getLong("kvorum.seed", 42);
