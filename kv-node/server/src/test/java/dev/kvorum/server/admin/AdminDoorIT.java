@@ -49,7 +49,10 @@ class AdminDoorIT {
     @TempDir
     private @Nullable Path directory;
 
-    /** A fake node control that accepts one bootstrap document. */
+    /**
+     * Fakes the node behind the admin API. It accepts the first cluster bootstrap document, and rejects any different
+     * one after that.
+     */
     private static final class Control implements ClusterControl {
         @Override
         public RepairControl repair() {

@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the admin API's commands to the authority (the cluster's Raft group), against the authority's real rules. */
+/**
+ * Tests the admin API's endpoints that change the cluster's metadata, such as its buckets and members. The commands run
+ * through the real state machine, but without Raft.
+ */
 class AuthorityDoorIT {
 
     private static final String BUCKET = "{\"name\":\"carts\",\"mode\":\"quorum\",\"conflict\":\"siblings\","

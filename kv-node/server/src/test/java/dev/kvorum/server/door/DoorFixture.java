@@ -14,7 +14,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** One event loop with a node in memory behind its doors (network APIs); tests talk to it through sockets. */
+/**
+ * A test fixture for a node's network APIs: one event loop, with a fake in-memory node behind it. Tests open the API
+ * that they need on this loop, and talk to it through real sockets.
+ */
 public final class DoorFixture implements AutoCloseable {
 
     public final Vertx vertx;
@@ -31,7 +34,7 @@ public final class DoorFixture implements AutoCloseable {
         loop = vertx.getOrCreateContext();
     }
 
-    /** The defaults of a node, with these {@code KVORUM_*} variables. */
+    /** A node's default configuration, overridden by these {@code KVORUM_*} environment variables. */
     public static ServerConfig config(Map<String, String> variables) {
         return ServerConfig.load(null, variables);
     }
@@ -40,7 +43,10 @@ public final class DoorFixture implements AutoCloseable {
         return config(Map.of()).doors();
     }
 
-    /** The node's requests behind a new gate, with these {@code KVORUM_*} variables. */
+    /**
+     * Wraps the fake store in new admission control, which refuses requests under overload. Its limits come from these
+     * {@code KVORUM_*} environment variables.
+     */
     public GatedRequests gated(Map<String, String> variables) {
         return new GatedRequests(config(variables).doors().now().gate(), requests);
     }
@@ -52,7 +58,7 @@ public final class DoorFixture implements AutoCloseable {
         return await(done.future());
     }
 
-    /** Runs on the loop and waits for its end. */
+    /** Runs the work on the event loop, and waits until it is done. */
     public void run(Runnable work) {
         on(() -> {
             work.run();
@@ -60,7 +66,7 @@ public final class DoorFixture implements AutoCloseable {
         });
     }
 
-    /** Holds the loop while this is done, as if the process stood still. */
+    /** Blocks the event loop while the calling thread runs {@code work}, to imitate a pause of the node's process. */
     public <T> T standStillDuring(Supplier<T> work) {
         CountDownLatch still = new CountDownLatch(1);
         CountDownLatch over = new CountDownLatch(1);

@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the authority's real rules without a log. A command is decided at once, or not at all. The authority is the
- * Raft group that decides nodes, shards and buckets.
+ * Replaces the Raft group that holds the cluster's nodes, shards and buckets. It applies each command at once to the
+ * real state machine, without a log. A test can also make commands go unanswered.
  */
 public final class FakeAuthority implements AuthorityControl {
 
@@ -28,12 +28,12 @@ public final class FakeAuthority implements AuthorityControl {
     private volatile boolean isOff;
     private long index;
 
-    /** The volume that a node of {@link FakeNode#DOCUMENT} lives on. */
+    /** The id of the disk of this node of the fake cluster. */
     public static VolumeId volume(int node) {
         return new VolumeId(0xA0L + node, node);
     }
 
-    /** Starts as a bootstrapped cluster in which every node has registered its third start. */
+    /** Begins with a bootstrapped cluster of three nodes, each of which is registered as having started three times. */
     public FakeAuthority() {
         decideNow(0, new Command.Found(FakeNode.DOCUMENT));
         for (int node = 0; node < 3; node++) {
@@ -69,7 +69,7 @@ public final class FakeAuthority implements AuthorityControl {
         return new AuthorityView(state, FakeNode.id(1), Role.FOLLOWER, 4, index, index + 2, List.of(FakeNode.id(0)));
     }
 
-    /** From now on no command is answered. */
+    /** Makes all further commands fail without a decision, reporting this cause and this outcome. */
     public void fallSilent(Trouble trouble, Outcome outcome) {
         insteadOfAnswers = new Decision.Unanswered(trouble, outcome);
     }

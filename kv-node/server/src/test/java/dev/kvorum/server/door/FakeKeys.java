@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of a node in memory, all of one slot; a cursor is a position among them. */
+/**
+ * An in-memory list of a node's keys, for tests of key scans and counts. All keys count as being in one hash slot, and
+ * a scan's cursor is an index into the list.
+ */
 public final class FakeKeys implements HomeKeys {
 
     private static final byte[] NOTHING = {};

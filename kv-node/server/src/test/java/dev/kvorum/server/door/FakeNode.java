@@ -35,7 +35,9 @@ public final class FakeNode implements NodeView {
         return new NodeId(0xABCD_0000_0000_0000L + number, 0, number);
     }
 
-    /** The three nodes listen on the same port of 127.0.0.1, .2 and .3. */
+    /**
+     * The bootstrap document of the fake cluster. Its three nodes are at 127.0.0.1, .2 and .3, and use the same ports.
+     */
     public static Bootstrap document() {
         return document(BucketSettings.named("default"));
     }
@@ -79,19 +81,21 @@ public final class FakeNode implements NodeView {
         standing = now;
     }
 
-    /** The keys that this node is home of. */
+    /**
+     * The keys that scans and counts on this node find. On a real node, these are the keys whose writes it coordinates.
+     */
     public FakeKeys keys() {
         return keys;
     }
 
-    /** The bucket default has {@code conflict: lww} from now on. */
+    /** Switches the bucket named "default" to last-write-wins. */
     public void keepLastWrites() {
         var latest = new BucketSettings(
                 "default", BucketSettings.Mode.QUORUM, BucketSettings.Conflict.LWW, Level.QUORUM, Level.QUORUM, false);
         founded = new Founded(AuthorityState.of(document(latest)), RING);
     }
 
-    /** Behaves from now on like a node that has no bootstrap document yet. */
+    /** Behaves from now on like a new node that has not yet been given the document that bootstraps its cluster. */
     public void becomeUnfounded() {
         founded = null;
         standing = NodeStanding.because(NodeStanding.State.EMPTY, "waits for the bootstrap document");

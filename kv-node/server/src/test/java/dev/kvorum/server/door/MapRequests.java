@@ -64,7 +64,9 @@ public final class MapRequests implements Requests {
         return heldBack.size();
     }
 
-    /** Lets requests fail for which this returns a failure. */
+    /**
+     * Applies {@code rule} to each further request. If the rule returns a failure, the request gets that as its reply.
+     */
     public void failWhen(Function<ClientRequest, ClientReply.@Nullable Failed> rule) {
         failing = rule;
     }
@@ -74,7 +76,10 @@ public final class MapRequests implements Requests {
         offsetMs += ms;
     }
 
-    /** Lets two writers who have not seen each other leave a value each. */
+    /**
+     * Writes the value as a new writer that has not seen the key. Any value that the key already has stays beside it as
+     * a concurrent version.
+     */
     public void putConcurrently(Key key, Operation.Put put) {
         Sibling ours = sibling(put, nowMs(), KvObject.ABSENT);
         Dot another = new Dot(ours.dot().sequence() << 32, 1);

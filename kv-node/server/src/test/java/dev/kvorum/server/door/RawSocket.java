@@ -40,7 +40,7 @@ public final class RawSocket implements AutoCloseable {
         }
     }
 
-    /** Shuts the sending side; the other one stays open. */
+    /** Half-closes the connection: this client sends no more, but can still read. */
     public RawSocket endSending() {
         try {
             socket.shutdownOutput();
@@ -77,12 +77,14 @@ public final class RawSocket implements AutoCloseable {
         }
     }
 
-    /** Everything until the connection ends. */
+    /** Reads until the server closes the connection, and returns all that was read. */
     public String readAll() {
         return read(Integer.MAX_VALUE);
     }
 
-    /** Reads on until the connection ends, orderly or not. */
+    /**
+     * Discards all input until the server closes or resets the connection. Returns false if the read times out first.
+     */
     public boolean readUntilGone() {
         try {
             socket.getInputStream().transferTo(OutputStream.nullOutputStream());
@@ -94,7 +96,7 @@ public final class RawSocket implements AutoCloseable {
         }
     }
 
-    /** Whether nothing comes for a while. */
+    /** Whether the server neither sends a byte nor closes the connection within {@code ms} milliseconds. */
     public boolean isSilentFor(int ms) {
         try {
             socket.setSoTimeout(ms);

@@ -31,7 +31,10 @@ class HttpDoorLimitsIT extends HttpTalk {
         }
     }
 
-    /** As after a pause of the whole process: the kernel has taken connection and request meanwhile. */
+    /**
+     * While a process is paused, the kernel still accepts connections and requests for it. If the pause outlasts the
+     * request timeout, the node must close such a connection, because its client may have given up.
+     */
     @Test
     void aConnectionThatWaitedForLongerThanARequestMayTakeIsClosed() {
         int quick = opened(Map.of("KVORUM_REQUEST_TIMEOUT_MS", "1000"));
@@ -146,7 +149,7 @@ class HttpDoorLimitsIT extends HttpTalk {
                 LockSupport.parkNanos(pauseMs * 1_000_000L);
             }
         } catch (RuntimeException cutOff) {
-            // Expected: the reading side of the test checks the outcome.
+            // Expected once the connection is closed. The test checks the server's response on another thread.
         }
     }
 }

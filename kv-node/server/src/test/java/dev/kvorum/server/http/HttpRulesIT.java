@@ -12,12 +12,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that the door follows the HTTP and JSON standards. */
+/** Tests that the node's HTTP API follows the HTTP and JSON standards. */
 class HttpRulesIT extends HttpTalk {
 
     private static final String KEYS = "/v1/buckets/default/keys/";
 
-    /** Java's client offers HTTP/2 with its first request unless it is told not to. */
+    /**
+     * By default, Java's HTTP client offers an upgrade to HTTP/2 in its first request. If that request also has {@code
+     * Expect: 100-continue}, the server must send the 100 before any switch of protocol.
+     */
     @Test
     void whoWaitsForContinueGetsThatBeforeAnyOtherProtocol() {
         try (HttpClient own = HttpClient.newHttpClient()) {

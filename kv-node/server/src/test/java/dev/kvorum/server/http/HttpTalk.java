@@ -11,7 +11,10 @@ import java.net.http.HttpResponse;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 
-/** An HTTP API with a node in memory behind it, and the ways in which tests talk to it. */
+/**
+ * The base class of the HTTP API's tests. It opens the API in front of a fake in-memory node, and has helpers to send
+ * requests.
+ */
 class HttpTalk {
 
     final DoorFixture fixture = new DoorFixture();

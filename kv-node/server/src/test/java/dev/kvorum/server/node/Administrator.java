@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Changes the ring of loopback nodes through their admin API. */
+/** A client of the test cluster's admin API. Tests use it to add nodes, move shards and remove nodes. */
 final class Administrator implements AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -34,7 +34,7 @@ final class Administrator implements AutoCloseable {
         }
     }
 
-    /** The code of the problem with which a request is answered; "ok" if it succeeds. */
+    /** Sends a request to the node's admin API. Returns the error code in the response, or "ok" if there is none. */
     String code(int node, String method, String path, String body) {
         return new JsonObject(send(node, method, ":9600/admin/v1/" + path, body).body()).getString("code", "ok");
     }
@@ -80,7 +80,10 @@ final class Administrator implements AutoCloseable {
                 () -> code(at, "POST", "nodes/" + id + "/retire", "").equals("ok"));
     }
 
-    /** One field of each element of a list in a document. */
+    /**
+     * Gets {@code path} from the admin API of node {@code at}, and returns {@code field} of each element of the JSON
+     * array {@code list}.
+     */
     List<String> column(int at, String path, String list, String field) {
         return get(at, path).getJsonArray(list).stream()
                 .map(each -> ((JsonObject) each).getString(field))

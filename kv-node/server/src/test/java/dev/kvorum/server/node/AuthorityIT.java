@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests on three real nodes that each accepts commands for the authority (the cluster's Raft group), and that reads and
- * writes work without it.
+ * Tests the Raft group that holds the cluster's metadata, on three real nodes. Every node must accept commands for the
+ * group, and clients must be able to read and write while the group is stopped.
  */
 class AuthorityIT {
 
@@ -104,7 +104,10 @@ class AuthorityIT {
         LoopbackNodes.awaitTrue("node " + node + " is registered", () -> boot(nodes, node, node) > 0);
     }
 
-    /** The registered count of starts of node {@code of}, as {@code node} knows it; 0 for none. */
+    /**
+     * How often node {@code of} has started, according to the cluster's metadata on {@code node}; 0 if it is not
+     * registered there.
+     */
     static long boot(LoopbackNodes nodes, int node, int of) {
         AuthorityState state = view(nodes, node).state();
         NodeId id =

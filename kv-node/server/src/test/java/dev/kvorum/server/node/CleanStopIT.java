@@ -20,7 +20,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What clients notice of a node that is asked to stop: their connection ends, and no request is refused. */
+/** Tests what clients see when a node shuts down cleanly: their connections end, but no request is refused. */
 class CleanStopIT {
 
     private static final int PIPELINE = 20;
@@ -47,7 +47,7 @@ class CleanStopIT {
                 long held =
                         Long.parseLong(value.substring(value.indexOf('\n') + 1).trim());
                 assertThat(answered).isPositive();
-                // The last pipeline may have been read in part when the connection ended.
+                // The node may have run some commands of the last pipeline whose replies were not counted.
                 assertThat(held).isBetween(answered, answered + PIPELINE);
             }
         }

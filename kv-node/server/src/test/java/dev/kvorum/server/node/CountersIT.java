@@ -24,7 +24,10 @@ class CountersIT {
     @TempDir
     Path directory;
 
-    /** This test covers a single home (write coordinator), so a round during which the home changed is repeated. */
+    /**
+     * Increments get distinct results only while one node coordinates the counter's writes. So if a coordinator changes
+     * during an attempt, the test tries again with a new counter.
+     */
     @Test
     void noTwoClientsOfOneHomeAreGivenOneNumber() throws Exception {
         try (LoopbackNodes nodes = new LoopbackNodes(directory);

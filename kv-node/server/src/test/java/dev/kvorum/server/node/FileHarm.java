@@ -5,7 +5,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** What a disk or a person can do to a file. */
+/** The ways in which a test damages a node's file, imitating a faulty disk or an administrator's mistake. */
 enum FileHarm {
     FLIPPED_BIT,
     CUT,
@@ -15,10 +15,17 @@ enum FileHarm {
 
     private static final int PAGE_BYTES = 4_096;
 
-    /** The small files are mostly padding, so they are harmed near their start. */
+    /**
+     * The offset at which a small file is damaged. It is near the start, because the rest of such a file is mostly
+     * padding.
+     */
     private static final int EARLY_BYTE = 12;
 
-    /** @param olderVolume a copy of the data directory from before the node's last start */
+    /**
+     * Does this damage to the largest file of the given kind in the data directory {@code volume}.
+     *
+     * @param olderVolume a copy of the data directory from before the node's last start
+     */
     void to(FileKind kind, Path volume, Path olderVolume) throws IOException {
         Path file = kind.in(volume).getLast();
         switch (this) {
@@ -26,13 +33,16 @@ enum FileHarm {
             case DELETED -> VolumesIT.delete(file);
             case OLDER_COPY -> {
                 VolumesIT.delete(file);
-                // A table never changes, so another, older table takes its place.
+                // An SST file has no older version, so another, older SST file takes its place.
                 VolumesIT.copy(kind.in(olderVolume).getFirst(), file);
             }
         }
     }
 
-    /** An empty file, such as a lock, gets some wrong bytes instead. */
+    /**
+     * Flips a bit of the file, truncates it or zeroes a page. An empty file, such as a lock file, gains some wrong
+     * bytes instead.
+     */
     private void change(Path file) throws IOException {
         try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
             long at = bytes.length() > 4 * PAGE_BYTES ? bytes.length() / 2 : EARLY_BYTE;

@@ -36,7 +36,10 @@ enum FileKind {
                 .contains(this);
     }
 
-    /** The files of this kind, smallest first. The largest table is one with objects. */
+    /**
+     * The files of this kind in the data directory, smallest first. Tests damage the last one, because the largest SST
+     * file is sure to hold client data.
+     */
     List<Path> in(Path volume) throws IOException {
         Path pattern = volume.resolve(glob);
         try (var files = Files.newDirectoryStream(

@@ -36,14 +36,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The data directory of a node of three that ran commit d0d75e2, whose volumes have no format number, and was killed.
- * It holds objects of each kind that clients can write, in tables and, written after a second start, in a log.
+ * Tests that this build opens a data directory of the first release, commit d0d75e2, which wrote no format number. The
+ * directory comes from a killed node of a three-node cluster. It holds every kind of object that clients can write,
+ * both in SST files and, from after a restart, in the write-ahead log.
  */
 class FirstReleaseIT {
 
     /**
-     * The boot id under which the directory was written. Under another one the node would assume that unsynced writes
-     * are lost.
+     * The Linux boot id under which the test's data directory was written. With another id, the node would conclude
+     * that the host has rebooted and that unsynced writes are lost.
      */
     private static final UUID KERNEL = UUID.fromString("35ede231-fcde-4ea1-93ae-6c74f6114ea8");
 
@@ -105,7 +106,9 @@ class FirstReleaseIT {
         assertThat(kept.document().buckets()).extracting(BucketSettings::name).containsExactly("default", "last");
     }
 
-    /** Checks the stored state of the authority (the cluster's Raft group), and this node's copy of its log. */
+    /**
+     * Checks that the node's Raft log and snapshot are readable, and describe the cluster's three nodes and 64 shards.
+     */
     private static void assertRegistered(NodeStorage storage) throws IOException {
         FoundingDocument.Kept kept = Objects.requireNonNull(new FoundingDocument(storage).load());
         ServerConfig config = ServerConfig.load(null, new TreeMap<>(Map.of("KVORUM_NAME", "node-0")));
@@ -124,7 +127,10 @@ class FirstReleaseIT {
                         tuple("node-2", NodeState.ACTIVE));
     }
 
-    /** Every object by its key, each sibling as its kind, its type and the beginning of its value. */
+    /**
+     * Describes every stored object, by bucket and key. For each of an object's concurrent values, the text gives the
+     * kind, content type, length, first bytes and expiry.
+     */
     static SortedMap<String, String> objects(NodeStorage storage) {
         Scan scan = storage.scan(0, StoredKey.SLOTS, Optional.empty(), EVERYTHING);
         assertThat(scan).isInstanceOf(Scan.Page.class);

@@ -25,8 +25,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Three real nodes with data, one of which has its files harmed. It gets only the help that Kubernetes and the operator
- * give: a restart when it has ended, and the bootstrap document when it is empty.
+ * A test cluster of three real nodes with data, in which tests damage the files of one node. That node gets only the
+ * help that Kubernetes and the operator would give. It is restarted when it exits, and is sent the cluster's bootstrap
+ * document when it comes up empty.
  */
 final class HarmedCluster implements AutoCloseable {
     static final int HARMED = 2;
@@ -52,7 +53,7 @@ final class HarmedCluster implements AutoCloseable {
         }
     }
 
-    /** Gives some keys new values, and waits until the node has them too. */
+    /** Gives some keys new values, and waits until the node that will be damaged has stored them too. */
     void write() {
         Map<String, String> fresh = new TreeMap<>();
         while (fresh.size() < KEYS_A_WRITE) {
@@ -76,7 +77,10 @@ final class HarmedCluster implements AutoCloseable {
         }
     }
 
-    /** Restarts the node, which turns its log into tables, and keeps a copy of its files from before. */
+    /**
+     * Stops the node that will be damaged, keeps a copy of its files, and starts it again. The restart turns its
+     * write-ahead log into SST files.
+     */
     void age() throws Exception {
         nodes.stop(HARMED);
         DurableFiles.deleteTree(older);
@@ -95,7 +99,10 @@ final class HarmedCluster implements AutoCloseable {
         harm.to(kind, nodes.volume(HARMED), older);
     }
 
-    /** Waits until {@code noticed} holds, the node is ready, and all nodes know all replicas as complete. */
+    /**
+     * Waits until {@code noticed} is true and the damaged node has recovered. The node must be ready, and all nodes
+     * must agree that no replica lacks data.
+     */
     void awaitWhole(BooleanSupplier noticed) throws Exception {
         long deadlineNs = System.nanoTime() + HEALING_LIMIT.toNanos();
         while (!noticed.getAsBoolean() || !isWhole()) {
@@ -123,7 +130,10 @@ final class HarmedCluster implements AutoCloseable {
         return VolumesIT.volumeId(nodes, HARMED);
     }
 
-    /** How many keys lack their last value in the node's own replica. These reads repair nothing. */
+    /**
+     * How many keys lack their last acknowledged value on the damaged node. The check reads only that node's replica,
+     * so it triggers no read repair.
+     */
     long missing() {
         return missing(acknowledged);
     }

@@ -13,8 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Harms each kind of file in each way, on one of three real nodes, and prints how that was found and healed. The
- * property {@code kvorum.damage} chooses the rows: {@code all}, or a regular expression. Without it, three rows run.
+ * Damages each kind of file in each way on one of three real nodes, and prints a table of how the damage was found and
+ * repaired. The system property {@code kvorum.damage} chooses the cases: {@code all}, or a regular expression for their
+ * names. By default, three cases run.
  */
 class HealingIT {
     private static final String FEW = "sst, while running: flipped|log: cut|commit: older";
@@ -33,8 +34,8 @@ class HealingIT {
         }
 
         /**
-         * Whether this harm can be done to this file. A directory has no bytes, and the file {@code damage} has no
-         * older version.
+         * Whether this kind of damage applies to this kind of file. A directory has no bytes to alter. The marker file
+         * {@code store/damage} does not exist on a healthy node, so it has no older copy.
          */
         boolean isPossible() {
             return kind == FileKind.DIRECTORY
@@ -42,7 +43,10 @@ class HealingIT {
                     : kind != FileKind.DAMAGE_NOTE || harm != FileHarm.OLDER_COPY;
         }
 
-        /** The identity does not change from start to start, so its older copy has the same bytes. */
+        /**
+         * Whether the node must notice this damage. It need not if it does not depend on the file, or if its identity
+         * file, which never changes, is replaced by an older copy.
+         */
         boolean matters() {
             return kind.isNeeded() && (kind != FileKind.IDENTITY || harm != FileHarm.OLDER_COPY);
         }

@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that was away has the writes and deletes that it missed, before anybody reads them. */
+/**
+ * Tests hinted handoff on real nodes. A node that was down must receive the writes and deletes that it missed, without
+ * the help of read repair.
+ */
 class HintsIT {
 
     private static final int KEYS = 300;

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that a process with a false identity is refused with the reason, and changes nothing. */
+/**
+ * Tests processes that pose as a member of the cluster, using another cluster's data directory or a copy of a member's.
+ * Each must be refused with a reason, and must change nothing.
+ */
 class IdentityIT {
 
     @TempDir
@@ -95,7 +98,7 @@ class IdentityIT {
         }
     }
 
-    /** A process on a volume that is not its own, at an address of the cluster. */
+    /** A node process that poses as a member of the cluster. It runs on a copied or foreign data directory. */
     private static final class Intruder implements AutoCloseable {
         private final NodeServer server;
 

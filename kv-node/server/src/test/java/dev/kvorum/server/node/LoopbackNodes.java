@@ -31,16 +31,18 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** Whole nodes with real sockets and real stores, in this JVM, on loopback addresses of their own. */
+/**
+ * A test cluster of real nodes, with real sockets and stores. All run in this JVM, each on its own loopback address.
+ */
 final class LoopbackNodes implements AutoCloseable {
 
     private static final AtomicInteger NETWORKS = new AtomicInteger(1);
     private static final int WAIT_SECONDS = 30;
 
-    /** The nodes' numbers of event loops. They differ so that most tests cover a mixed cluster. */
+    /** How many event loops node 0, 1 and 2 have. The numbers differ so that most tests cover a mixed cluster. */
     private static final List<Integer> LOOPS = List.of(1, 3, 2);
 
-    /** The buckets of the bootstrap document. */
+    /** The buckets with which the cluster will be created. A test may add more before it bootstraps the cluster. */
     final List<BucketSettings> buckets = new ArrayList<>(List.of(BucketSettings.named("default")));
 
     private final Path directory;
@@ -48,7 +50,10 @@ final class LoopbackNodes implements AutoCloseable {
     private final int network = NETWORKS.getAndIncrement();
     private final List<NodeServer> servers = new ArrayList<>();
 
-    /** Nodes that ended themselves, and that nobody has waited for. */
+    /**
+     * The nodes that have asked to exit on their own, and that the test has not restarted yet. Any that are left at
+     * {@link #close} fail the test.
+     */
     private final Set<Integer> ended = new ConcurrentSkipListSet<>();
 
     LoopbackNodes(Path directory) throws Exception {
@@ -56,7 +61,9 @@ final class LoopbackNodes implements AutoCloseable {
     }
 
     /**
-     * @param variables set on every node beside what it needs
+     * Starts three nodes, which do not form a cluster yet.
+     *
+     * @param variables further {@code KVORUM_*} environment variables for every node
      */
     LoopbackNodes(Path directory, Map<String, String> variables) throws Exception {
         this(directory, variables, 3);
@@ -98,18 +105,18 @@ final class LoopbackNodes implements AutoCloseable {
         return server;
     }
 
-    /** Where a node keeps its volume. */
+    /** The node's data directory. */
     Path volume(int node) {
         return directory.resolve("node-" + node);
     }
 
-    /** Waits until a node has ended itself, and starts it again as Kubernetes does. */
+    /** Waits until the node exits on its own, and then restarts it, as Kubernetes would. */
     void awaitEndAndRestart(int node) throws Exception {
         awaitTrue("node " + node + " ends itself", () -> ended.remove(node));
         restart(node);
     }
 
-    /** Starts a node again if it has ended itself. */
+    /** Restarts the node if it has exited on its own. */
     void restartIfEnded(int node) throws Exception {
         if (ended.remove(node)) {
             restart(node);
@@ -148,7 +155,7 @@ final class LoopbackNodes implements AutoCloseable {
         await(Contexts.on(process.controlContext(), process.ownCluster()::close));
     }
 
-    /** A stopped node begins again. */
+    /** Starts a stopped node again, on the same data directory. */
     void startAgain(int node) throws Exception {
         servers.set(node, start(node));
     }
@@ -161,7 +168,7 @@ final class LoopbackNodes implements AutoCloseable {
         return server(node).process().loops().stream().flatMap(loop -> loop.machines().stream());
     }
 
-    /** A request to a path below {@code /v1/buckets/}. A PUT writes the text "value". */
+    /** Sends the node an HTTP request for a path below {@code /v1/buckets/}. A PUT writes the text "value". */
     HttpResponse<String> http(int node, String method, String path, String... headers) {
         var request = HttpRequest.newBuilder(URI.create("http://" + host(node) + ":8080/v1/buckets/" + path))
                 .method(method, HttpRequest.BodyPublishers.ofString(method.equals("PUT") ? "value" : ""));
@@ -203,7 +210,7 @@ final class LoopbackNodes implements AutoCloseable {
         awaitLinked();
     }
 
-    /** Waits until every node considers both others live, so that a quorum is there for the first request. */
+    /** Waits until every node is ready and answers reads, so that the test's first request finds a quorum. */
     void awaitLinked() throws IOException {
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
         for (int node = 0; node < servers.size(); node++) {
@@ -217,7 +224,8 @@ final class LoopbackNodes implements AutoCloseable {
     }
 
     /**
-     * Waits until all have warmed up, and the first replica of each shard is its home (write coordinator) everywhere.
+     * Waits until all nodes have finished their warm-up after starting, and agree that each shard's first replica
+     * coordinates its writes. Until then, coordinators may still change.
      */
     void awaitFirstHomes() {
         awaitTrue(

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Connections are dealt out to the event loops in turn, so that each command comes in at another one. */
+/**
+ * Tests that a write acknowledged on one event loop is visible on all others. Each command uses a new connection, and a
+ * node assigns connections round-robin, so the commands arrive on different loops.
+ */
 class LoopsIT {
 
     private static final int ROUNDS = 8;

@@ -40,7 +40,7 @@ class PeerLinksIT {
     private static final Duration SILENCE = Duration.ofMillis(400);
     private static final int SOON_S = 10;
 
-    /** Far more than the buffers of two sockets hold. */
+    /** A number of messages that is far more than the send and receive buffers of a connection hold. */
     private static final int MANY = 1_000_000;
 
     private final Vertx vertx = Vertx.vertx();
@@ -83,7 +83,10 @@ class PeerLinksIT {
         peer.accept().close();
     }
 
-    /** Greets and then reads nothing, as a machine without power does. */
+    /**
+     * Accepts the node's connection and sends the handshake. After that the fake peer reads nothing, like a host that
+     * has lost power.
+     */
     private void accept(Ring ring) throws IOException {
         peer.setSoTimeout(SOON_S * 1_000);
         Socket socket = peer.accept();
@@ -115,7 +118,7 @@ class PeerLinksIT {
                 new Greeting.Witnessed(volume, 0));
     }
 
-    /** A local node that accepts every peer's greeting. */
+    /** The local end of the connections under test. It accepts every peer's handshake without checking it. */
     private record Polite(Ring ring) implements PeerLinks.Self {
 
         @Override

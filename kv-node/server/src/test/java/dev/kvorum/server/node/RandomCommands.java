@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 
-/** Commands on few keys, right and wrong ones, from a seed. */
+/** Generates random Redis commands on a few keys from a seed. Some of the commands are deliberately invalid. */
 final class RandomCommands {
 
     /**
-     * Letters stand for arguments that are drawn: a key, a value, a number; seconds or milliseconds from now (s, m) or
-     * since 1970 (S, M).
+     * Templates of commands, in which single letters stand for random arguments: k is a key, v a value and n a number.
+     * The letters s and m are seconds and milliseconds from now, and S and M are the same since 1970.
      */
     private static final List<String> FORMS =
             """
@@ -65,7 +65,10 @@ final class RandomCommands {
         };
     }
 
-    /** A random expiry. The regular ones are 1,000 s apart, so that the test's own duration changes no comparison. */
+    /**
+     * A random expiry time, sometimes an invalid or extreme one. The ordinary times are multiples of 1,000 s apart, so
+     * that the time the test takes cannot change which of two expiries is later.
+     */
     private String time(long fromS, String zeros) {
         return luck.nextInt(6) == 0 ? one(ODD_TIMES) : fromS + 1_000L * luck.nextInt(1, 1_000_000) + zeros;
     }

@@ -13,7 +13,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests forced recovery: three of five voters are lost, the other two recover the cluster, and the three return. */
+/**
+ * Tests forced recovery after the Raft group has lost its majority. Three of five voters stop, an administrator
+ * rebuilds the group from the other two, and then the three return.
+ */
 class RecoverIT {
 
     private static final List<Integer> GONE = List.of(2, 3, 4);

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Deleted and expired keys leave the disks of whole nodes, and stay away. */
+/** Tests on real nodes that deleted and expired keys are eventually purged from all disks, and do not come back. */
 class RemovalIT {
     private static final int KEYS = 90;
 

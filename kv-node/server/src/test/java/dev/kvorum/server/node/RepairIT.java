@@ -28,10 +28,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Replicas become equal without a read and without hints. */
+/** Tests anti-entropy on real nodes: replicas must converge without read repair and without hinted handoff. */
 class RepairIT {
 
-    /** Half of the keys share a slot, which then takes several pages. */
+    /**
+     * The number of test keys. Half of them share one hash slot, so that repairing that slot takes several pages of
+     * results.
+     */
     private static final int KEYS = 1_200;
 
     @TempDir

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster grows, splits its shards and loses all its founders, while a client writes, counts and scans. */
+/**
+ * Tests changes to a running cluster: it grows, splits its shards, and has all its original nodes replaced. Meanwhile a
+ * client writes keys, increments counters and scans.
+ */
 class RingChangesIT {
     private static final int KEYS = 400;
     private static final int COUNTERS = 16;
@@ -116,7 +119,10 @@ class RingChangesIT {
                 .isEqualTo("node_owns_shards");
     }
 
-    /** Node 2 is down when it is retired. */
+    /**
+     * Removes the three original nodes from the cluster for good. Nodes 0 and 1 are running at that time, while node 2
+     * is down and finds out when it restarts.
+     */
     private void retireFounders() throws Exception {
         for (int node = 0; node < 2; node++) {
             assertThat(nodes.server(node).process().store().count(0, Slots.COUNT))

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Clients write through all three nodes while one node after the other restarts in an orderly way. So the home (write
- * coordinator) of every key moves away and back, although nothing fails.
+ * Tests a rolling restart while clients write through all three nodes. Although nothing fails, the job of coordinating
+ * each key's writes moves to another node and back. No acknowledged write may be lost on the way.
  */
 class RollingRestartIT {
 
@@ -58,7 +58,10 @@ class RollingRestartIT {
         assertThat(given).hasSizeGreaterThan(COUNTERS).doesNotHaveDuplicates();
     }
 
-    /** The acknowledged numbers, each with the index of its counter. */
+    /**
+     * Sends the increments to the host. Returns "index:value" for each acknowledged one: the counter's index and its
+     * new value.
+     */
     private static List<String> count(String host, List<List<String>> increments) throws IOException {
         try (RedisTalk talk = new RedisTalk(new InetSocketAddress(host, 6379))) {
             List<String> replies = talk.ask(increments);
@@ -84,7 +87,7 @@ class RollingRestartIT {
         }
     }
 
-    /** The items of all siblings in an answer. */
+    /** The items in a response to a read of the test's set, collected from all its concurrent versions. */
     private static Set<String> items(HttpResponse<String> answer) {
         return new TreeSet<>(Basket.ITEM
                 .matcher(answer.body())
@@ -135,12 +138,15 @@ class RollingRestartIT {
         }
     }
 
-    /** One step of a client. */
+    /** One operation that a test client repeats against a node during the rolling restart. */
     private interface Work {
         void through(String host) throws IOException, InterruptedException;
     }
 
-    /** A set under one key. A client reads it, unites the siblings, adds an item, and writes with the context. */
+    /**
+     * A set of items stored under one key, like Dynamo's shopping cart. A client reads the key, unites its concurrent
+     * versions and adds an item. It writes the result back with the causal context that the read returned.
+     */
     private static final class Basket {
 
         static final Pattern ITEM = Pattern.compile("#\\d+");

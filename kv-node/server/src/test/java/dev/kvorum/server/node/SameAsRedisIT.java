@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three nodes answer random commands as a Redis does that is started beside them. */
+/** Sends the same random commands to a three-node cluster and to a real Redis server, and compares the replies. */
 @Timeout(60)
 class SameAsRedisIT {
 
@@ -84,7 +84,10 @@ class SameAsRedisIT {
         }
     }
 
-    /** A connection with keys of its own sends some commands one by one and others together. */
+    /**
+     * Sends random commands over one connection, some singly and some pipelined, on keys that no other connection uses.
+     * Returns the replies that differ from those of Redis.
+     */
     private List<String> pipelined(int number, SocketAddress node) throws IOException {
         List<String> keys =
                 Stream.of("a", "{t}b", "\u00FF\0").map(key -> number + key).toList();
@@ -103,7 +106,10 @@ class SameAsRedisIT {
         return differences;
     }
 
-    /** Commands on the same keys, each over another connection than the last one. */
+    /**
+     * Sends random commands on the same few keys, switching to another connection after each command. Returns the
+     * replies that differ from those of Redis.
+     */
     private List<String> inTurn(LoopbackNodes nodes) throws IOException {
         RandomCommands commands = new RandomCommands(CONNECTIONS, List.of("x", "y", "z"));
         List<String> differences = new ArrayList<>();
@@ -133,7 +139,10 @@ class SameAsRedisIT {
                 .toList();
     }
 
-    /** Compares a reply with that of Redis. Our errors may be longer, and times may differ by a few seconds. */
+    /**
+     * Whether our reply matches that of Redis. Our error may have more text at its end. A remaining time to live may
+     * differ, because the servers do not run a command at the same moment.
+     */
     private static boolean isSame(String command, String ours, String theirs) {
         if (theirs.startsWith("-")) {
             return ours.startsWith(theirs);

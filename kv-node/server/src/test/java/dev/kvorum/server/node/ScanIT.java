@@ -23,7 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Lists the keys of a cluster over HTTP. {@link RingChangesIT} does so while shards move. */
+/** Tests listing a cluster's keys over HTTP. {@link RingChangesIT} tests the same while shards move. */
 class ScanIT {
     @Test
     void replicaThatMissedWritesNeitherHidesNorRevivesKeys(@TempDir Path directory) throws Exception {
@@ -41,7 +41,7 @@ class ScanIT {
             byte[] former = ((Read.Found) store.getBlocking(gone.slot(), 0, gone.bytes())).value();
             nodes.http(0, "DELETE", "default/keys/gone?w=all");
             nodes.stop(2);
-            // These changes leave the hash tree alone, so no repair undoes them.
+            // Make node 0 stale. Writing to its store directly leaves the hash tree as is, so no repair follows.
             apply(store, new Change.Put(Family.DATA, stored("gone"), former));
             apply(store, new Change.Delete(Family.DATA, stored("kept")));
 

@@ -23,8 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A data directory of format 2. Its cluster had removed six deleted keys and split its 8 shards. It was moving them
- * from node-3 to node-4 when this node was killed.
+ * Tests that this build opens a data directory written in version 2 of the on-disk format. The cluster that wrote it
+ * had purged six deleted keys and split its 8 shards. It was moving shards from node-3 to node-4 when the directory's
+ * node was killed.
  */
 class SecondFormatIT {
     @Test

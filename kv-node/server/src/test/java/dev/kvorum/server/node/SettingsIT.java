@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Settings that a running node takes without a restart. */
+/** Tests the settings that can be changed on a running node without a restart. */
 class SettingsIT {
 
     private static final String SETTINGS = ":9600/admin/v1/settings";

@@ -14,7 +14,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Five nodes, of which two replicas of a key are away. */
+/**
+ * Tests sloppy quorums on five real nodes. Two of a key's three replicas are down, and the other two nodes keep hints
+ * for them.
+ */
 class SloppyIT {
     @TempDir
     Path directory;
@@ -43,7 +46,10 @@ class SloppyIT {
         }
     }
 
-    /** Returns the numbers of the nodes in the preference list of the key. */
+    /**
+     * Bootstraps the cluster with a sloppy-quorum bucket. Returns the node numbers in the preference list of the key
+     * "k": its three replicas, then the other nodes.
+     */
     private static List<Integer> found(LoopbackNodes nodes) throws Exception {
         nodes.buckets.add(new BucketSettings(
                 "carts",

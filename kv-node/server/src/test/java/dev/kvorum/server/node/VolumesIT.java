@@ -73,7 +73,10 @@ class VolumesIT {
         }
     }
 
-    /** One volume after the other is deleted, until none is left on which the data were written. */
+    /**
+     * Deletes each node's data directory in turn and waits for the node to copy its data back. In the end none of the
+     * original directories is left, but all keys must be.
+     */
     @Test
     void theDataOutliveEveryVolumeTheyWereWrittenOn() throws Exception {
         try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
@@ -138,7 +141,10 @@ class VolumesIT {
         }
     }
 
-    /** Waits until all nodes know the node as active on its present volume, and every replica as complete. */
+    /**
+     * Waits until all nodes agree that this node is active on its present data directory, and that no replica still
+     * lacks data.
+     */
     private static void awaitRebuilt(LoopbackNodes nodes, int node) {
         for (int seer = 0; seer < 3; seer++) {
             int at = seer;
@@ -159,7 +165,9 @@ class VolumesIT {
                                 shard -> shard.isSettled() && shard.incomplete().isEmpty());
     }
 
-    /** Reads with another node away, so that the rebuilt one has to vote. */
+    /**
+     * Checks the keys with this prefix while node 0 is stopped, so that every read quorum includes the rebuilt node 2.
+     */
     private static void assertItHas(LoopbackNodes nodes, String prefix) throws Exception {
         nodes.stop(0);
         LoopbackNodes.awaitTrue("two nodes serve", () -> serves(nodes));

@@ -116,7 +116,7 @@ class ChangeCommandsIT extends RespTalk {
         says("EXPIRE k x NX", "-ERR value is not an integer or out of range: 'x'\r\n");
     }
 
-    /** Each line was tried on Redis 7.0. */
+    /** The expected replies were checked against Redis 7.0. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             SET k 1 XX XX                        | +OK

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CommandOrderIT extends RespTalk {
 
     /**
-     * Each case has the initial data, how many requests start at once, the commands and replies, and the final data.
+     * One test case per line. The columns are the initial key and value, how many requests reach the store at once, the
+     * pipelined commands, and their replies. The last two are a command that checks the final state, and its reply.
      */
     private static final String CONVERSATIONS = """
             k 5 | 1 | INCR k; EXPIRE k 60           | :6 :1                  | TTL k | :60

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Clients that send, shut their sending side and read on, as {@code nc} does. */
+/** Tests clients that send their commands, half-close the connection and then read the replies, as {@code nc} does. */
 class HalfClosedIT extends RespTalk {
 
     @Test
@@ -55,7 +55,7 @@ class HalfClosedIT extends RespTalk {
         socket.send("GET big\r\n".repeat(commands)).endSending();
         fixture.waitUntilHeld(1);
         fixture.run(fixture.requests::release);
-        // Two turns of the loop, by which the socket has taken all that it can.
+        // Let the event loop run twice, so that the server fills the socket's buffer before the client reads.
         fixture.run(() -> {});
         fixture.run(() -> {});
         assertThat(socket.readAll().length()).isEqualTo(commands * one.length());

@@ -14,7 +14,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Both client APIs behind one gate, whose queue a single client can fill. */
+/**
+ * Tests how the Redis and HTTP APIs refuse requests under overload. Both share one admission queue, which is made so
+ * small here that a single client can fill it.
+ */
 class OverloadIT {
 
     private static final String BUSY = "-BUSY overloaded too many requests wait; retry after 200 ms\r\n";

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The tools that come with Redis, where they are installed. */
+/**
+ * Runs redis-cli and redis-benchmark against the node's Redis API. The tests are skipped where these are not installed.
+ */
 class RedisToolsIT {
 
     private final DoorFixture fixture = new DoorFixture();

@@ -58,7 +58,10 @@ class RespDoorLimitsIT {
         }
     }
 
-    /** As after a pause of the whole process: the kernel has taken connection and command meanwhile. */
+    /**
+     * While a process is paused, the kernel still accepts connections and commands for it. If the pause outlasts the
+     * request timeout, the node must close such a connection, because its client may have given up.
+     */
     @Test
     void aConnectionThatWaitedForLongerThanARequestMayTakeIsClosed() {
         RespDoor door = door(Map.of("KVORUM_REQUEST_TIMEOUT_MS", "1000"));

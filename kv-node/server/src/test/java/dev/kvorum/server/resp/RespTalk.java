@@ -7,7 +7,9 @@ import dev.kvorum.server.door.RawSocket;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 
-/** A RESP API with a node in memory behind it, and one client. */
+/**
+ * The base class of the Redis API's tests. It opens the API in front of a fake in-memory node, and connects one client.
+ */
 class RespTalk {
 
     final DoorFixture fixture = new DoorFixture();

@@ -13,14 +13,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients that ask for much and do not read it. */
+/** Tests that clients which request large replies but do not read them cannot exhaust the node's memory. */
 class SlowReadersIT extends RespTalk {
 
     private static final int CLIENTS = 40;
     private static final int KEYS = 1_000;
     private static final int VALUE_BYTES = 10_000;
 
-    /** The memory allowed: 256 KiB for each client, and what the allocator takes beyond it. */
+    /**
+     * The most direct memory that the node may use: 256 KiB for each client, plus 32 MiB for the allocator's overhead.
+     */
     private static final long MOST_BYTES = CLIENTS * 262_144L + 33_554_432L;
 
     @ParameterizedTest
@@ -81,7 +83,7 @@ class SlowReadersIT extends RespTalk {
         try {
             socket.send(commands);
         } catch (RuntimeException closedByTheTest) {
-            // Expected: the sender was blocked because the door (network API) had stopped reading.
+            // Expected: the server had stopped reading, so the send blocked until the test closed the socket.
         }
     }
 

@@ -38,7 +38,10 @@ class TransactionsIT extends RespTalk {
         says("UNWATCH", "+OK\r\n");
     }
 
-    /** Redisson sends a script again at once, and for ever, when it hears of an unknown command. */
+    /**
+     * The refusal of a script must not say "unknown command". On that error, the Redisson client resends the script at
+     * once, and for ever.
+     */
     @Test
     void scriptsAreRefusedInWordsThatNoClientTakesForAnotherAdvice() {
         says("EVALSHA abc 1 k", "-ERR EVALSHA is not available: this release runs no scripts\r\n");
