@@ -245,6 +245,15 @@ final class KubectlIT {
     }
 
     @Test
+    void aDryRunDeletesNothing() {
+        cluster.apply(named(CLUSTER, "spared"));
+        cluster.kubectl("delete", "--raw", "/apis/kvorum.dev/v1alpha1/namespaces/default/kvclusters/spared?dryRun=All");
+        cluster.kubectl("delete", "crd", "kvclusters.kvorum.dev", "--dry-run=server");
+        assertThat(cluster.kubectl("get", "kvc", "spared")).contains("spared");
+        cluster.kubectl("delete", "kvc", "spared");
+    }
+
+    @Test
     void whatIsNotServedSaysSo() {
         assertThat(cluster.kubectlFails("get", "deployments")).contains("doesn't have a resource type");
         assertThat(cluster.kubectlFails("create", "deployment", "web", "--image=nginx"))

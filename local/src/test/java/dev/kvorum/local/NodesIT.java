@@ -163,6 +163,12 @@ final class NodesIT {
         cluster.kubectl("scale", "sts", "demo-zone-b", "--replicas=2");
         Awaitility.await().until(() -> cluster.children().running().size() == 2);
         awaitReady(2);
+        // The budget allows one eviction at a time. A dry run does not use it up, so both pods pass.
+        Awaitility.await()
+                .until(() -> cluster.kubectl("get", "pdb", "-o", "jsonpath={..disruptionsAllowed}")
+                        .equals("1"));
+        cluster.kubectl("drain", "zone-b", "--delete-emptydir-data", "--timeout=2s", "--dry-run=server");
+        assertThat(cluster.children().running()).hasSize(2);
         String said = cluster.kubectlFails("drain", "zone-b", "--delete-emptydir-data", "--timeout=2s");
         assertThat(said).contains("evicting pod");
         assertThat(cluster.children().running()).hasSize(1);

@@ -153,7 +153,14 @@ final class ItemDoor {
     }
 
     static DeleteOptions deleteOptions(Request request) {
-        ObjectNode body = request.body().isEmpty() ? Json.object() : request.bodyObject();
+        return deleteOptions(request, request.body().isEmpty() ? Json.object() : request.bodyObject());
+    }
+
+    /** The options of a deletion. A client may send each in the body or in the query. */
+    static DeleteOptions deleteOptions(Request request, ObjectNode body) {
+        if (!request.parameter("dryRun").isEmpty()) {
+            body.putArray("dryRun").add(request.parameter("dryRun"));
+        }
         for (String name : List.of("propagationPolicy", "gracePeriodSeconds")) {
             String value = request.parameter(name);
             if (!value.isEmpty() && name.equals("gracePeriodSeconds")) {

@@ -97,18 +97,17 @@ final class PodDoors {
         if (!request.method().equals("POST")) {
             throw ApiProblem.notAllowed(request.method(), "pods/eviction");
         }
-        ObjectNode eviction = request.bodyObject();
-        DeleteOptions options = DeleteOptions.of(eviction.path("deleteOptions"));
+        DeleteOptions options = ItemDoor.deleteOptions(request, Json.child(request.bodyObject(), "deleteOptions"));
         objects.store().exclusively(() -> {
             ObjectNode pod = objects.get(target.type(), target.namespace(), target.name());
-            spendBudget(pod, target);
+            spendBudget(pod, target, options.effect());
             return objects.delete(target.type(), target.namespace(), target.name(), options);
         });
         ObjectNode status = Json.object().put("kind", "Status").put("apiVersion", "v1");
         return new Reply.Document(201, status.put("status", "Success"), List.of());
     }
 
-    private void spendBudget(ObjectNode pod, Target target) {
+    private void spendBudget(ObjectNode pod, Target target, WriteOptions.Effect effect) {
         ResourceType budgets = objects.types().get("poddisruptionbudgets.policy");
         boolean isReady = Json.items(pod, "status", "conditions").stream()
                 .anyMatch(condition -> Json.text(condition, "type").equals("Ready")
@@ -117,7 +116,7 @@ final class PodDoors {
             JsonNode selector = budget.at("/spec/selector");
             boolean counts = isReady || !mayLeaveBroken(budget);
             if (counts && !Meta.isDeleting(pod) && LabelMatch.matches(selector, pod)) {
-                spend(budgets, budget);
+                spend(budgets, budget, effect);
             }
         }
     }
@@ -132,7 +131,7 @@ final class PodDoors {
                 || (desired > 0 && budget.at("/status/currentHealthy").asInt() >= desired);
     }
 
-    private void spend(ResourceType budgets, ObjectNode budget) {
+    private void spend(ResourceType budgets, ObjectNode budget, WriteOptions.Effect effect) {
         int allowed = budget.at("/status/disruptionsAllowed").asInt();
         if (allowed <= 0) {
             throw ApiProblem.tooManyRequests(
@@ -140,6 +139,9 @@ final class PodDoors {
                     "The disruption budget " + Meta.name(budget) + " needs "
                             + budget.at("/status/desiredHealthy").asInt() + " healthy pods and has "
                             + budget.at("/status/currentHealthy").asInt() + " currently");
+        }
+        if (effect == WriteOptions.Effect.DRY_RUN) {
+            return;
         }
         WriteOptions options = WriteOptions.by("eviction").through(Door.STATUS);
         objects.update(budgets, Meta.namespace(budget), Meta.name(budget), options, now -> {

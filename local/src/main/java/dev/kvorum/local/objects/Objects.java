@@ -146,7 +146,8 @@ public final class Objects {
         return store.exclusively(() -> {
             ObjectNode object = get(type, namespace, name);
             Written written = deletions.delete(type, object, options);
-            if (written.outcome() == Outcome.REMOVED && type.qualifiedName().equals(Definitions.RESOURCE)) {
+            boolean isGone = written.outcome() == Outcome.REMOVED && options.effect() == Effect.STORED;
+            if (isGone && type.qualifiedName().equals(Definitions.RESOURCE)) {
                 types.remove(name);
             }
             return written;
