@@ -272,18 +272,18 @@ final class RespParser {
         consumed = cursor + 1;
         cursor = 0;
         int end = newline > start && bytes[newline - 1] == '\r' ? newline - 1 : newline;
-        return words(end) ? Step.COMMAND : malformed("unbalanced quotes in request");
+        return words(end);
     }
 
-    private boolean words(int end) {
+    private Step words(int end) {
         InlineWords words = new InlineWords(bytes, start, end);
         while (words.next()) {
             if (count == elementsMost) {
-                return false;
+                return malformed("an inline command has at most " + elementsMost + " words");
             }
             add(words.offset() - start, words.length());
         }
-        return !words.isUnbalanced();
+        return words.isUnbalanced() ? malformed("unbalanced quotes in request") : Step.COMMAND;
     }
 
     private void add(int offset, int length) {

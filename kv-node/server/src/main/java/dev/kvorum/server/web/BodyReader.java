@@ -101,7 +101,7 @@ public final class BodyReader {
     private void refuse(String what) {
         over = true;
         bytes = new byte[0];
-        refused.accept(Refused.tooLarge(
-                ErrorCode.VALUE_TOO_LARGE, what + "; at most " + mostBytes + " bytes are left for it beside the key"));
+        refused.accept(
+                Refused.tooLarge(ErrorCode.VALUE_TOO_LARGE, what + "; at most " + mostBytes + " bytes are allowed"));
     }
 }

@@ -225,7 +225,7 @@ class HttpDoorIT extends HttpTalk {
                 send(client, request("PUT", KEYS + "k", "v".repeat(10_240))),
                 413,
                 "value_too_large",
-                "a body of 10240 bytes; at most 10239 bytes are left for it beside the key");
+                "a body of 10240 bytes; at most 10239 bytes are allowed");
         assertProblem(
                 get(KEYS + "k".repeat(1_025)), 413, "key_too_large", "the key has 1025 bytes; a key has at most 1024");
         try (RawSocket socket = new RawSocket(port)) {

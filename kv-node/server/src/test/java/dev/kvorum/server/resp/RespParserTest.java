@@ -40,6 +40,12 @@ class RespParserTest {
     }
 
     @Test
+    void anInlineCommandOfTooManyWordsIsRefusedForThat() {
+        assertThat(parsed("DEL" + " k".repeat(1_024) + "\r\n"))
+                .containsExactly("! Protocol error: an inline command has at most 1024 words");
+    }
+
+    @Test
     void openQuotesAreMalformed() {
         assertThat(parsed("SET \"a\r\n")).containsExactly("! Protocol error: unbalanced quotes in request");
         assertThat(parsed("SET \"a\"b\r\n")).containsExactly("! Protocol error: unbalanced quotes in request");
