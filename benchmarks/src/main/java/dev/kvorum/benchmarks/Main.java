@@ -2,13 +2,10 @@ package dev.kvorum.benchmarks;
 
 import dev.kvorum.benchmarks.clients.Clients;
 import dev.kvorum.benchmarks.load.Client;
-import dev.kvorum.benchmarks.load.Load;
 import dev.kvorum.benchmarks.load.Operation;
-import dev.kvorum.benchmarks.load.Recorder;
 import dev.kvorum.benchmarks.load.Requests;
 import dev.kvorum.benchmarks.load.Workload;
 import dev.kvorum.benchmarks.overload.Overload;
-import dev.kvorum.benchmarks.servers.ProcessUsage;
 import dev.kvorum.benchmarks.servers.Servers;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -20,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +38,7 @@ import picocli.CommandLine.Option;
 public final class Main implements Callable<Integer> {
 
     private static final int FAILED = 1;
+    private static final int PAIRS = 5;
 
     /** A key and its value may have 10,240 bytes together. */
     private static final int MOST_VALUE_BYTES = 10_240 - Requests.KEY_BYTES;
@@ -95,6 +94,11 @@ public final class Main implements Callable<Integer> {
     @Option(names = "--json", description = "appends one JSON line per row to this file")
     private @Nullable Path json;
 
+    @Option(names = "--pairs", description = "how often --against measures each of the two builds (default: 5)")
+    private @Nullable Integer pairs;
+
+    private boolean isClean = true;
+
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new Main())
                 .setExecutionExceptionHandler(Main::explain)
@@ -123,6 +127,9 @@ public final class Main implements Callable<Integer> {
         if (rate > 0) {
             subject.checkOpenLoop();
         }
+        if (pairs != null && (pairs < 1 || !subject.hasOtherBuild())) {
+            throw new IllegalArgumentException("--pairs starts at 1, and needs --against");
+        }
         if (overload != null) {
             checkOverload(overload);
         }
@@ -148,33 +155,41 @@ public final class Main implements Callable<Integer> {
     private int measureAll(List<Workload> workloads) throws InterruptedException, ExecutionException {
         Vertx vertx = Vertx.vertx(
                 new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(1).setPreferNativeTransport(true));
-        boolean clean = true;
-        try (Servers servers = subject.start()) {
-            Client client = subject.client(new Clients(vertx, servers.addresses()), Collections.max(outstanding));
-            Load load = new Load(vertx, client);
-            int filled = -1;
+        try (Servers servers = subject.start();
+                Servers others = subject.startOtherBuild()) {
+            Meter own = meter(subject.name(), vertx, servers);
+            Comparison comparison = others == null
+                    ? null
+                    : new Comparison(
+                            own, meter("other", vertx, others), Objects.requireNonNullElse(pairs, PAIRS), warmUp);
             System.out.println(Row.HEAD);
             for (Workload workload : workloads) {
-                if (workload.valueBytes() != filled) {
-                    await(client.fill(workload));
-                    filled = workload.valueBytes();
+                String operation = subject.nameOf(workload.operation());
+                if (comparison == null) {
+                    report(own.measure(operation, workload, warmUp));
+                } else {
+                    System.out.println(comparison.run(operation, workload, this::report));
                 }
-                clean &= report(measure(load, servers, workload));
             }
         } finally {
-            await(vertx.close());
+            Meter.await(vertx.close());
         }
-        return clean ? 0 : FAILED;
+        return isClean ? 0 : FAILED;
     }
 
-    /** Prints and saves the result of one measurement. Returns whether it had answers, and no errors or misses. */
-    private boolean report(Row row) {
+    private Meter meter(String name, Vertx vertx, Servers servers) {
+        Client client = subject.client(new Clients(vertx, servers.addresses()), Collections.max(outstanding));
+        return new Meter(name, vertx, servers, client);
+    }
+
+    /** Prints and saves the result of one measurement. An error, a miss or a lack of answers fails the whole run. */
+    private void report(Row row) {
         System.out.println(row.line());
         if (!row.isClean()) {
             System.out.println("  " + row.recorder().firstError());
+            isClean = false;
         }
         append(row);
-        return row.isClean();
     }
 
     List<Workload> workloads() {
@@ -201,32 +216,6 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    private Row measure(Load load, Servers servers, Workload workload) throws InterruptedException, ExecutionException {
-        List<Long> ours = List.of(ProcessHandle.current().pid());
-        boolean known = !servers.pids().isEmpty();
-        long[] before = new long[4];
-        long[] after = new long[4];
-        Recorder recorder =
-                await(load.run(workload, warmUp, () -> look(before, servers, ours), () -> look(after, servers, ours)));
-        return new Row(
-                subject.name(),
-                subject.nameOf(workload.operation()),
-                workload,
-                (after[0] - before[0]) / 1e9,
-                recorder,
-                known ? after[1] - before[1] : -1,
-                after[2] - before[2],
-                known ? ProcessUsage.largestRssMib(servers.pids()) : -1,
-                known ? after[3] - before[3] : -1);
-    }
-
-    private static void look(long[] into, Servers servers, List<Long> ours) {
-        into[0] = System.nanoTime();
-        into[1] = ProcessUsage.cpuMs(servers.pids());
-        into[2] = ProcessUsage.cpuMs(ours);
-        into[3] = ProcessUsage.writtenBytes(servers.pids());
-    }
-
     private void append(Row row) {
         if (json == null) {
             return;
@@ -240,9 +229,5 @@ public final class Main implements Callable<Integer> {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-    }
-
-    private static <T> T await(io.vertx.core.Future<T> future) throws InterruptedException, ExecutionException {
-        return future.toCompletionStage().toCompletableFuture().get();
     }
 }

@@ -65,7 +65,17 @@ final class Subject {
     @Option(names = "--jar", description = "starts the nodes from this server jar of another build")
     private @Nullable Path jar;
 
-    @Option(names = "--default-jit", description = "starts the nodes without limits of inlining, as release 0.1.0 does")
+    @Option(
+            names = "--against",
+            paramLabel = "JAR",
+            description = "also starts a cluster from this server jar of another build, measures both in turn,"
+                    + " and prints the ratios")
+    private @Nullable Path against;
+
+    @Option(
+            names = "--default-jit",
+            description = "starts the nodes without limits of inlining, as release 0.1.0 does;"
+                    + " with --against, only those of the other build")
     private boolean hasDefaultJit;
 
     @Option(names = "--cassandra-java", description = "bin/java of Java 17 for Cassandra (default: java on the PATH)")
@@ -90,6 +100,7 @@ final class Subject {
                 startsKvorum() || (nodes == null && loops == null && jar == null),
                 "--nodes, --loops and --jar take neither --server nor another --target than kvorum");
         require(startsKvorum() || !hasDefaultJit, "--default-jit is only for Kvorum nodes that the bench starts");
+        require(startsKvorum() || against == null, "--against is only for Kvorum nodes that the bench starts");
         require(nodes == null || (nodes >= LEAST_NODES && nodes <= MOST_NODES), "--nodes is 3 to 30");
         require(loops == null || (loops >= 1 && loops <= MOST_LOOPS), "--loops is 1 to 64");
     }
@@ -107,6 +118,7 @@ final class Subject {
     }
 
     void checkOverload() {
+        require(against == null, "--overload measures one cluster: it takes no --against");
         require(
                 client == null && library == null && speaksResp(),
                 "--overload uses plain RESP connections: it takes no --client, --library, etcd or cassandra");
@@ -137,7 +149,20 @@ final class Subject {
                 Objects.requireNonNullElse(nodes, LEAST_NODES),
                 loops,
                 read,
-                hasDefaultJit);
+                hasDefaultJit && against == null);
+    }
+
+    boolean hasOtherBuild() {
+        return against != null;
+    }
+
+    /** Starts the cluster of {@code --against}. Returns null without that option. */
+    @Nullable
+    Servers startOtherBuild() {
+        int size = Objects.requireNonNullElse(nodes, LEAST_NODES);
+        return against == null
+                ? null
+                : KvorumCluster.startSecond(new KvorumCluster.Shape(against, size, loops, read, hasDefaultJit));
     }
 
     /**

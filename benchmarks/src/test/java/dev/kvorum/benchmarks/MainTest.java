@@ -30,6 +30,10 @@ class MainTest {
             --library jedis --client             | give one of them
             --library jedis-pipeline --rate 100  | --rate cannot be kept with Jedis
             --client --overload 2                | --overload uses plain RESP
+            --target etcd --against old.jar      | --against is only for Kvorum nodes
+            --against old.jar --overload 2       | it takes no --against
+            --against old.jar --pairs 0          | --pairs starts at 1
+            --pairs 3                            | needs --against
             --read all                           | --read takes quorum and one
             --nodes 2                            | --nodes is 3 to 30
             --loops 0                            | --loops is 1 to 64

@@ -15,13 +15,15 @@ final class LoadConnection implements Sender, Replies.Listener {
     private final Replies replies = new Replies();
     private final Recorder recorder;
     private final Workload workload;
+    private final int outstanding;
     private long[] startedNs = new long[1_024];
     private int head;
     private int waiting;
     private boolean stopped;
 
-    LoadConnection(NetSocket socket, Workload workload, Recorder recorder, SplittableRandom random) {
+    LoadConnection(NetSocket socket, int number, Workload workload, Recorder recorder, SplittableRandom random) {
         this.socket = socket;
+        this.outstanding = workload.outstandingOn(number);
         this.workload = workload;
         this.recorder = recorder;
         this.requests = new Requests(workload, random);
@@ -35,7 +37,7 @@ final class LoadConnection implements Sender, Replies.Listener {
 
     @Override
     public void begin() {
-        for (int i = 0; i < workload.perConnection(); i++) {
+        for (int i = 0; i < outstanding; i++) {
             start(System.nanoTime());
         }
         flush();

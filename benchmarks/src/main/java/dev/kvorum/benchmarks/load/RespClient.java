@@ -43,8 +43,9 @@ public final class RespClient implements Client {
     public Future<List<Sender>> open(Workload workload, Recorder recorder, SplittableRandom random) {
         List<Future<Sender>> opening = new ArrayList<>();
         for (int i = 0; i < workload.connections(); i++) {
+            int number = i;
             SplittableRandom own = random.split();
-            opening.add(connect(i).map(socket -> new LoadConnection(socket, workload, recorder, own)));
+            opening.add(connect(i).map(socket -> new LoadConnection(socket, number, workload, recorder, own)));
         }
         return Future.all(opening).map(opened -> opened.list());
     }

@@ -17,7 +17,8 @@ public record Workload(Operation operation, int outstanding, int valueBytes, int
         return Math.max(1, outstanding / PER_CONNECTION);
     }
 
-    int perConnection() {
-        return Math.max(1, outstanding / connections());
+    /** The requests in flight on one connection. If they do not divide evenly, the last connections get one more. */
+    int outstandingOn(int connection) {
+        return (outstanding + connection) / connections();
     }
 }

@@ -42,19 +42,30 @@ public final class KvorumCluster {
     private final Http http = new Http();
     private final OwnProcesses processes;
     private final Shape shape;
+    private final String subnet;
 
-    private KvorumCluster(OwnProcesses processes, Shape shape) {
+    private KvorumCluster(OwnProcesses processes, Shape shape, String subnet) {
         this.processes = processes;
         this.shape = shape;
+        this.subnet = subnet;
     }
 
     /** Starts the nodes, bootstraps the cluster, and returns when every node is ready. */
     public static Servers start(Shape shape) {
+        return start(shape, "127.8.0.");
+    }
+
+    /** Starts a cluster on other addresses than {@link #start(Shape)}, so that both can run at the same time. */
+    public static Servers startSecond(Shape shape) {
+        return start(shape, "127.8.4.");
+    }
+
+    private static Servers start(Shape shape, String subnet) {
         if (!Files.isRegularFile(shape.jar())) {
             throw new IllegalArgumentException(
                     "no server to start at " + shape.jar() + ": build it first, or give --server");
         }
-        return OwnProcesses.startAll("kvorum", processes -> new KvorumCluster(processes, shape).found());
+        return OwnProcesses.startAll("kvorum", processes -> new KvorumCluster(processes, shape, subnet).found());
     }
 
     private void found() {
@@ -161,11 +172,11 @@ public final class KvorumCluster {
         return PATIENCE_PER_NODE.multipliedBy(shape.nodes());
     }
 
-    private static String url(int node, String path) {
+    private String url(int node, String path) {
         return "http://" + host(node) + ":" + ADMIN_PORT + path;
     }
 
-    private static String host(int node) {
-        return "127.8.0." + (node + 1);
+    private String host(int node) {
+        return subnet + (node + 1);
     }
 }

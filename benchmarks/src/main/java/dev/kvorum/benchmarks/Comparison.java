@@ -1,0 +1,55 @@
+package dev.kvorum.benchmarks;
+
+import dev.kvorum.benchmarks.load.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Compares two builds of Kvorum, each running as a cluster of its own. The load goes to one cluster at a time. A shared
+ * machine changes its speed within minutes, so only two measurements that follow each other are divided.
+ */
+record Comparison(Meter own, Meter other, int pairs, int warmUpSeconds) {
+
+    /** Seconds of load before each recording. In them the connections open, and the resting cluster ends its work. */
+    private static final int LEAD_SECONDS = 2;
+
+    /** Two measurements of one workload that followed each other. */
+    record Pair(Row own, Row other) {}
+
+    /** Warms both clusters up, measures the pairs and reports each row. Returns a line with the ratios. */
+    String run(String operation, Workload workload, Consumer<Row> report)
+            throws InterruptedException, ExecutionException {
+        other.measure(operation, workload, warmUpSeconds);
+        own.measure(operation, workload, warmUpSeconds);
+        List<Pair> measured = new ArrayList<>();
+        for (int number = 0; number < pairs; number++) {
+            // The builds take turns in going first, so that a machine which gets steadily slower favours neither.
+            boolean isOwnFirst = number % 2 == 1;
+            Row first = (isOwnFirst ? own : other).measure(operation, workload, LEAD_SECONDS);
+            report.accept(first);
+            Row second = (isOwnFirst ? other : own).measure(operation, workload, LEAD_SECONDS);
+            report.accept(second);
+            measured.add(isOwnFirst ? new Pair(first, second) : new Pair(second, first));
+        }
+        return summary(measured);
+    }
+
+    static String summary(List<Pair> measured) {
+        return "  against the other build, median (least to most): rate " + ratios(measured, Row::perSecond)
+                + ", p99 " + ratios(measured, row -> row.recorder().latencies().getValueAtPercentile(99))
+                + ", cpu " + ratios(measured, Row::cpuSecondsPer100k);
+    }
+
+    private static String ratios(List<Pair> measured, ToDoubleFunction<Row> figure) {
+        double[] sorted = measured.stream()
+                .mapToDouble(pair -> figure.applyAsDouble(pair.own) / figure.applyAsDouble(pair.other))
+                .sorted()
+                .toArray();
+        double median = (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+        return String.format(Locale.ROOT, "%.2f (%.2f to %.2f)", median, sorted[0], sorted[sorted.length - 1]);
+    }
+}
