@@ -54,15 +54,19 @@ class AuthorityE2E {
         }
     }
 
-    /** The percentile {@code rounds} (1 to 100) of the times that the Raft group had no leader after a kill. */
+    /**
+     * Returns a percentile of the failover times, each measured from killing the Raft leader until another node leads.
+     *
+     * @param rounds which percentile, from 1 to 100
+     */
     private static long ofHundred(int rounds, List<Long> gapsMs) {
         List<Long> sorted = gapsMs.stream().sorted().toList();
         return sorted.get((int) Math.ceil(sorted.size() * rounds / 100.0) - 1);
     }
 
     /**
-     * Prints how long the Raft group had no leader after the kills, and how many commands were acknowledged, were
-     * refused or have an unknown outcome.
+     * Prints how long the Raft group had no leader each time the test killed its leader. Also prints how many of the
+     * clients' admin commands were acknowledged, were refused or have an unknown outcome.
      */
     private static void report(List<Long> gapsMs, CommandLoad load) {
         System.out.printf(
@@ -96,7 +100,7 @@ class AuthorityE2E {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MS));
         }
         long gapMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killedNs);
-        // Delete the pod too, or the kubelet's back-off would delay each further restart.
+        // Delete the killed node's pod too, or the kubelet's crash back-off would slow later restarts.
         ground.kubectl("delete", "pod", leader.name(), "--force", "--grace-period=0", "--wait=false")
                 .mustSucceed();
         Node successor = ground.awaitSuccessor(leader, READY_LIMIT);
@@ -148,8 +152,9 @@ class AuthorityE2E {
     }
 
     /**
-     * Checks that the Raft group applied each request for an operator session at most once. Each such request takes the
-     * next session number, so the numbers must rise in log order, and none may be used up without a request.
+     * Checks that the Raft group applied no request twice, using the requests with which test clients opened operator
+     * sessions. Each applied request takes the next session number. So the numbers must rise in log order, and no more
+     * may be used up than requests were sent.
      */
     private void assertSessions(AdminClient admin, CommandLoad load) throws Exception {
         SortedMap<Long, Long> acknowledged = load.sessions();

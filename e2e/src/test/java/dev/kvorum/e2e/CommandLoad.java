@@ -25,7 +25,7 @@ final class CommandLoad implements AutoCloseable {
     private static final int CLIENTS = 4;
     private static final int PAUSE_MS = 25;
 
-    /** Keeps the load below the limit of 1,024 buckets per cluster. */
+    /** The most buckets that the test clients create; a cluster allows only 1,024. */
     private static final int MOST_BUCKETS = 900;
 
     private static final int BUCKET_EVERY = 8;
@@ -158,7 +158,10 @@ final class CommandLoad implements AutoCloseable {
         return refused;
     }
 
-    /** Checks that the answers are linearizable in the order of the Raft log. */
+    /**
+     * Checks that the admin commands were linearizable: one sent after another was acknowledged must have a higher Raft
+     * log index.
+     */
     synchronized void judge() {
         witness.judge();
     }

@@ -36,9 +36,10 @@ final class CounterLoad implements AutoCloseable {
     private record Counter(String key, Set<String> numbers, AtomicLong doubts) {}
 
     /**
-     * The numbers of increments by outcome, summed over all counters.
+     * The outcomes of the test's {@code INCR} commands, summed over all counter keys.
      *
-     * @param doubled values returned to two increments, plus increments in a counter beyond all attempts made
+     * @param doubled signs of double counting: replies that repeat an earlier reply's value, plus the amount by which a
+     *     counter exceeds the attempts to increment it
      * @param byRetry increments that were applied although the client saw that attempt fail
      */
     record Tally(long acknowledged, long lost, long doubled, long byRetry) {}

@@ -15,8 +15,8 @@ final class NodeHealth {
     private static final Duration SHUNNED = Duration.ofSeconds(2);
 
     /**
-     * How long a node counts as healthy after an answer. Otherwise hundreds of retries would each open a connection to
-     * check.
+     * How long after its last answer a node counts as healthy without being probed. Without this, hundreds of retried
+     * requests would each open a connection to probe the node.
      */
     private static final Duration KNOWN = Duration.ofMillis(250);
 

@@ -28,7 +28,10 @@ final class OpenLoad implements AutoCloseable {
     /** The limit of concurrent operations. Further ones start late, but are not skipped. */
     private static final int MOST_IN_FLIGHT = 512;
 
-    /** The writes to one key, whose values are rising numbers: the last one acknowledged and the last one sent. */
+    /**
+     * Tracks the writes to one key. The load generator writes rising numbers as values, and remembers here the last
+     * number sent and the last one acknowledged.
+     */
     private static final class Entry {
         final Semaphore writer = new Semaphore(1);
         volatile long acknowledged;

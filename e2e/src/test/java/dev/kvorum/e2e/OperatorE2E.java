@@ -194,7 +194,10 @@ class OperatorE2E {
                 .mustSucceed();
     }
 
-    /** The durability that the node gives to a write that asks for none. */
+    /**
+     * Writes a key without requesting a durability level, and returns the default level that the node reports in its
+     * reply.
+     */
     private static String durability(Node node) {
         URI key = URI.create("http://" + node.address() + ":8080/v1/buckets/default/keys/durability");
         try (HttpClient client = HttpClient.newHttpClient()) {

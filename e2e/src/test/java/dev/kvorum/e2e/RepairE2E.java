@@ -29,8 +29,9 @@ class RepairE2E {
     private static final int CLIENTS = 8;
 
     /**
-     * How many hash tree comparisons a node makes to check all its data twice: 8 groups of shards, times 2 peers, times
-     * 2. The test waits for that many, because anti-entropy reports a difference only after seeing it twice.
+     * How many hash tree comparisons anti-entropy needs to check all of a node's data twice: 8 groups of shards, times
+     * 2 peers, times 2. The test waits for that many before it believes that the replicas are equal, because a
+     * difference is reported only when seen twice.
      */
     private static final int TWO_ROUNDS = 32;
 

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 @Needs(Ability.CONTAINERS)
 class RestrictedPodE2E {
 
-    /** A node should start in two seconds on an idle machine; this limit allows for a busy one. */
+    /**
+     * The longest that a node may take to start in its container. Two seconds are expected on an idle computer; the
+     * rest allows for a busy one.
+     */
     private static final Duration START_LIMIT = Duration.ofSeconds(8);
 
     private static final String NAMESPACE = "restricted-node";

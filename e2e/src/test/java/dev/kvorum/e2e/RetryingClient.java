@@ -88,7 +88,7 @@ final class RetryingClient implements AutoCloseable {
 
     private String another(List<String> known, int node) {
         if (known.size() == 1) {
-            // A single address is that of a Kubernetes Service, which routes a new connection to any ready node.
+            // The only address is a Kubernetes Service, so retry there: it routes a new connection to any ready node.
             return known.getFirst();
         }
         List<String> others = new ArrayList<>();
@@ -142,7 +142,7 @@ final class RetryingClient implements AutoCloseable {
         forgetAll();
     }
 
-    /** Sends further requests to these nodes, and keeps all connections. */
+    /** Replaces the list of node addresses to which requests go. Open connections are not closed. */
     void follow(List<String> ready) {
         hosts = List.copyOf(ready);
     }

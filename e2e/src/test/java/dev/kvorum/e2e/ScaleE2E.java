@@ -89,8 +89,9 @@ class ScaleE2E {
     }
 
     /**
-     * The keys and bytes that nodes copied to each other during a resize, for comparison with the least possible. The
-     * bytes include version metadata, so their minimum is estimated as the minimum of keys times the average size.
+     * How many keys and bytes the nodes copied to each other while the cluster was resized. The test prints them beside
+     * the theoretical minimum. The minimum for bytes is an estimate: the minimum for keys times the average size of a
+     * copied key, version metadata included.
      */
     private record Moved(long keys, long bytes) {
         void judge(ScaledCluster cluster, long fewestMoves, long storedKeys) {

@@ -175,7 +175,10 @@ final class ScaledCluster implements AutoCloseable {
         }
     }
 
-    /** Scales back to three nodes for the next test, and has the volume claims of the removed nodes deleted. */
+    /**
+     * Resets the cluster for the next test: scales it down to three nodes, and waits until the operator has deleted the
+     * volume claims of all other nodes.
+     */
     void restore() {
         patch("{'replicas':3,'rebalance':null,'storage':{'whenScaled':'Delete'}}");
         awaitStable(3);

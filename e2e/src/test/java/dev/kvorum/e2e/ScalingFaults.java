@@ -38,7 +38,10 @@ final class ScalingFaults {
         System.out.printf(ROW, "fault", "seen then", "what happened", "seconds", "failed", "lost");
     }
 
-    /** Lifts the test's throttle on copying shards, and waits until the running resize has finished. */
+    /**
+     * Lets the running resize finish at full speed, and waits for it. Until now the test has throttled the copying of
+     * shards, to have time to inject faults.
+     */
     void finish() {
         cluster.patch(FAST);
         cluster.awaitStable(size);
@@ -106,8 +109,9 @@ final class ScalingFaults {
     }
 
     /**
-     * Waits for a shard move in this stage, and suspends the node that has this role in it. If the running resize ends
-     * first, starts another one (from 3 to 6 nodes or back) and tries again.
+     * Waits until some shard's move between nodes is in the given stage, such as "copying". Then suspends the node with
+     * the given role in that move, such as its source. If the running resize ends first, starts another one (from 3 to
+     * 6 nodes or back) and tries again.
      */
     private Caught catchMove(String stage, Role role) {
         return trap.spring(stage, role)

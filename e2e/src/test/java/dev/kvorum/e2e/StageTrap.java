@@ -31,12 +31,13 @@ record StageTrap(Ground ground, ScaledCluster cluster, Traffic traffic) {
         SOURCE,
         TARGET,
         LEADER,
-        /** Any node that the shard's move is waiting for, except the Raft leader. */
+        /** Any node, except the Raft leader, that the admin API lists as holding up the move of the shard. */
         AWAITED
     }
 
     /**
-     * A move of a shard that was caught in the wanted stage.
+     * The result of suspending a node with SIGSTOP while a shard's move between nodes was in the stage that the test
+     * asked for.
      *
      * @param frozen the node that is now suspended
      * @param witness a running node that confirmed the stage after the suspension
@@ -49,8 +50,9 @@ record StageTrap(Ground ground, ScaledCluster cluster, Traffic traffic) {
     }
 
     /**
-     * Polls the running resize until a shard's move is in this stage, and suspends the node with this role in it.
-     * Returns empty if the resize finishes before a move was caught.
+     * Polls the running resize until some shard's move between nodes is in the given stage, such as "copying". Then
+     * suspends the node with the given role in that move, such as its source. Returns empty if the resize finishes
+     * before that succeeds.
      */
     Optional<Caught> spring(String stage, Role role) {
         cluster.findNodes();

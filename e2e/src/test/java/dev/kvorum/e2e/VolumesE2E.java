@@ -108,7 +108,7 @@ class VolumesE2E {
         ground.kubectl("delete", "pvc", "data-" + node.name(), "--wait=false").mustSucceed();
         ground.kubectl("delete", "pod", node.name(), "--wait=false").mustSucceed();
         Node successor = awaitNewVolume(admin, node.name(), former);
-        // Poll the node's admin API and not kubectl, whose processes would take CPU from the measured clients.
+        // Poll the admin API, because starting kubectl would take CPU from the clients whose latency the test measures.
         Awaitility.await()
                 .atMost(REBUILD_LIMIT)
                 .pollInterval(Duration.ofMillis(250))

@@ -34,8 +34,8 @@ final class ClassArchive {
     }
 
     /**
-     * Writes the archive of the listed classes. The directory {@code home} must hold the program's jars as in the
-     * image, because the archive records them.
+     * Writes a class data sharing (CDS) archive that holds the given classes. The directory {@code home} must hold the
+     * program's jars exactly as the image will, because the JVM uses the archive only with the same jars.
      */
     void make(List<String> classes, ProgramFiles files, Path home, Path archive)
             throws BuildFailedException, IOException, InterruptedException {

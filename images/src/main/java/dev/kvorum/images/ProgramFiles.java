@@ -127,8 +127,8 @@ record ProgramFiles(Path jar, List<String> needed, String version) {
     }
 
     /**
-     * A new entry for a jar with the same name, but with the fixed time that all entries get. Otherwise each build
-     * would give another jar.
+     * Copies a jar entry's name into a new entry with a fixed modification time. With real times, each build would
+     * produce a different jar, and the image would not be reproducible.
      */
     private static ZipEntry timeless(ZipEntry entry) {
         var copy = new ZipEntry(entry.getName());

@@ -18,8 +18,8 @@ final class Sizes {
     private Sizes() {}
 
     /**
-     * Everything that exceeds its size limit, with its size. For example, {@code "method-lines path#Type.method"} has
-     * the value 31.
+     * All files, methods, constructors and POMs that exceed a size limit, with their actual sizes. For example, a
+     * method of 31 lines gives the key {@code "method-lines path#Type.method"} and the value 31.
      */
     static SortedMap<String, Integer> aboveTheMarks(Tree tree) {
         Sizes sizes = new Sizes();

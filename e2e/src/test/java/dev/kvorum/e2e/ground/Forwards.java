@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes pods reachable when their own addresses are not. Each pod gets a port-forward on its own loopback address,
- * which is renewed after a restart.
+ * Lets tests reach pods through {@code kubectl port-forward} where the pods' IP addresses cannot be reached. Each pod
+ * gets a loopback address of its own, and a new port-forward at that address when the pod restarts.
  */
 final class Forwards implements AutoCloseable {
 

@@ -11,8 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Injects faults into Kubernetes nodes that run on this host. It signals their processes, or calls the user's script
- * with {@code partition}, {@code heal}, {@code kill-node}, {@code start-node} or {@code load}.
+ * Injects faults into a real Kubernetes cluster whose Kubernetes nodes run on the same computer as the tests. It sends
+ * signals to their processes itself. For the rest it calls the script that {@code KVORUM_E2E_MACHINES} names, with
+ * {@code partition}, {@code heal}, {@code kill-node}, {@code start-node} or {@code load} as argument.
  */
 record Machines(String command, Kubectl kubectl) {
 
@@ -44,7 +45,10 @@ record Machines(String command, Kubectl kubectl) {
                 .toList();
     }
 
-    /** Signals the Java processes in these containers, given by the ids that the API shows. */
+    /**
+     * Sends a signal to the Java processes in these containers, which are given by the {@code containerID} from their
+     * pod's status.
+     */
     void signal(String signal, List<String> containers) {
         List<Long> pids = containers.stream()
                 .map(Machines::idOf)
@@ -56,7 +60,10 @@ record Machines(String command, Kubectl kubectl) {
         Shell.signal(signal, pids);
     }
 
-    /** Extracts a container's id, and fails if it has none yet. An empty id would match every process. */
+    /**
+     * Extracts the hexadecimal id from a pod's {@code containerID}, and fails if there is none yet. The caller signals
+     * every Java process whose cgroup contains the id, so an empty id would hit them all.
+     */
     private static String idOf(String container) {
         String id = container.substring(container.lastIndexOf('/') + 1);
         if (!CONTAINER_ID.matcher(id).matches()) {

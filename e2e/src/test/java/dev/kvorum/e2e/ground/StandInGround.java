@@ -18,7 +18,10 @@ import org.awaitility.Awaitility;
  */
 public final class StandInGround implements Ground {
 
-    /** The address of the demo cluster's first node, which is the same on every machine. */
+    /**
+     * The address of the first node of the KVCluster {@code demo} that {@code ./kvorum up} starts. It is the same on
+     * every computer.
+     */
     public static final String FIRST_NODE = "127.1.1.1";
 
     private static final Duration UP_LIMIT = Duration.ofMinutes(3);

@@ -44,8 +44,7 @@ final class LogStream implements Reply.Writing {
             Object opened = identity();
             boolean last;
             do {
-                // If the container has restarted, it writes to a new file, and nothing more will be added to the open
-                // one.
+                // Stop following once the path names another file: the container has restarted and logs there.
                 last = !goesOn.getAsBoolean() || !identity().equals(opened);
                 copy(channel, out);
                 if (!last) {

@@ -66,7 +66,10 @@ public final class Rules {
         return rules;
     }
 
-    /** Whether there are no rules for this value nor for its fields and items. */
+    /**
+     * Whether this part of the schema has no CEL validation rules, neither of its own nor in nested fields and list
+     * items.
+     */
     public boolean isEmpty() {
         return own.isEmpty() && fields.isEmpty() && items == null && additional == null;
     }

@@ -53,7 +53,8 @@ final class DisruptionBudgets implements Controller {
     }
 
     /**
-     * The number of pods that the StatefulSets of these pods ask for. Pods that are missing at the moment count, too.
+     * The sum of {@code spec.replicas} of the StatefulSets that own these pods. So it also counts pods that should
+     * exist but are missing at the moment.
      */
     private int sizeOfOwners(List<ObjectNode> pods) {
         return agent.list("statefulsets.apps").stream()

@@ -212,7 +212,10 @@ final class PodRunner {
         }
     }
 
-    /** Seconds between SIGTERM and SIGKILL: as the deletion asks, else as in the spec of the pod. */
+    /**
+     * Seconds between SIGTERM and SIGKILL: the grace period of the request that deleted the pod, or else the one in the
+     * pod's spec.
+     */
     private long graceSeconds() {
         ObjectNode now = agent.find("pods", Meta.namespace(pod), Meta.name(pod)).orElse(pod);
         JsonNode asked = now.at("/metadata/deletionGracePeriodSeconds");
@@ -236,7 +239,8 @@ final class PodRunner {
         try {
             ending.get(pause.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            // The normal case: the pause has elapsed, and nobody has asked to stop the pod.
+            // This method is a sleep that a request to stop the pod cuts short. A timeout means that no such request
+            // came, so it is not an error.
             return;
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);

@@ -29,7 +29,7 @@ sealed interface Command {
     /** Show the whole log of one process or, without a name, the end of all logs. */
     record Logs(String name) implements Command {}
 
-    /** Read, write or delete one key of the default bucket. */
+    /** {@code ./kvorum get}: read one key of the default bucket. The next two commands write and delete such a key. */
     record Get(String key) implements Command {}
 
     record Put(String key, String value) implements Command {}

@@ -36,7 +36,10 @@ public record Agent(Objects objects, String name) {
                 .object();
     }
 
-    /** Changes an object. Changes of its status are ignored. */
+    /**
+     * Updates a Kubernetes object with the given edit. Any change that the edit makes to {@code status} is ignored; use
+     * {@link #editStatus} for that.
+     */
     public void edit(String resource, ObjectNode object, Edit edit) {
         objects.update(type(resource), Meta.namespace(object), Meta.name(object), WriteOptions.by(name), edit);
     }

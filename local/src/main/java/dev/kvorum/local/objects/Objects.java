@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Objects {
 
-    /** Computes the object that a request wants from the present one. */
+    /** A change to a Kubernetes object: takes the stored object and returns the object to store instead. */
     @FunctionalInterface
     public interface Edit {
         ObjectNode apply(ObjectNode object);

@@ -17,7 +17,10 @@ record FieldSet(SortedSet<Path> paths) {
 
     static final FieldSet EMPTY = new FieldSet(new TreeSet<>());
 
-    /** The path of one field. None of its steps contains a newline. */
+    /**
+     * The path to one field of a Kubernetes object, as a list of steps from the object's root. No step contains a
+     * newline, so paths can be compared by joining their steps with newlines.
+     */
     record Path(List<String> steps) implements Comparable<Path> {
 
         static final Path ROOT = new Path(List.of());

@@ -115,9 +115,9 @@ public final class Ownership {
     }
 
     /**
-     * Removes the fields that a client's previous server-side apply had and its present one omits, unless another
-     * client owns them too. The key fields of a list item are removed only with the whole item, which could not be
-     * found without them.
+     * Removes the fields that a client set in its previous server-side apply but omits in this one, unless another
+     * client owns them too. A field that identifies a list item, such as a container's name, is removed only together
+     * with the whole item. Otherwise the item could no longer be found.
      */
     private void removeDropped(FieldSet dropped, Map<Writer, FieldSet> others, ObjectNode merged) {
         for (Path path : dropped.paths()) {

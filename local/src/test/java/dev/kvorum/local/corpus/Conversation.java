@@ -95,7 +95,10 @@ final class Conversation {
         return ask("PUT", ALL + "/demo/scale?dryRun=All", scale).body();
     }
 
-    /** Creates the case's object, runs {@code questions}, and deletes the object again. */
+    /**
+     * Creates the test case's KVCluster on the API server, lets {@code questions} send requests while it exists, and
+     * then deletes it.
+     */
     void whileThere(Case asked, Consumer<Conversation> questions) {
         String one = ALL + "/" + Json.text(asked.before(), "metadata", "name");
         try {
