@@ -121,7 +121,10 @@ public final class PlainBucket {
         return call(key, 0, new Request.Resp(Request.Purpose.READ, word(command), key.shared()), decoder);
     }
 
-    /** Sends a write command for the key. A value must be the first of the arguments, whose size is checked. */
+    /**
+     * Sends a write command for the key. If the command carries a value, pass it as the first of {@code arguments},
+     * because only that one is checked against the size limit.
+     */
     private <T> Future<T> write(String command, Key key, Function<Reply, T> decoder, byte[]... arguments) {
         byte[][] words = new byte[arguments.length + 2][];
         words[0] = word(command);

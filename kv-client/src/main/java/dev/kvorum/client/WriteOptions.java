@@ -45,7 +45,7 @@ public final class WriteOptions {
         return new WriteOptions(parameters.withHeader("kvorum-context", Checks.context(context)));
     }
 
-    /** Makes the written value expire after this time. Not for a deletion. */
+    /** Makes the written value expire after this time. Use it only with a put, not with a delete. */
     public WriteOptions withTtl(Duration ttl) {
         return new WriteOptions(parameters.withHeader("kvorum-ttl", Checks.millis("ttl", ttl) + "ms"));
     }
@@ -70,7 +70,7 @@ public final class WriteOptions {
         return ifMatch("*");
     }
 
-    /** Writes only if the key has no value. Not for a deletion. */
+    /** Writes only if the key has no value. Use it only with a put, not with a delete. */
     public WriteOptions ifAbsent() {
         return new WriteOptions(parameters.withHeader("if-none-match", "*"));
     }

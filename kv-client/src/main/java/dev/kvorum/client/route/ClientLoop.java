@@ -54,7 +54,7 @@ public final class ClientLoop {
 
     /** Sends a request. If it succeeds, {@code decoder} makes the result from the reply. */
     public <T> Future<T> call(Target target, Request request, long timeoutMs, Function<Reply, T> decoder) {
-        // Count before checking "closing", or a shutdown could see no request and stop the loop ahead of this one.
+        // Count this request first. Otherwise a concurrent shutdown could see none open, and stop before it runs.
         if (open.incrementAndGet() > openMost || closing) {
             return refuse();
         }
@@ -88,7 +88,7 @@ public final class ClientLoop {
     public void close() {
         closing = true;
         if (!Context.isOnEventLoopThread()) {
-            // Future.await() would throw on a worker thread.
+            // Wait on a JDK future, because Vert.x's Future.await() throws when called on a worker thread.
             ended.future().toCompletionStage().toCompletableFuture().join();
         }
     }

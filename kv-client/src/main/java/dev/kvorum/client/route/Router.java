@@ -16,8 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the node for each attempt of a request. It tracks the health of the nodes, and which node coordinates the
- * writes of each hash slot (the slot's "home"). Nodes forward a request instead of redirecting it, so the router learns
- * of changes only by polling. For the same reason, an outdated table costs one more hop and never a wrong answer.
+ * writes of each hash slot (the slot's "home").
+ *
+ * <p>A node that gets a request for another node's slot forwards it, and sends no redirect. So the router must poll to
+ * learn of new coordinators, and an outdated choice costs one more hop but never a wrong answer.
  */
 final class Router {
 

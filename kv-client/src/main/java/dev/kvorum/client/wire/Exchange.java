@@ -6,8 +6,8 @@ public interface Exchange {
     Request request();
 
     /**
-     * Whether the request has ended already, as by a timeout. Then it must not be sent any more, because the caller was
-     * told that it had no effect.
+     * Whether the caller already has a result for this request, for example a timeout. If the request is still queued,
+     * it must then not be sent, because the caller was told that it had no effect.
      */
     default boolean isOver() {
         return false;

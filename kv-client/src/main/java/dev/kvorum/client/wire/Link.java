@@ -86,8 +86,9 @@ abstract sealed class Link permits RespLink, HttpLink {
     }
 
     /**
-     * Closes the connection if the node has been silent for too long, or the connection unused. The time is counted in
-     * ticks and not by the clock, so that a pause of the client is not blamed on the node.
+     * Closes the connection if the node has not answered for too long, or if the connection has long been idle. The
+     * time is summed from timer ticks instead of read from a clock, so that a pause of the client is not blamed on the
+     * node.
      */
     final void tick(int tickMs) {
         waiting.removeIf(Exchange::isOver);

@@ -51,7 +51,7 @@ final class AdminRequests {
     private final AdminToken token;
     private final int stuckLoopMs;
 
-    /** The sources of everything that administrators can read. */
+    /** The objects that supply the data for the admin API's read-only endpoints, such as node status and metrics. */
     record Shown(
             NodeView node,
             Supplier<List<Reading>> figures,

@@ -184,8 +184,8 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
     }
 
     /**
-     * Builds the JSON answer to a request for a ring change. It holds the id of the latest change that leads to these
-     * nodes, which an earlier request may have started; without such a change, {@code otherwise}.
+     * Builds the JSON answer to a request for a ring change. The answer holds the id of the latest change whose target
+     * is {@code nodes}, even if an earlier request started it. If there is no such change, the id is {@code otherwise}.
      */
     private static byte[] changed(AuthorityView now, Weights nodes, String otherwise) {
         String id = now.state().history().changes().reversed().stream()

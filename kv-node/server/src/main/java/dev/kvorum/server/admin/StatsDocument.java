@@ -136,7 +136,7 @@ final class StatsDocument {
         figures(same, json);
     }
 
-    /** Appends readings of the same name as an object, keyed by the value of their label. */
+    /** Appends the values of one metric as a JSON object, with one field for each value of the metric's label. */
     private static void figures(List<Reading> same, JsonText json) {
         json.beginObject();
         for (Reading reading : same) {

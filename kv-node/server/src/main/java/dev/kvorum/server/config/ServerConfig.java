@@ -18,7 +18,7 @@ public record ServerConfig(
         StoreConfig store,
         RepairConfig repair) {
 
-    /** The records whose components are the keys of {@code kv-node.yaml}. */
+    /** The record classes that define a node's settings. Each of their fields is a key of {@code kv-node.yaml}. */
     public static final List<Class<? extends Record>> COMPONENTS = List.of(
             NodeConfig.class,
             PortConfig.class,
@@ -32,9 +32,11 @@ public record ServerConfig(
      * Reads the configuration file, then lets {@code KVORUM_*} environment variables override it. Blocks; called once.
      *
      * @param file the {@code kv-node.yaml}, or null for the defaults
-     * @param environment the variables of the process. {@code KVORUM_CONFIG} is no setting, nor are the variables that
-     *     Kubernetes adds for a Service whose name begins with kvorum
-     * @throws InvalidConfiguration naming the key, its value, the allowed values, and the file or variable that set it
+     * @param environment the process's environment variables. Two kinds are skipped despite their prefix: {@code
+     *     KVORUM_CONFIG}, which names the file, and those that Kubernetes sets for a Service whose name begins with
+     *     "kvorum"
+     * @throws InvalidConfiguration if a setting is unknown or invalid. The message names the setting, its value, the
+     *     allowed values, and the file or variable that set it
      */
     public static ServerConfig load(@Nullable Path file, Map<String, String> environment) {
         SettingTable table = SettingTable.of(COMPONENTS);

@@ -94,9 +94,9 @@ public final class Founded {
     }
 
     /**
-     * A copy with another durability for requests that do not choose one.
+     * Returns a copy with another default durability, which applies to writes that do not choose their own.
      *
-     * @param wanted {@code os} or {@code fsync}; null for the one with which the cluster was founded
+     * @param wanted {@code os} or {@code fsync}; null for the durability with which the cluster was created
      */
     public Founded with(@Nullable String wanted) {
         Durability next = switch (wanted) {

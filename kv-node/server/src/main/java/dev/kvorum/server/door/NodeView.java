@@ -22,9 +22,10 @@ public interface NodeView {
     Founded founded();
 
     /**
-     * The node that coordinates writes to {@code shard}, as this node sees it. Among the reachable replicas that hold
-     * all the shard's data, that is the first without a recent long pause, or else simply the first. If there is no
-     * such replica, it is the first of the replica set. Called only when {@link #founded} is not null.
+     * The node that coordinates writes to {@code shard}, as this node sees it. The candidates are the shard's replicas,
+     * in ring order, that are reachable and hold all its data. The first candidate without a recent long pause is
+     * chosen, or the first candidate if all have had one. Without candidates, the result is the shard's first replica.
+     * Called only when {@link #founded} is not null.
      */
     NodeId home(int shard);
 

@@ -62,12 +62,15 @@ public final class RingChangeJson {
         return node;
     }
 
-    /** Reads {@code {"shards":512}}. */
+    /** Reads {@code {"shards":512}}, the body of a request to split the cluster's shards. */
     public static int shards(byte[] json) {
         return CommandJson.read(json, fields -> fields.integer("shards"));
     }
 
-    /** Reads {@code {"volumeId":"…"}}. The field and the whole body may be left out. */
+    /**
+     * Reads {@code {"volumeId":"…"}}, the body of a request to remove a node from the cluster for good. The id names
+     * that node's data directory. The result is empty if the field or the whole body is left out.
+     */
     public static Optional<VolumeId> volume(byte[] json) {
         return json.length == 0
                 ? Optional.empty()

@@ -24,7 +24,7 @@ public final class OverloadReadings {
         inputs.add(respInputBytes);
     }
 
-    /** The present figures; none before the client APIs open. */
+    /** The current metrics of admission control and the request queues; empty until the client APIs open. */
     public List<Reading> readings() {
         if (gates.isEmpty()) {
             return List.of();

@@ -57,9 +57,9 @@ final class PrometheusText implements AutoCloseable {
     }
 
     /**
-     * Rewrites the Prometheus client's text to the spelling that users' queries and scripts match: {@code le="1"},
-     * whole numbers, and the protocol as the first label. The client writes {@code 1.0} and {@code 5.0E-5}, and sorts
-     * the labels.
+     * Reformats the Prometheus library's output, because users' queries and scripts match on the exact text. Numbers
+     * become plain decimals: {@code 1} for {@code 1.0}, and {@code 0.00005} for {@code 5.0E-5}. The protocol label,
+     * which the library sorts among the others, is moved to the front.
      */
     private static String respelled(String text) {
         String plain = NUMBER.matcher(text)

@@ -47,7 +47,7 @@ public final class Recent {
      */
     public void look(long nowNs, @Nullable ShardLayout shards) {
         if (shards != null && shardLooks.removeIf(look -> !look.layout().equals(shards))) {
-            // The shards were split, so the old snapshots by shard were dropped. Take a new one in this call.
+            // A shard split has made the per-shard request counts outdated. Take a new snapshot of them below.
             looked = 0;
         } else if (shards != null && shardLooks.isEmpty()) {
             // The node has just joined a cluster, so the baseline is zero requests for every shard.
@@ -110,7 +110,7 @@ public final class Recent {
         return List.copyOf(rates.subList(0, Math.min(TOP_SHARDS, rates.size())));
     }
 
-    /** The latest snapshot that is at least {@code seconds} old, or else the oldest one. */
+    /** The latest snapshot of the request counters that is at least {@code seconds} old, or else the oldest one. */
     private Totals before(int seconds, long nowNs) {
         Totals before = looks.getFirst();
         for (Totals look : looks) {

@@ -43,7 +43,10 @@ final class ClusterScan implements ClusterKeys {
     private static final int AGAIN_MS = 25;
     private static final int PATIENCE_MS = 4_000;
 
-    /** A page ends after this time, even if it has few keys or none. */
+    /**
+     * The time limit for collecting one page of a key scan. After it, the page is returned with the keys found so far,
+     * even none, provided that the scan has advanced.
+     */
     private static final int PAGE_MS = 250;
 
     private final Context context;
@@ -127,7 +130,7 @@ final class ClusterScan implements ClusterKeys {
         if (row.loss() == Loss.POSSIBLE) {
             return Failed.notApplied(ErrorCode.POSSIBLE_LOSS, "shard " + row.shard() + " may have lost writes");
         }
-        // A node of a release without scans would close the connection, which also carries Raft traffic.
+        // An older release cannot parse scan messages and would close the connection, which Raft uses too.
         boolean allKnowScans = founded.state().nodes().values().stream()
                 .allMatch(each -> !each.isCurrent() || each.featureLevel() >= Feature.RING_CHANGES.level());
         return allKnowScans

@@ -13,7 +13,7 @@ import io.vertx.core.net.NetSocket;
  */
 final class ControlLink {
 
-    /** If the other node does not read and more bytes than this wait for it, further messages to it are dropped. */
+    /** The limit for unsent bytes on this connection. While it is exceeded, further messages are dropped. */
     private static final int MOST_WAITING_BYTES = 8 << 20;
 
     final Greeting greeting;

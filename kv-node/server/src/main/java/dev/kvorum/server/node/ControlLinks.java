@@ -81,8 +81,9 @@ final class ControlLinks {
         RingNode place(NodeId node);
 
         /**
-         * An extra message for the node that sent this handshake: that it was removed from the cluster, or the
-         * addresses of the present nodes. Null if it needs neither.
+         * Returns a message that updates a connecting node whose view of the cluster is outdated. The message says that
+         * the node was removed from the cluster, or gives it the addresses of the present nodes. Null if neither is
+         * needed.
          */
         @Nullable
         ControlMessage newsFor(Greeting other);

@@ -295,7 +295,7 @@ final class ControlLoop {
         }
         NodeEntry sender = nodes.get(packet.from());
         if (sender != null && sender.state() == NodeState.RETIRED && enrolment != null) {
-            // A removed node that still sends probes has missed its removal, so tell it.
+            // The sender was removed from the cluster but still gossips, so it does not know yet. Tell it.
             enrolment
                     .links()
                     .call(

@@ -65,12 +65,12 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
          */
         void join(Greetings greetings, Founded founded);
 
-        /** The node uses this ring and state from now on. */
+        /** Makes the node serve requests with this newer ring and cluster state from now on. */
         void adopt(Founded founded);
 
         /**
-         * Reports an event that may change the state which the node shows, for example that it has to wait for its
-         * registration.
+         * Reports an event that may change the node's lifecycle state, such as starting or ready, which the admin API
+         * and the health probes show. An example is that the node must wait for the cluster to register it.
          */
         void take(NodeInput input);
 
@@ -191,9 +191,10 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
     }
 
     /**
-     * Called when the cluster rejects this process for good. A node that is removed while it runs records that, and
-     * keeps running. If it had been removed before this process registered, somebody has started it to get a new node,
-     * so it exits to restart as one. Any other rejection needs an administrator.
+     * Called when the cluster rejects this process for good. There are three cases. If the node was removed from the
+     * cluster while this process was a member, the process records the removal and keeps running. If the node was
+     * removed before this process registered, the process exits, to restart as a new, empty node. Any other rejection
+     * is logged, and needs an administrator.
      */
     private void stayOut() {
         if (!retired) {

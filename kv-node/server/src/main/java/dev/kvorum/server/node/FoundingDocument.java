@@ -38,8 +38,9 @@ final class FoundingDocument {
     private static final int FORM = 1;
 
     /**
-     * A format number for the stored document, with the same layout as {@link #FORM}. Writing it prevents a downgrade:
-     * the first release does not check the data directory's format version, but refuses a document with this number.
+     * A second format number for the stored bootstrap document, whose layout is the same as with {@link #FORM}. It is
+     * written only to prevent a downgrade. Kvorum's first release does not check the data directory's format version,
+     * but does refuse a document with this number.
      */
     private static final int LATER_FORM = 2;
 

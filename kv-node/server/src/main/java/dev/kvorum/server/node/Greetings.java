@@ -88,8 +88,8 @@ final class Greetings implements PeerLinks.Self {
         if (isRetired(other.node())) {
             return new ControlMessage.Retired(other.node());
         }
-        // Until the first ring change, the leader is a founding node, which all nodes know. Older releases that cannot
-        // read this message may also still be running.
+        // Send node addresses only after the first ring change. Before it, all nodes know the leader's address, and
+        // some may still run a release that cannot parse this message.
         boolean hasChanged = !now.state().history().changes().isEmpty();
         return hasChanged && other.epoch() < now.ring().epoch()
                 ? new ControlMessage.Neighbours(now.ring().nodes())

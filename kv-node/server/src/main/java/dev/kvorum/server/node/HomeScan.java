@@ -128,7 +128,7 @@ final class HomeScan implements HomeKeys {
         return newest != null && wanted.test(entry.key(), newest);
     }
 
-    /** Decides whether a scan returns an entry. The time tells which values have expired. */
+    /** Decides whether a scan returns a stored object. Values that have expired by {@code nowMs} do not count. */
     @FunctionalInterface
     private interface Choice {
         boolean takes(Scan.Entry entry, long nowMs) throws IOException;

@@ -63,8 +63,9 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
         void hand(int loop, LoopInput input);
 
         /**
-         * One replication state machine has fetched from other replicas the unsynced writes that a host crash may have
-         * cost its shards. When all of them have, this node counts in read quorums again.
+         * Reports that one of the node's replication state machines has recovered from a host crash. It has fetched
+         * from other replicas any writes to its shards that were not synced and may have been lost. When all state
+         * machines have reported this, the node counts in read quorums again.
          */
         void onMerged();
 

@@ -144,7 +144,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     // ---- what the process may do
 
-    /** Reports an event that may change the node's state, from any thread. Completes when the change is visible. */
+    /** Like {@link #take}, but for any thread. Completes when the control event loop has handled the event. */
     private Future<Void> tell(NodeInput input) {
         return Contexts.on(contexts.control(), () -> {
             take(input);
@@ -152,7 +152,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         });
     }
 
-    /** Reports an event that may change the node's state. Must be called on the control event loop. */
+    /** Updates the node's lifecycle state (starting, ready, …) for an event. Call it on the control event loop. */
     @Override
     public void take(NodeInput input) {
         machine.step(Clock.nowMs(), input, this::perform);
@@ -206,7 +206,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
                 first.ring().epoch());
     }
 
-    /** Lets requests in only once all event loops replicate, because one loop may pass a request to another. */
+    /** Admits requests and peers once every event loop has started replication, as loops pass requests around. */
     private void onAllBegun(Greetings greetings) {
         tell(new NodeInput.Joined());
         if (store().tree().wasUnknown()) {

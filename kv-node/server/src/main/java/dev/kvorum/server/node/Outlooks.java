@@ -20,9 +20,10 @@ record Outlooks(List<Loop> loops, Lanes lanes) {
     }
 
     /**
-     * How many replicas of the shard can serve, or 0 while an event loop works off its backlog after a pause. During
-     * that time the node may refuse even a new request, because it cannot tell it from those that waited through the
-     * pause. Without the 0, {@code CLUSTER INFO} would tell a client to retry too early.
+     * How many replicas of the shard can serve requests. Returns 0 while one of this node's event loops works off its
+     * backlog after a pause. The node may then refuse even new requests, because it cannot tell them from stale ones
+     * that waited through the pause. Returning 0 keeps {@code CLUSTER INFO} from reporting a healthy cluster, which
+     * would make clients retry too early.
      */
     int liveReplicas(int shard) {
         ShardOutlook outlook = of(shard);

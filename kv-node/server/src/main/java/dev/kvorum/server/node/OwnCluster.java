@@ -144,8 +144,8 @@ final class OwnCluster implements AuthorityControl {
     }
 
     /**
-     * Passes the node addresses in an invitation to this node's Raft member. So inviting a node again helps if it was
-     * away for so long that it knows none of the present nodes.
+     * Passes the node addresses in an invitation to this node's Raft member. This helps a node that was down for so
+     * long that it knows none of the cluster's present nodes: a new invitation lets it find them.
      */
     private void introduce(Invitation invitation) {
         EnrolmentShell begun = enrolment;

@@ -18,7 +18,7 @@ final class PeerLink {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
 
-    /** If the other node does not read and more bytes than this wait for it, further messages to it are dropped. */
+    /** The limit for unsent bytes on this connection. While it is exceeded, further messages are dropped. */
     private static final int MOST_WAITING_BYTES = 32 << 20;
 
     final Greeting greeting;

@@ -31,9 +31,10 @@ final class ProcessEnd {
     }
 
     /**
-     * Creates the object before the store is open.
+     * Creates the object that ends the process on a fatal error. The store need not be open yet.
      *
-     * @param store supplies the store for writing the records; called only once it is open
+     * @param store supplies the store, in which instructions for the next start are recorded; called only once it is
+     *     open
      */
     ProcessEnd(Vertx vertx, Supplier<NodeStorage> store, Runnable halt) {
         this.vertx = vertx;

@@ -7,7 +7,7 @@ package dev.kvorum.server.node;
  */
 final class Pulse {
 
-    /** The interval of the timer. */
+    /** The interval of the timer that measures how late an event loop runs. */
     static final int BEAT_MS = 100;
 
     private static final long WINDOW_MS = 5_000;
@@ -39,20 +39,23 @@ final class Pulse {
     }
 
     /**
-     * Discards the delays measured so far, because a starting process is always slow. Called on the loop's
-     * thread.
+     * Resets the record of how late this event loop has run. Called on the loop's thread shortly after startup, so that
+     * the normal slowness of a starting process does not lower the node's health score.
      */
     void forget() {
         longestMs = 0;
         longestBeforeMs = 0;
     }
 
-    /** How many milliseconds ago the timer fired last. */
+    /** How many milliseconds have passed since the event loop last ran its periodic timer. Grows while it hangs. */
     long stillForMs(long nowMs) {
         return Math.max(0, nowMs - lastBeatMs);
     }
 
-    /** The longest delay of the last 5 to 10 seconds, including the one that lasts now. */
+    /**
+     * The longest time by which the event loop ran its periodic timer late in the last 5 to 10 seconds. If the timer is
+     * overdue right now, that delay counts too.
+     */
     long lagMs(long nowMs) {
         long nowLateMs = nowMs - lastBeatMs - BEAT_MS;
         return Math.max(0, Math.max(nowLateMs, Math.max(longestMs, longestBeforeMs)));

@@ -62,8 +62,8 @@ final class ReplicaKeys {
         Ring ring = Objects.requireNonNull(node.founded()).ring();
         int end = ring.lastSlot(ring.shardOf(ask.wanted().after().slot())) + 1;
         waiting++;
-        // Check again after the read: a shard's epoch changes before its data are deleted, so a page that was read
-        // during the deletion is discarded.
+        // Check again after the read that this node still holds the shard, or the page could lack keys. The check is
+        // enough, because the placement epoch of a shard that moves away changes before its data are deleted.
         return context.executeBlocking(() -> read(ask, end), true)
                 .map(page -> votes(ask) ? Objects.requireNonNull(page) : declined)
                 .otherwise(declined)
@@ -120,8 +120,8 @@ final class ReplicaKeys {
 
     /**
      * The position from which a scan of {@code bucket} continues after reading the object {@code last}. Within a hash
-     * slot the store is ordered by bucket, so if the object belongs to another bucket, the rest of that bucket is
-     * skipped.
+     * slot the store is ordered by bucket. So after an object of an earlier bucket, the scan jumps to the wanted bucket
+     * in the same slot; after one of a later bucket, to the next slot.
      */
     private static ScanPosition behind(Scan.Entry last, int bucket) {
         return last.bucket() == bucket

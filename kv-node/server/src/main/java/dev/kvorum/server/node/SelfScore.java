@@ -9,7 +9,8 @@ import dev.kvorum.core.membership.Vitals;
 final class SelfScore {
 
     /**
-     * Delays up to this do not lower the score. By default, other nodes wait twice as long for an answer to a probe.
+     * The longest delay of an event loop or a disk sync that does not lower the node's health score. By default, other
+     * nodes wait twice as long for the answer to a gossip probe.
      */
     static final long WELL_MS = 250;
 
@@ -18,8 +19,9 @@ final class SelfScore {
     private SelfScore() {}
 
     /**
-     * The score is 100 for delays up to {@link #WELL_MS}, and 20 less for each time that the delay doubles. It changes
-     * in such large steps because each change is sent to all members.
+     * Computes the health score from the longest delay of the node's event loops and disk. The score is 100 up to
+     * {@link #WELL_MS}, and 20 less for each doubling of the delay. The steps are large because each change is sent to
+     * all members.
      */
     static int of(long slowestMs) {
         int score = Vitals.HEALTHY;

@@ -61,7 +61,7 @@ final class SlotKeys {
         }
     }
 
-    /** The hash at which the next page of this slot begins; {@link #NUMBERS} if the slot is finished. */
+    /** The key hash at which the next page of this slot begins; {@link #NUMBERS} if the slot is finished. */
     long bound() {
         return bound;
     }

@@ -22,8 +22,9 @@ final class VolumeFormat {
     }
 
     /**
-     * Raises the data directory's format version if this write of Raft state is the first that needs it. That one call
-     * blocks until the version is on disk, because the new state must not get there first.
+     * Raises the data directory's format version if this write of Raft state is the first that older releases cannot
+     * read. In that case it blocks until the version is on disk, so that the new state is never stored under the old
+     * version.
      */
     void before(AuthorityGroupWrite write, AuthorityState applied) {
         if (!raised && stateAfter(write, applied).features().contains(Feature.RING_CHANGES)) {

@@ -80,7 +80,7 @@ final class VolumeWatch {
         }
         if (unchecked.isEmpty()) {
             unchecked.addAll(upkeep.tables());
-            // In a fixed order, a node that restarts often would never reach the last tables.
+            // Verify the files in random order, or a node that restarts often would never reach the last ones.
             Collections.shuffle(unchecked);
             roundBytes = unchecked.stream().mapToLong(Table::sizeBytes).sum();
         }

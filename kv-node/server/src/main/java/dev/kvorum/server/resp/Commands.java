@@ -22,8 +22,8 @@ final class Commands {
     private static final int SHOWN_NAME_CHARACTERS = 128;
 
     /**
-     * The server refuses MULTI and the commands that follow it up to EXEC or DISCARD. These commands are exempt,
-     * because they end a transaction too.
+     * The commands that still run between MULTI and EXEC or DISCARD, where the server refuses all others. QUIT and
+     * RESET are exempt because they end a transaction too.
      */
     private static final Set<String> ALSO_IN_TRANSACTION = new TreeSet<>(List.of("quit", "reset"));
 

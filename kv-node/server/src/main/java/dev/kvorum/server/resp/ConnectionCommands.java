@@ -30,8 +30,8 @@ final class ConnectionCommands {
         }
         int chosen = version;
         connection.reply(out -> {
-            // The version changes only when this reply is written: replies to earlier commands may still be pending,
-            // and must use the old version.
+            // Switch the RESP version only when this reply is written. Replies to earlier commands may still be
+            // pending, and must use the old version.
             client.chooseVersion(chosen);
             greeting(client, out);
         });

@@ -10,7 +10,7 @@ record CpuTime(String system, String user) {
 
     private static final Path STAT = Path.of("/proc/self/stat");
 
-    /** Linux counts times in this file in hundredths of a second, whatever the timer frequency of the kernel is. */
+    /** The unit of the times in {@code /proc/self/stat}: hundredths of a second, whatever the kernel's timer rate. */
     private static final double TICKS_PER_SECOND = 100;
 
     /** Reads the processor time. Both numbers are zero if the system does not provide it. */

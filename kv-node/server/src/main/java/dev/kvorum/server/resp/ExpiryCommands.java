@@ -66,7 +66,7 @@ final class ExpiryCommands {
         try {
             expiry = Expiries.named(option, arguments.number(3), "getex");
         } catch (Refusal refusal) {
-            // Like Redis, report a wrong number only if the key has a value that could expire.
+            // Like Redis, report an invalid expiry time in GETEX only if the key has a value.
             keys.one(connection, arguments, KeyCommands.READ, (object, nowMs, met, out) -> {
                 if (object.newest(nowMs) == null) {
                     out.nothing();

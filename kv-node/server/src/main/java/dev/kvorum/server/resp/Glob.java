@@ -109,8 +109,8 @@ final class Glob {
     }
 
     /**
-     * The set for an empty bracket, which no byte matches. It contains 256, because an empty set would stand for {@code
-     * *}.
+     * The set for the pattern {@code []}, which matches no byte. It holds only 256, which is no byte's value, because
+     * this class uses the empty set to represent {@code *}.
      */
     private static BitSet nothing() {
         BitSet beyond = new BitSet(BYTES + 1);

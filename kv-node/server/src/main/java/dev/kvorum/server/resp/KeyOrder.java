@@ -68,8 +68,8 @@ final class KeyOrder {
 
     /**
      * Releases the key of a command that has ended, and starts the next command that waits for the key, if any.
-     * Normally that command starts within this call. If the call is nested in the start of another waiting command, it
-     * starts when that one returns.
+     * Normally that command starts within this call. If another waiting command is just being started further up the
+     * stack, the start is deferred until that call returns, to avoid recursion.
      */
     void pass(Key key, Former former) {
         ArrayDeque<Turn> line = waiting.isEmpty() ? null : waiting.get(key);

@@ -168,8 +168,8 @@ final class ManyKeysReply extends PendingReply {
     }
 
     /**
-     * Once part of a list has been written, the reply cannot become an error any more. Then the connection is closed,
-     * which is the only way to tell the client.
+     * Reports the failure of a multi-key command to the client. If part of an {@code MGET} reply has been written
+     * already, RESP cannot turn it into an error, so the connection is closed instead.
      */
     private void fail(ClientReply.Failed failed, RespWriter out) {
         if (listOpen) {

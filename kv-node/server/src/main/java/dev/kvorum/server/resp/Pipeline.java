@@ -25,7 +25,10 @@ final class Pipeline {
     private final Caller caller;
     private final KeyOrder order = new KeyOrder();
 
-    /** A command on several keys that has yet to begin some of its requests. Until then no further command is read. */
+    /**
+     * The multi-key command that still has keys to submit, or null. While there is one, the connection reads no further
+     * command.
+     */
     private @Nullable ManyKeysReply unfinished;
 
     private int open;
@@ -119,8 +122,8 @@ final class Pipeline {
         if (unfinished.begin()) {
             unfinished = null;
         }
-        // An MGET with nothing in flight waits for its client to read, maybe for ever, so it must not reserve room in
-        // the loop's request queue.
+        // Reserve room in the event loop's request queue for the keys not yet submitted, but only while requests are in
+        // flight. Otherwise the command is waiting for its client to read, which may never happen.
         caller.reserve(unfinished == null || open == 0 ? 0 : unfinished.unbegunBytes());
     }
 

@@ -35,8 +35,8 @@ final class RespOutput {
         this.client = client;
         this.mostBytes = mostBytes;
         this.expectedBytes = Math.min(RespParser.ARGUMENT_MOST_BYTES, mostBytes / 2);
-        // A connection can be paused as soon as unsent replies take half of the limit. It resumes on the socket's drain
-        // event, which fires only if the socket was full. So the socket must count as full at half the limit.
+        // Make the socket count as full at half the output limit, the point from which this server may stop reading a
+        // client's commands. Reading resumes on the drain event, which fires only if the socket was full.
         socket.setWriteQueueMaxSize(mostBytes / 2);
     }
 
@@ -55,7 +55,7 @@ final class RespOutput {
         return open;
     }
 
-    /** Whether the written replies exceed the output limit, so that further replies must wait. */
+    /** Whether the replies encoded but not yet sent exceed the output limit, so that further ones must wait. */
     boolean isFull() {
         return writtenBytes() > mostBytes;
     }

@@ -53,8 +53,8 @@ final class WebPeer extends ChannelDuplexHandler {
     private WebPeer(Channel channel, Place place) {
         this.channel = channel;
         this.place = place;
-        // A connection above the limit stays open only to get an error for its first request. Start its timeout now, so
-        // that it cannot stay idle.
+        // A connection beyond the connection limit stays open only to get an error for its first request. Start the
+        // timeout for that request now, so that the connection cannot stay idle.
         this.halfSinceMs = place == Place.REFUSED ? nowMs() : 0;
     }
 

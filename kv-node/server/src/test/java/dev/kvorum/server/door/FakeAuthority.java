@@ -28,7 +28,7 @@ public final class FakeAuthority implements AuthorityControl {
     private volatile boolean isOff;
     private long index;
 
-    /** The id of the disk of this node of the fake cluster. */
+    /** The id of the data directory of the fake cluster's node number {@code node}. */
     public static VolumeId volume(int node) {
         return new VolumeId(0xA0L + node, node);
     }

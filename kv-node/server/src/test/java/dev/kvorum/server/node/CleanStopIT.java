@@ -47,7 +47,7 @@ class CleanStopIT {
                 long held =
                         Long.parseLong(value.substring(value.indexOf('\n') + 1).trim());
                 assertThat(answered).isPositive();
-                // The node may have run some commands of the last pipeline whose replies were not counted.
+                // The counter may exceed the replies received: the connection can end in the middle of a pipeline.
                 assertThat(held).isBetween(answered, answered + PIPELINE);
             }
         }

@@ -123,7 +123,7 @@ final class LoopbackNodes implements AutoCloseable {
         }
     }
 
-    /** Waits until the node shows this state. */
+    /** Waits until the node reports this lifecycle state, such as ready or fenced. */
     void awaitState(int node, NodeStanding.State state) {
         awaitTrue(
                 "node " + node + " is " + state,

@@ -130,7 +130,7 @@ class RollingRestartIT {
             try {
                 work.through(host);
             } catch (IOException restarting) {
-                // The node has closed the connection or takes none, so nothing was acknowledged.
+                // The restarting node closed or refused the connection, so this attempt was not acknowledged.
             } catch (InterruptedException e) {
                 throw new AssertionError(e);
             }

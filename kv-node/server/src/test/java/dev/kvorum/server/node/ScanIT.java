@@ -41,7 +41,7 @@ class ScanIT {
             byte[] former = ((Read.Found) store.getBlocking(gone.slot(), 0, gone.bytes())).value();
             nodes.http(0, "DELETE", "default/keys/gone?w=all");
             nodes.stop(2);
-            // Make node 0 stale. Writing to its store directly leaves the hash tree as is, so no repair follows.
+            // Make node 0 stale by changing its store directly. Its hash tree stays as is, so nothing repairs it.
             apply(store, new Change.Put(Family.DATA, stored("gone"), former));
             apply(store, new Change.Delete(Family.DATA, stored("kept")));
 

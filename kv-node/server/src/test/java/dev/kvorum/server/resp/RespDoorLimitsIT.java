@@ -87,7 +87,7 @@ class RespDoorLimitsIT {
         int port = fixture.on(() -> door.listen("127.0.0.1", 0));
         String half = "*300\r\n" + ("$10240\r\n" + "v".repeat(10_240) + "\r\n").repeat(120);
         try (RawSocket socket = new RawSocket(port)) {
-            // Exceed the limit by only one byte: closing a socket with unread data can reset the connection.
+            // Send just one byte over the limit. If the server closed with more unread, a reset could lose its reply.
             socket.send(half.substring(0, 1_048_577));
             assertThat(socket.readThrough("\r\n"))
                     .isEqualTo("-BUSY overloaded too many half-sent requests on this node; try again\r\n");

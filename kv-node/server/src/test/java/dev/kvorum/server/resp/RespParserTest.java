@@ -155,7 +155,7 @@ class RespParserTest {
         return feed.seen;
     }
 
-    /** Does what a connection does: keeps what was not consumed, and offers it again with more. */
+    /** Feeds the parser as a connection does: keeps unconsumed bytes, and passes them again with the next ones. */
     private static final class Feed {
 
         private final RespParser parser = new RespParser(1_024);
