@@ -37,9 +37,10 @@ final class Adoption {
     }
 
     /**
-     * Returns the ring and state that reads and writes must use now that {@code state} is durable; null if nothing
-     * changes for them. While the Raft log is still empty, both are derived from the cluster's initial configuration,
-     * so that nodes can serve before a leader is elected.
+     * Called when {@code state}, the cluster's metadata as replicated by Raft, is durable on this node. Returns the
+     * ring and metadata that reads and writes must use from now on; null if nothing changes for them. While the Raft
+     * log is still empty, both are derived from the cluster's initial configuration, so that nodes can serve before a
+     * leader is elected.
      */
     @Nullable
     RingChanged adopt(AuthorityState state) {

@@ -48,7 +48,10 @@ public sealed interface AuthorityEffect {
      */
     record Store(long opId, StoreBatch batch) implements AuthorityEffect {}
 
-    /** Reads and writes on this node must use this ring and state from now on. Both are already on this node's disk. */
+    /**
+     * Reads and writes on this node must from now on use this ring and this version of the cluster's metadata (nodes,
+     * shards and buckets). Both are already on this node's disk.
+     */
     record RingChanged(Ring ring, AuthorityState state) implements AuthorityEffect {}
 
     /** The cluster has accepted this process's registration, so it may act as the node that the answer names. */

@@ -23,8 +23,9 @@ public sealed interface AuthorityTrace {
     record PlaceAsked(NodeId node, VolumeStart registered) implements AuthorityTrace {}
 
     /**
-     * The leader has asked who listens at a node's registered address, and got an answer. The proof is {@link
-     * Proof.None} unless the answer came from the process that wants to replace the node's disk with an empty one.
+     * A process with an empty disk claims to be {@code node}, and the Raft leader has asked who listens at that node's
+     * registered address. This event reports the answer. The proof is {@link Proof.None} unless the claiming process
+     * itself answered.
      */
     record PlaceAnswered(NodeId node, Proof proof) implements AuthorityTrace {}
 }

@@ -86,10 +86,11 @@ public sealed interface Command {
     record DeclareLost(NodeId node, VolumeId volume, Cause cause) implements Command {}
 
     /**
-     * A person accepts that acknowledged writes of the shard may be gone, so that the stopped shard serves requests
-     * again.
+     * A person accepts that acknowledged writes of the shard may be gone, because too many of its replicas have lost
+     * their data. The shard refuses requests until then, and serves them again afterwards.
      *
-     * @param epoch the shard's version when the person saw the loss; a later loss must be accepted again
+     * @param epoch the version of the shard that the person looked at, so that the command cannot cover a later data
+     *     loss
      */
     record AcceptLoss(int shard, long epoch) implements Command {}
 
@@ -144,7 +145,7 @@ public sealed interface Command {
      * The first command of a Raft group that a person has rebuilt from one node's state, because the majority of the
      * former group's voters is gone for good.
      *
-     * @param generation the cluster's present generation, a counter of such recoveries, plus one
+     * @param generation numbers the rebuilt group; must be one higher than the generation of the former group
      */
     record Recover(long generation, List<NodeId> voters) implements Command {
         public Recover {

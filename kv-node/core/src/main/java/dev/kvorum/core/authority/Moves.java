@@ -79,7 +79,7 @@ final class Moves {
     /**
      * Handles a move whose target node is copying the shard: switches reads when the copy is done, or cancels a move
      * that is no longer wanted. Cancelling does not wait for the target to confirm anything. The target serves no reads
-     * yet, and its silence may be the very reason for cancelling.
+     * yet, and the move may be cancelled precisely because the target is unreachable.
      */
     private void goOnCopying(ShardState shard, Move move) {
         Row row = shard.row();
@@ -114,9 +114,9 @@ final class Moves {
     }
 
     /**
-     * Whether the shard may begin a move: a destination node has capacity, and no data loss awaits a person's decision.
-     * A replica that stays and is still copying lost data goes first, because each stage of a move would restart its
-     * copy.
+     * Whether the shard may begin to move a replica: a destination node has capacity, and no data loss awaits a
+     * person's decision. The move also waits while a node that will keep the shard is still recopying data that it
+     * lost. Each stage of the move would restart that copy.
      */
     private boolean mayMove(Row row) {
         boolean hasFreeTarget = false;

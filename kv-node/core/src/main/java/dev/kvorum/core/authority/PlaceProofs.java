@@ -67,8 +67,9 @@ final class PlaceProofs {
     }
 
     /**
-     * Whether the proof names the node's registered data directory with a higher start count than the registered one.
-     * The start count of any other directory proves nothing.
+     * Whether a node that registers an empty data directory has shown that its former directory is out of use. The
+     * proof must name that former directory, with a higher count of process starts than the cluster has recorded for
+     * it. The start count of any other directory proves nothing.
      */
     private static boolean counts(Proof proof, VolumeStart last) {
         return proof instanceof Proof.Counter(VolumeId former, long boot)

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The answers to the latest commands that must not run twice, oldest first. A retry is answered from this list.
  *
- * @param floor the log index of the last answer that was dropped from the list. A command that was first sent when the
- *     log had reached this index is either in the list or has never taken effect
+ * @param floor the log index of the last answer that was dropped from the list. If a command was first sent after the
+ *     log had reached this index and is not in the list, it has never taken effect
  */
 public record Recents(long floor, List<Recent> latest) {
 

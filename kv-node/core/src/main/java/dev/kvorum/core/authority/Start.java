@@ -24,9 +24,9 @@ public record Start(String clusterId, long generation, RingNode node, VolumeStar
     }
 
     /**
-     * Sent as the generation by a node that has no replicated state yet. The generation tells apart Raft groups from
-     * before and after a disaster recovery. Such a node cannot know it, and holds nothing that a recovery could have
-     * invalidated.
+     * The generation that a node registers with while it has none of the state that Raft replicates. A generation tells
+     * apart the cluster's Raft groups from before and after a disaster recovery. A node without that state cannot know
+     * the present generation, and holds nothing that a recovery could have invalidated.
      */
     public static final long NO_GENERATION = 0;
 

@@ -14,7 +14,8 @@ import java.util.TreeMap;
  *
  * <p>A voter is replaced when its disk is lost, when it holds no shards while other nodes do, or when fewer voters are
  * needed. It is also replaced when its zone has at least two voters more than another zone that could provide one. An
- * unreachable voter keeps its vote until its disk is declared lost, unless Raft had not yet made it a voter.
+ * unreachable voter keeps its vote until its disk is declared lost. But a node that was chosen and becomes unreachable
+ * before Raft has promoted it loses its place.
  *
  * <p>New voters are nodes that hold shards, if any do, and preferably those that are alive and have all their data.
  */

@@ -80,9 +80,9 @@ public sealed interface ConsensusMessage {
     /**
      * A follower's answer to a {@link Heartbeat}.
      *
-     * @param agreed the index up to which an append has confirmed that the follower's log matches the leader's, in this
-     *     term and since the follower started. If the follower has acknowledged more than that before, it may have
-     *     restarted, and the leader compares the logs again
+     * @param agreed the index up to which the follower knows that its log matches the leader's. Only append messages of
+     *     this term that arrived since the follower started count. If this is below the index that the follower
+     *     acknowledged earlier, it may have restarted, so the leader compares the logs again
      */
     record HeartbeatReply(long round, long agreed) implements ConsensusMessage {}
 

@@ -15,8 +15,9 @@ final class Log {
     private Position base = Position.START;
 
     /**
-     * Loads the log entries that were found on the disk at a start. If the log was compacted and still begins with an
-     * applied entry, only that entry's index and term are kept, as the position before the remaining ones.
+     * Loads the log entries that were found on the disk when the process started. Raft needs the index and term that
+     * precede the first entry in memory. If compaction has left them unknown, the first entry found, which is already
+     * applied, supplies them and is not loaded.
      */
     void recover(Position applied, List<Entry> found) {
         reset(applied);

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 final class Outbox {
 
     /**
-     * How many packets may wait for the disk. More wait only when the disk hangs; then the oldest packets are dropped,
-     * as if the network had lost them.
+     * How many outgoing packets may wait for a disk write to become durable. Only a hanging disk reaches this limit;
+     * then the oldest packets are dropped, as if the network had lost them.
      */
     private static final int MOST_HELD = 4_096;
 

@@ -26,11 +26,12 @@ public record MembershipConfig(Probing probing, Suspecting suspecting, Gossiping
     }
 
     /**
-     * How long a suspected member has to prove that it is alive before it is declared dead, in probe intervals.
+     * How long a suspected member has to prove that it is alive before it is declared dead, in probe intervals. This
+     * timeout shrinks as more nodes suspect the member.
      *
-     * @param leastIntervals the time once {@code confirmations} further nodes suspect the member as well
-     * @param mostIntervals the time while only one node suspects the member
-     * @param confirmations how many further nodes must suspect the member for the time to reach its minimum
+     * @param leastIntervals the shortest timeout
+     * @param mostIntervals the timeout while only one node suspects the member
+     * @param confirmations how many further nodes must suspect the member for the timeout to shrink to the shortest
      */
     public record Suspecting(int leastIntervals, int mostIntervals, int confirmations) {
         public Suspecting {
@@ -45,7 +46,7 @@ public record MembershipConfig(Probing probing, Suspecting suspecting, Gossiping
      *
      * @param intervalMs between packets that carry nothing but gossip; they are sent only while there is something new
      * @param fanout how many members get such a packet each time
-     * @param retransmitFactor each piece of news is sent this many times the base-2 logarithm of the number of members
+     * @param retransmitFactor each piece of news is sent about {@code retransmitFactor * log2(members)} times
      * @param packetBytes the longest datagram
      */
     public record Gossiping(int intervalMs, int fanout, int retransmitFactor, int packetBytes) {
@@ -96,8 +97,8 @@ public record MembershipConfig(Probing probing, Suspecting suspecting, Gossiping
     }
 
     /**
-     * The same timings as plain SWIM would use them: a slow node does not lengthen its timeouts, and the suspicion
-     * timeout is fixed. A test uses them to measure what the Lifeguard extensions add.
+     * A copy of this configuration that behaves like plain SWIM: a slow node does not lengthen its timeouts, and the
+     * suspicion timeout is fixed. A test uses it to measure what the Lifeguard extensions add.
      */
     public MembershipConfig withoutLifeguard() {
         return new MembershipConfig(

@@ -139,7 +139,7 @@ final class Roster {
 
     private void meet(long nowMs, Rumour rumour, Consumer<? super MembershipEffect> out) {
         if (rumour.state() == MemberState.LEFT || retired.contains(rumour.subject())) {
-            return; // not added to the list, or gossip about members that left long ago would circulate for ever
+            return; // ignore unknown nodes that have left, or gossip about them would circulate for ever
         }
         if (peers.size() >= config.upkeep().maxMembers()) {
             out.accept(new Trace(new MembershipTrace.RosterFull(rumour.subject())));

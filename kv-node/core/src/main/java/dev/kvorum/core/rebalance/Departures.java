@@ -42,8 +42,9 @@ public final class Departures {
     private final Lane lane;
     private final TreeMap<Integer, Departure> departures = new TreeMap<>();
     /**
-     * The hash slots whose data this instance has deleted since it last switched to a new actor id, the id under which
-     * it numbers its writes in version vectors. If one of these slots returns, it must switch again.
+     * The hash slots whose data this event loop has deleted since it last took a new actor id, the id that names its
+     * writes in version vectors. If one of these slots moves back to this node, the loop must take a new id again.
+     * Otherwise its next write would claim to include earlier writes that the node no longer has.
      */
     private final BitSet forgotten = new BitSet();
 

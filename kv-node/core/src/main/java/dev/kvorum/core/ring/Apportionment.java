@@ -213,8 +213,8 @@ final class Apportionment {
     }
 
     /**
-     * The numerator of a node's exact share of replicas; the denominator is the total weight of the nodes with which it
-     * divides them. Keeping the two apart avoids rounding errors.
+     * The numerator of the node's exact share of replicas, which is a fraction. The denominator is the total weight of
+     * the nodes that divide the same amount of replicas among themselves. Keeping the two apart avoids rounding errors.
      */
     private long claim(int node) {
         return groupAmount[group[node]] * weight(node);

@@ -94,9 +94,9 @@ public final class Placement {
 
     /**
      * Orders each replica set: first the node chosen to coordinate the shard's writes (its home), then the replicas
-     * that stay, in their former order, then the new ones. Among new ones, the node that has so far been second to this
-     * coordinator least often comes first. When a coordinator fails, its shards are then taken over by many nodes
-     * instead of one.
+     * that stay, in their former order, then the new ones. The second replica takes over when the coordinator fails. So
+     * new replicas are sorted by how often they are already second to this coordinator, fewest first. A failed
+     * coordinator's shards then go to many nodes instead of one.
      */
     private List<List<NodeId>> ordered(PlacementNetwork replicas, PlacementNetwork homes) {
         int[][] takeovers = new int[nodes.size()][nodes.size()];

@@ -82,7 +82,7 @@ public final class Ring {
     }
 
     /**
-     * Builds a ring of any version, {@code epoch}, from its parts. Its shards are taken never to have been split.
+     * Builds a ring of any version, {@code epoch}, from its parts. Assumes that the ring's shards were never split.
      *
      * @param entries the replica set of each shard, in order; none may have a later epoch than the ring
      * @throws IllegalArgumentException when the table is not consistent
@@ -179,9 +179,8 @@ public final class Ring {
      * The preference list of {@code shard}, after Dynamo (section 4.6): its replicas, then all other nodes as fallbacks
      * for replicas that are not available.
      *
-     * <p>The first fallback is for the first replica, the second for the second, and so on, then for the first again.
-     * Each is the first unlisted node found among the replicas of the shards with the following numbers. A node in the
-     * same zone as the replica is preferred.
+     * <p>The replicas take turns to pick one fallback each, until all nodes are listed. Each picks the first unlisted
+     * node that it finds by walking the ring from the next shard on, and prefers a node in its own zone.
      */
     public List<NodeId> preferenceList(int shard) {
         List<NodeId> replicas = entry(shard).replicas();
@@ -196,8 +195,8 @@ public final class Ring {
 
     /**
      * The nodes that may store writes for {@code replica} of {@code shard} while it is unavailable, best first. Nodes
-     * in the replica's zone come before all others. Within both groups, nodes are ordered as they appear in the shards
-     * with the following numbers. The shard's own replicas are not among them.
+     * in the replica's zone come before all others. Otherwise the order is that in which a walk of the ring, from the
+     * next shard on, meets the nodes. The shard's own replicas are not among them.
      */
     public List<NodeId> fallbacksFor(int shard, NodeId replica) {
         List<NodeId> waiting = fallbacksClockwise(shard);

@@ -164,7 +164,8 @@ public record Row(
 
     /**
      * Whether the consent of the chosen replicas lets a node become the shard's write coordinator. They must be a
-     * majority, during a move of both the old and the new replica set, so that no rival can have one too.
+     * majority, so that no rival can have one too. While a replica is moving, they must be a majority of both the old
+     * and the new replica set.
      */
     public boolean isEnoughToTakeOver(Predicate<NodeId> chosen) {
         return 2 * count(chosen) > factor();
@@ -198,8 +199,9 @@ public record Row(
     }
 
     /**
-     * How many other replicas one replica of the shard can be required to read from. Normally that is all of them.
-     * After a person has accepted a loss of data, only those that still have their data are counted.
+     * An upper limit on how many other replicas a replica reads from, when it copies the shard or begins to coordinate
+     * its writes. Normally the limit is all other replicas. After a person has accepted a loss of data, only those that
+     * still have their data are counted.
      */
     public int mostOthersToRead() {
         return (loss == Loss.ACCEPTED ? voters().size() : factor()) - 1;

@@ -60,8 +60,9 @@ final class LawBook {
     }
 
     /**
-     * Copies this checker for a log that branches off here, as after a forced recovery. Both checkers share the record
-     * of shard epochs and operator session numbers, because the new branch must not reuse those of the lost one.
+     * Copies this checker for a log that branches off here, as when a person rebuilds the Raft group from one node's
+     * outdated state. Both checkers share the record of shard epochs and operator session numbers, because the new
+     * branch must not reuse numbers that the original log gave out.
      */
     LawBook fork() {
         LawBook other = new LawBook(ownersByEpoch, sessions);
@@ -249,8 +250,9 @@ final class LawBook {
     }
 
     /**
-     * Records that the shard must report a possible data loss, if too few of its replicas still hold all their data. An
-     * administrator's acceptance of an earlier loss does not cover the new one.
+     * Called when another replica of the shard has lost its data. If too few intact replicas remain, records that the
+     * shard must report that acknowledged writes may be lost. That holds even if an administrator has accepted an
+     * earlier data loss of this shard.
      */
     private void doubt(ShardState shard, Set<NodeId> without) {
         if (!isEnough(shard, without)) {
@@ -284,9 +286,10 @@ final class LawBook {
     }
 
     /**
-     * Whether N−W+1 of the shard's N replicas still hold their data, so that every acknowledged write survives on one
-     * of them. W is the lowest write quorum of any bucket up to now. Lowering W after the loss does no harm, because
-     * those writes go to the survivors.
+     * Whether every acknowledged write of the shard survives although the nodes in {@code without} have lost their
+     * data. That takes N−W+1 intact replicas out of N, where W is the lowest write quorum that any bucket has had so
+     * far. Lowering W later does not endanger the shard, because writes made with the lower W go to the intact
+     * replicas.
      */
     private boolean isEnough(ShardState shard, Set<NodeId> without) {
         int replicas = shard.entry().replicas().size();

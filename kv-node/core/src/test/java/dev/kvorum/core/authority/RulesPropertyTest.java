@@ -28,7 +28,8 @@ class RulesPropertyTest {
             entries += tell(seed, answers);
         }
         System.out.println("authority: " + SEEDS + " logs, " + entries + " entries; " + answers);
-        // TOO_LATE needs a longer log. CHANGE_RUNNING needs moving shards, which RingChangesTest covers.
+        // The random logs must provoke every refusal but two. TOO_LATE needs a longer log than these, and
+        // CHANGE_RUNNING needs a running rebalance, which RingChangesTest covers.
         for (RefusalCode code : EnumSet.complementOf(EnumSet.of(RefusalCode.TOO_LATE, RefusalCode.CHANGE_RUNNING))) {
             boolean met = answers.containsKey(code.name()) || SEEDS < 400;
             assertThat(met).as("some log meets %s", code).isTrue();

@@ -407,7 +407,7 @@ class MembershipTest {
         long told = only(talk.passAnswered(60_000), Send.class).stream()
                 .filter(send -> send.packet().gossip().contains(word(4, 1)))
                 .count();
-        // The limit is 3 * ceil(log2(6)) = 9 sends. Packets to node 4 use up a send but omit the news about node 4.
+        // News of node 4 is sent at most 3 * ceil(log2(6)) = 9 times. Packets to node 4 itself count, but omit it.
         assertThat(told).isBetween(4L, 9L);
     }
 

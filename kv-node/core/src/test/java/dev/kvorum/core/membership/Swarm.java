@@ -185,7 +185,7 @@ final class Swarm {
             case PARTITION -> {
                 cut(side, true);
                 if (plan.nextInt(3) == 0) {
-                    world.runUntil(world.nowMs + 40_000); // long enough for each side to declare the other dead
+                    world.runUntil(world.nowMs + 40_000); // lets both sides of the partition declare each other dead
                 }
             }
             case ONE_WAY -> cut(side, false);
@@ -328,7 +328,7 @@ final class Swarm {
             long told = world.checks.pureGossipSent;
             world.runUntil(world.nowMs + 2_000);
             if (world.checks.pureGossipSent == told) {
-                return; // else try again: news that a dead member had in fact left may still be spreading
+                return; // gossip has stopped; otherwise retry, as news that a dead member had left may still spread
             }
         }
         demand(false, "gossip goes on although there is no news");

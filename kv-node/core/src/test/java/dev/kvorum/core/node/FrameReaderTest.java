@@ -121,7 +121,7 @@ class FrameReaderTest {
             } catch (MalformedException malformed) {
                 noticed = true;
             }
-            // A flip that enlarges the length field raises no error yet: the reader waits for more bytes.
+            // A flipped bit that enlarges the frame's length raises no error yet: the reader waits for more bytes.
             assertThat(noticed || messages.isEmpty()).as("bit %d", bit).isTrue();
         }
     }

@@ -60,8 +60,8 @@ class LaneLoopTest {
     }
 
     /**
-     * The client of such a write has given up, and may have written a newer value through another node. Applying the
-     * old write now would overwrite that value.
+     * A write that waited out its timeout in the socket, while the process was paused, must not be applied. Its client
+     * has given up and may have written a newer value through another node, which the old write would overwrite.
      */
     @Test
     void writeThatIsReadAfterAPauseBeyondItsTimeoutIsNotApplied() {

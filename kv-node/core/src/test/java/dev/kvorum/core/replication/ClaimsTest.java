@@ -66,7 +66,10 @@ class ClaimsTest {
         return node.ask(OneOfThree.request(new Operation.Add(1), null));
     }
 
-    /** Increments the counter once, so that node 0 has already read it from the other replicas when the test begins. */
+    /**
+     * Increments the test's counter key once. A new write coordinator must first read a key from the other replicas, so
+     * the test's own increments then need no such read.
+     */
     private void beginCounting() {
         increment();
         node.answerReads(KvObject.ABSENT);

@@ -86,8 +86,8 @@ class ForwardsTest {
     }
 
     /**
-     * Submits a write to node 0, which forwards it to node 1, and returns the request's id. Node 1 coordinates the
-     * shard's writes because node 0 has only just started.
+     * Submits a write to node 0, which forwards it to node 1, and returns the request's id. Node 0 has only just
+     * started, so it leaves the coordination of the shard's writes to node 1, which has been running for longer.
      */
     private long forwardedWrite() {
         home = OneOfThree.justStarted();

@@ -230,7 +230,8 @@ class ReplicationTest {
         fresh.answerReads(KvObject.ABSENT);
         assertThat(fresh.replyTo(get)).isInstanceOf(ClientReply.Value.class);
 
-        // The peer that connected second may have coordinated writes until then, so the write reads the key again.
+        // The put reads the key from the peers a second time. One peer connected later than the other, and may have
+        // coordinated writes of the key until then.
         fresh.answerReads(KvObject.ABSENT);
         fresh.acknowledgeWrites();
         assertThat(fresh.replyTo(put)).isInstanceOf(ClientReply.Written.class);

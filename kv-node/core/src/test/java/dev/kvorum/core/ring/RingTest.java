@@ -50,7 +50,8 @@ class RingTest {
 
     @Test
     void fallbacksAreMetClockwiseAndPreferTheZoneTheyStandInFor() {
-        // The shards after shard 0 bring in node 4, then node 5. Node 3 holds no shard, so it is the last fallback.
+        // Shard 0 is on nodes 0 to 2. Its fallbacks come from the next shards, which add node 4 and then node 5. Node 3
+        // holds no shard, so it is found last, but it is in the zone of node 0 and so is picked first.
         assertThat(RING.preferenceList(0)).isEqualTo(ids(0, 1, 2, 3, 4, 5));
         assertThat(RING.fallbacksFor(0, Fleet.id(2))).isEqualTo(ids(5, 4, 3));
         assertThat(RING.fallbacksFor(0, Fleet.id(1))).isEqualTo(ids(4, 5, 3));

@@ -90,8 +90,8 @@ final class BrokenRules {
     }
 
     /**
-     * Turns a version into a plain version vector. A write that the version named singly then also covers all earlier
-     * writes of the same writer.
+     * Turns a dotted version vector into a plain one. Each dot, which named a single write, then also covers all
+     * earlier writes of the same writer.
      */
     static Version flat(Version version) {
         Version flat = version;
