@@ -59,7 +59,10 @@ class LeaderIT {
         }
     }
 
-    /** The leader is asked to stop while it creates a cluster. */
+    /**
+     * The leading operator is shut down while it creates a cluster. It must release the Lease only after its last
+     * write, and the standby operator must take over at once.
+     */
     @Test
     void leaderThatIsAskedToStopGivesTheLeaseBackAfterItsLastWriteAndTheOtherGoesOnAtOnce() throws IOException {
         var givenBack = new AtomicReference<>(Instant.MAX);

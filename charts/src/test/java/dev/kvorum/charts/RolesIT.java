@@ -122,7 +122,10 @@ class RolesIT {
         }
     }
 
-    /** Withholds each of these permissions in turn, on one API server. */
+    /**
+     * Runs the test scenario once for each of these RBAC permissions, with an operator that lacks that permission. All
+     * runs share one API server.
+     */
     private static @Nullable Void liveWithoutEach(List<Grant> grants, Path state, LogLines log) throws Exception {
         Map<String, Grant> lacking = new ConcurrentHashMap<>();
         Guard guard = call -> !Grant.of(call).equals(lacking.get(call.agent()));
@@ -155,7 +158,10 @@ class RolesIT {
         }
     }
 
-    /** The name of the operator, the namespace and the KVCluster in the run that withholds this permission. */
+    /**
+     * The name for the test run in which the operator lacks this RBAC permission. The run's operator, namespace and
+     * KVCluster all get this name.
+     */
     private static String nameOf(Grant grant) {
         return "%s-%s".formatted(grant.verb(), grant.resource().replace('/', '-'));
     }
@@ -169,9 +175,9 @@ class RolesIT {
     }
 
     /**
-     * Runs a scenario in which the operator needs all its permissions. First a pod's name is taken, and the spec names
-     * a broken image. Then the spec is corrected, objects are edited by hand, and a changed setting causes a rolling
-     * restart.
+     * Runs a scenario in which the operator needs all its permissions. First an unrelated pod has the name of one of
+     * the cluster's pods, and the spec names a broken image. Then the spec is corrected, objects are edited by hand,
+     * and a changed setting causes a rolling restart.
      */
     private static void live(StandCluster cluster) {
         ObjectNode other = cluster.takePodName("-zone-a-0");
@@ -190,8 +196,8 @@ class RolesIT {
     }
 
     /**
-     * Waits until the condition holds. On a timeout, the error shows the KVCluster's status messages, its pods, and its
-     * name, which tells the withheld permission.
+     * Waits until the condition holds. On a timeout, the error shows the KVCluster's name, status messages and pods.
+     * The name tells which RBAC permission the operator was denied in this run.
      */
     private static void until(StandCluster cluster, BooleanSupplier condition) {
         await().atMost(PATIENCE)

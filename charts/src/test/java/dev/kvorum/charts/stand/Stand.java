@@ -71,7 +71,10 @@ public final class Stand implements AutoCloseable {
         return new StandOperator(new StandSettings(namespace, namespace, RESYNC), namespace, server.url(), nodes);
     }
 
-    /** Access to the Kubernetes objects as a user, without permission checks. */
+    /**
+     * A client with which tests read and change Kubernetes objects directly. Unlike the operator's requests, its calls
+     * are not checked against permissions.
+     */
     public Agent user() {
         return user;
     }

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * One KVCluster on the test's API server. Tests change it through this class as a user would, without permission
- * checks.
+ * A handle with which a test creates, changes and inspects one KVCluster on the test's API server. Unlike the
+ * operator's requests, its calls are not checked against permissions.
  */
 public record StandCluster(Agent user, String namespace, String name) {
 
@@ -78,7 +78,7 @@ public record StandCluster(Agent user, String namespace, String name) {
                 .toList();
     }
 
-    /** Edits each of the operator's objects of this resource type, as a user would. */
+    /** Simulates a manual edit of each object of this resource type that the operator created for the KVCluster. */
     public void edit(String resource, Consumer<ObjectNode> change) {
         objects(resource)
                 .forEach(object -> user.edit(resource, object, now -> {

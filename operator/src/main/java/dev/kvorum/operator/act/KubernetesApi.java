@@ -31,8 +31,8 @@ public class KubernetesApi implements Api {
     private final KubernetesClient client;
 
     /**
-     * A client without retries, used for evictions. The normal client would repeat an eviction that a disruption budget
-     * refuses for minutes, and the pass (reconciliation) would wait for it.
+     * A client without retries, used for evictions. If a disruption budget refuses an eviction, the normal client would
+     * retry for minutes and block the reconciliation.
      */
     private final KubernetesClient impatient;
 

@@ -107,8 +107,8 @@ public final class Autoscaler {
     }
 
     private Optional<Choice> forDemand(Policy policy) {
-        // If the last decision wanted more nodes than the cluster has, use the lower threshold (hysteresis). Otherwise
-        // noise around a single threshold would keep changing the decision and the status.
+        // Hysteresis: if the last decision asked for more nodes, a lower load is enough to keep asking for them.
+        // Otherwise noise around a single threshold would keep changing the decision and the status.
         boolean wanting = last.replicas() > replicas || last.cause() == Cause.AT_MAXIMUM;
         double limit = (wanting ? FILL_TO : GROW_AT) * replicas;
         return Stream.of(Signal.values())

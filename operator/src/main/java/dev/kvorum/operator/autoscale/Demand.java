@@ -42,8 +42,8 @@ final class Demand {
     }
 
     /**
-     * Called after a gap in which not all nodes reported their load. Drops each history for which the gap is too long,
-     * because the load in the gap is unknown.
+     * Called after a period in which not all nodes reported their load, so that the total load in it is unknown. Clears
+     * the history used for scaling up, and the one used for scaling down, each only if the gap is too long for it.
      */
     void skip(long gapMs, Policy policy) {
         if (gapMs > Math.max(policy.freshMs(), policy.upMs() / 20)) {

@@ -22,7 +22,7 @@ public record Policy(Autoscaling spec, int round, int fewest, int shards, double
             throw new IllegalArgumentException("round, fewest and shards must be at least 1");
         }
         cpuCores = cpuCores > 0 ? cpuCores : 1;
-        // Scale in steps of one node if no multiple of the usual step lies between the lower and the upper limit.
+        // Scale in steps of one node if no multiple of the step size (round) lies within the allowed numbers of nodes.
         if (Math.ceilDiv(lowerLimit(spec, fewest), round) > upperLimit(spec) / round) {
             round = 1;
         }

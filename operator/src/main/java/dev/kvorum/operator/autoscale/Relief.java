@@ -11,7 +11,8 @@ final class Relief {
     private static final int CPU_ATTEMPTS = 2;
 
     /**
-     * The requests per second and node at which high latency last made the cluster grow; 0 if no such rate is known.
+     * The request rate per node, in requests per second, at which high latency last caused a scale-up; 0 if no such
+     * rate is known.
      */
     private double slowOpsPerNode;
 
@@ -49,8 +50,9 @@ final class Relief {
     }
 
     /**
-     * The number of nodes at which latency is known to be too high for this request rate; 0 if unknown. The autoscaler
-     * stays above it, because it would otherwise add the removed nodes again.
+     * Estimates the cluster size at which {@code ops} requests per second would make latency too high; 0 if unknown.
+     * The estimate uses the request rate per node at which high latency last caused a scale-up. A scale-down stops
+     * above this size, because latency would otherwise rise and cause another scale-up.
      */
     double slowNodes(double ops) {
         return slowOpsPerNode > 0 ? ops / slowOpsPerNode : 0;

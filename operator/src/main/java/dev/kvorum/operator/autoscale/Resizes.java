@@ -48,7 +48,10 @@ final class Resizes {
         return leadMs;
     }
 
-    /** Whether the target size has already been changed once while the present resize was under way. */
+    /**
+     * Whether the resize that is under way has already been given a new target size since it began. The autoscaler
+     * raises the target of a running resize only once.
+     */
     boolean isRedirected() {
         return orders > 1;
     }

@@ -23,8 +23,8 @@ record Skew(int hotShard, double divisible) {
         double ops = sample.sum(NodeLoad::ops);
         double minuteOps = sample.sum(NodeLoad::minuteOps);
         double hotOps = minuteOps * Math.max(0.5 / sample.replicas(), 2.0 / shards);
-        // The rates per shard are averages of a minute, but ops is that of ten seconds. Until the averages catch up, a
-        // rise in requests is attributed to the hot shard, so that it adds no nodes.
+        // Rates per shard are one-minute averages, so they lag behind the ten-second total in ops. Requests that they
+        // do not show yet are attributed to the hot shard, so that the autoscaler adds no nodes for them.
         return byShard.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
                 .filter(top -> ops > 0 && top.getValue() > hotOps)

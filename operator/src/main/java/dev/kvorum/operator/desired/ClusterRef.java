@@ -39,8 +39,8 @@ public record ClusterRef(String namespace, String name, String uid) {
     public static final String RAN_AS = "kvorum.dev/ran-as";
 
     /**
-     * Annotation of a volume claim whose node has left the cluster. The operator otherwise keeps a pod running for each
-     * claim with data while it cannot ask the cluster for its members.
+     * Annotation of a volume claim whose node has left the cluster. While the operator cannot ask the cluster for its
+     * members, it runs a pod for each claim that holds data. It skips claims with this annotation.
      */
     public static final String RETIRED = "kvorum.dev/retired";
 

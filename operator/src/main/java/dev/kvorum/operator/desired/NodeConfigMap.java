@@ -76,8 +76,8 @@ public final class NodeConfigMap {
     }
 
     /**
-     * Whether running nodes have accepted a value for some setting that differs from the value with which the zone's
-     * pods were made.
+     * Whether some setting was changed on the running nodes, without a restart, and now differs from the value with
+     * which the zone's pods were created.
      */
     private static boolean isChangedLive(Blueprint blueprint, ZoneSettings zoneSettings) {
         return blueprint.live().entrySet().stream().anyMatch(each -> {

@@ -51,9 +51,9 @@ public record ZoneSettings(
     public static final String KEY = "kvorum.dev/settled";
 
     /**
-     * The present version of the rules by which pods are made. Since version 2, each content of the settings file has a
-     * key of its own in the ConfigMap. Since version 3, Kubernetes keeps the last lines of the log of a container that
-     * failed.
+     * The present version of the operator's rules for building pods. From version 2 on, the ConfigMap key of the nodes'
+     * settings file contains a hash of the settings. From version 3 on, pods ask Kubernetes to keep the last log lines
+     * of a failed container.
      */
     private static final int RENDERING = 3;
 
@@ -100,9 +100,9 @@ public record ZoneSettings(
     }
 
     /**
-     * These wanted settings, but with some values taken from the settings {@code other} of the running pods. These are
-     * the volume settings, which cannot change, and zones that the spec no longer names. Settings that nodes accept
-     * while running are also taken from {@code other}, so that changing them restarts no pod.
+     * Returns a copy of these settings in which some values come from {@code other}, the settings of the running pods.
+     * The copy keeps their volume settings, which cannot change, and their zones that the spec no longer names. It also
+     * keeps their values of settings that nodes can change while running, so that such a change restarts no pod.
      *
      * @param live names of the settings that nodes accept without a restart
      */
@@ -131,8 +131,8 @@ public record ZoneSettings(
     }
 
     /**
-     * These wanted settings, but with the values that the operator itself chose for the running pods ({@code other}),
-     * such as its default image. So an update of the operator that changes a default does not restart nodes.
+     * Returns a copy of these settings that keeps the defaults which the operator chose for the running pods ({@code
+     * other}), such as the image. So an update of the operator that changes a default does not restart nodes.
      */
     public ZoneSettings decidedAs(ZoneSettings other) {
         boolean isChosen = imageNamed == null && other.imageNamed == null;

@@ -63,8 +63,8 @@ public record NodeReport(
     }
 
     /**
-     * Whether both reports show the same state, version, buckets and settings. The ring's epoch and hash are ignored,
-     * because they keep changing while shards move.
+     * Whether both reports show the same state, version, buckets and settings. The epoch and hash of the node's shard
+     * table are ignored, because they keep changing while shards move.
      */
     public boolean isLike(NodeReport other) {
         return state == other.state

@@ -32,8 +32,8 @@ public record TransitionReport(
     }
 
     /**
-     * Whether the two reports are equal, apart from their epoch and the progress of a redistribution of shards that
-     * runs in both.
+     * Whether both reports name the same shard owners, settings and running redistribution of shards. The progress of
+     * that redistribution and the version of the shard table (epoch) may differ.
      */
     public boolean isLike(TransitionReport other) {
         return owners.equals(other.owners)

@@ -157,15 +157,16 @@ public class NodePoller implements NodeWatch {
         try {
             return admin.copying(door);
         } catch (NodeAdminException e) {
-            // Older nodes lack this endpoint. That must not make them look unreachable.
+            // Older nodes have no endpoint for copy progress. That must not make them look unreachable.
             return null;
         }
     }
 
     /**
-     * Asks a node that belongs to a cluster for the rest of its state. While shards move, every poll finds a newer
-     * ring, which would trigger a reconciliation each time. So if only the moves have progressed, the former answer is
-     * returned. Only the Raft leader's answer is then refreshed, every five seconds.
+     * Asks a node that belongs to a cluster for its members, its shard table and the progress of moving shards. While
+     * shards move, the table changes at every poll, which would trigger a reconciliation each time. So if only the
+     * moves have progressed, the node's previous answer is returned. Only the Raft leader's answer is then refreshed,
+     * every five seconds.
      */
     private Answered askMember(Door door, Asked node, NodeReport report) {
         var answer = new Answered(
@@ -189,8 +190,8 @@ public class NodePoller implements NodeWatch {
     }
 
     /**
-     * The ring that this node reports by its hash, if it was already fetched from some node. A ring lists the replicas
-     * of every shard and is large, so the operator keeps only one copy.
+     * Looks for the shard table (ring) whose hash this report names among the tables already fetched from nodes. The
+     * table lists the replicas of every shard and is large, so the operator keeps only one copy.
      */
     private Optional<RingReport> knownRing(NodeReport report) {
         return asked.values().stream()

@@ -275,7 +275,7 @@ public record Observed(
             read.forEach((name, value) -> settings.put(String.valueOf(name), value == null ? null : value.toString()));
             return settings;
         } catch (RuntimeException e) {
-            // Somebody broke the stored JSON by hand. It is rebuilt from the settings that the nodes report.
+            // The JSON in the ConfigMap is unreadable, as after a bad edit. It is rebuilt from the nodes' reports.
             return Map.of();
         }
     }
@@ -295,8 +295,8 @@ public record Observed(
         try {
             return Optional.of(Serialization.unmarshal(json, BootstrapDocument.class));
         } catch (RuntimeException e) {
-            // Somebody broke the stored JSON by hand. The operator then reconstructs the document from the reports of
-            // the running nodes.
+            // The bootstrap document in the ConfigMap is unreadable, as after a bad edit. The operator then
+            // reconstructs it from the reports of the running nodes.
             return Optional.empty();
         }
     }

@@ -164,8 +164,8 @@ public class Observer {
 
     private static Pace pace(@Nullable KVClusterStatus status) {
         if (status != null && !status.rebuilds().isEmpty()) {
-            // A node is copying its shards, and each finished shard raises the ring's version. The status shows that
-            // version, so frequent polls would cause as many status writes.
+            // Poll slowly while a node copies its shards. Each copied shard raises the version of the shard table,
+            // which the KVCluster's status shows, so frequent polls would cause frequent status writes.
             return Pace.AT_REST;
         }
         return Stream.ofNullable(status)

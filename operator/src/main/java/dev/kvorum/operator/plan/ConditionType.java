@@ -18,8 +18,8 @@ public enum ConditionType {
     /** The number or the placement of nodes is not as in the spec. */
     SCALING_LIMITED("ScalingLimited"),
     /**
-     * The nodes differ from what the spec or a newer operator would make, and will stay so until the spec is changed
-     * again.
+     * Some change is not applied to the running nodes, and will not be until the spec is edited again. Examples are a
+     * new volume size, which the operator cannot apply, and the default image of a newer operator.
      */
     UPDATE_AVAILABLE("UpdateAvailable"),
     /** The user has paused the KVCluster: the operator changes nothing. */

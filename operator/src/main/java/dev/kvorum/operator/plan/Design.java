@@ -87,8 +87,9 @@ record Design(
     }
 
     /**
-     * Differences that come only from an update of the operator, such as a new default image, described for the
-     * KVCluster's status. They restart no node, and take effect with the next change of the spec that does.
+     * Describes for the KVCluster's status how an updated operator would build pods differently, for example with a new
+     * default image. Such differences alone restart no node. They take effect when a change of the spec next restarts
+     * the nodes.
      */
     List<String> later() {
         List<String> rolling = rolling();
@@ -147,7 +148,7 @@ record Design(
     /** How many nodes are to run in each zone now. */
     private static Topology running(Observed seen, Identity identity, Roster roster) {
         return switch (identity) {
-            // Keep the nodes of a stored bootstrap document until all say they are empty: one may have accepted it.
+            // A node may have accepted the stored bootstrap document, so run its nodes until all report being empty.
             case Identity.Fresh _ ->
                 seen.document()
                         .map(document -> Roster.topology(document.nodes()))

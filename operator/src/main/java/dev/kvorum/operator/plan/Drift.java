@@ -81,8 +81,8 @@ final class Drift {
     }
 
     /**
-     * Fields that the live object has and the desired one lacks. They count as a difference where the API server treats
-     * the object as one value. Empty fields do not count.
+     * The paths of non-empty fields that the live JSON object has and the desired one lacks. They count as drift only
+     * in maps that a server-side apply replaces as a whole, such as a selector.
      */
     private static Stream<String> added(String path, JsonNode desired, JsonNode live) {
         return live.properties().stream()

@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Collects what the conditions of a KVCluster must report besides the steps that wait or are blocked. That is what is
- * wrong with the nodes, and which changes of the spec have not taken effect.
+ * Collects two kinds of reports for the conditions of a KVCluster: problems with nodes, and changes of the spec that
+ * have not taken effect. A reconciliation step that waits or is blocked reports its own reason separately.
  */
 final class Findings {
 

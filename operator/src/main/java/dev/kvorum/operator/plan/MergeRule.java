@@ -28,11 +28,11 @@ enum MergeRule {
             "env", List.of("/name"),
             "imagePullSecrets", List.of("/name"),
             "ownerReferences", List.of("/uid"),
-            // Ports of a container or a Service. The ports of a NetworkPolicy need no keys, because the list around
-            // them is one value.
+            // The fields that identify a port of a container or a Service. A NetworkPolicy's ports need none, because
+            // the API server replaces the policy's list of rules as a whole.
             "ports", List.of("/containerPort", "/port", "/protocol"),
-            // The API server treats this list as one value. We compare item by item, because the server adds defaults
-            // to the items, and nobody can change the list after the StatefulSet was created.
+            // The API server replaces this list as a whole, but adds defaults to its items. We compare item by item, so
+            // that the defaults do not count as drift. Nobody can edit the list of an existing StatefulSet.
             "volumeClaimTemplates", List.of("/metadata/name"),
             "volumeMounts", List.of("/mountPath"),
             "volumes", List.of("/name"));

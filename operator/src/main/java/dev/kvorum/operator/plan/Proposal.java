@@ -59,9 +59,9 @@ record Proposal(Observed seen, Roster roster, RingOrder.Change change, Advice.Es
     }
 
     /**
-     * Objects to the move of shards if the spec requires manual approval and nobody has approved this plan. An approval
-     * names the plan by a hash of the node ids before and after it. So an old approval does not apply to a different
-     * change.
+     * A finding for the status if the spec requires manual approval for moving shards and nobody has approved this
+     * plan. An approval names a hash of the nodes that hold shards before and after the move, so it cannot apply to a
+     * different plan.
      */
     private Optional<Finding> lackOfApproval() {
         String name = Stamp.hash(

@@ -52,7 +52,7 @@ record Rebuilds(Observed seen, Design design) {
                         .filter(report -> switch (report.state()) {
                             case EMPTY -> hasLostItsVolume(report);
                             case RECOVERING -> true;
-                            // The copy has just ended, but the pod turns ready only with the kubelet's next probe.
+                            // The node has just finished copying its data, but its pod is not marked ready yet.
                             case READY -> !pod.ready() && Served.saidRebuilding(seen.status());
                             case STARTING, FENCED, DRAINING -> false;
                         })

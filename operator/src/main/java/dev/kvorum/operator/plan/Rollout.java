@@ -64,17 +64,17 @@ final class Rollout {
     /** Whether no node of the zone ever ran from the template that the zone has now. */
     static boolean neverRan(Observed seen, String zone) {
         List<PodSeen> pods = pods(seen, zone).toList();
-        // The operator writes on each volume claim with which settings a node last ran on it. If a claim lacks that
-        // record, the template is known never to have run only if no pod could even start.
+        // Volume claims record the pod settings with which a node last ran. If a claim lacks that record, the only
+        // proof that the zone's template never ran is that none of its pods could even start.
         return hasNotRun(seen, zone)
                 && (hasMarks(seen, zone)
                         || (!pods.isEmpty() && pods.stream().allMatch(pod -> pod.life() == Life.STUCK)));
     }
 
     /**
-     * Whether no node of the zone is known to have run from its present pod template. The evidence is a running pod, or
-     * the hash of the pod settings that the operator writes on volume claims. Claims from the first release have no
-     * such hash.
+     * Whether nothing shows that a node of the zone has run from the zone's present pod template. A running pod would
+     * show it, and so would a volume claim annotated with the hash of the template's settings. Claims from the
+     * operator's first release have no such annotation.
      */
     private static boolean hasNotRun(Observed seen, String zone) {
         return pods(seen, zone).noneMatch(PodSeen::running)
@@ -121,8 +121,8 @@ final class Rollout {
     }
 
     /**
-     * Whether the zone has the changed template and no node has run from it yet. A zone with a pod for which there is
-     * no host does not count, because it cannot show whether the template works.
+     * Whether a rolling update has given this zone the new pod template, but no node has run from it yet. False if a
+     * pod of the zone cannot be scheduled, because the zone then cannot show whether the template works.
      */
     private boolean isOnTrial(String zone) {
         return hasPodsOf(asked(zone), zone)
@@ -183,8 +183,8 @@ final class Rollout {
     }
 
     /**
-     * The settings that the spec asks for. Values that the operator itself once chose for this zone stay, such as its
-     * default image, so that a newer operator does not restart nodes.
+     * The pod settings that the spec asks for in this zone. Defaults that the operator chose for the zone earlier, such
+     * as the image, are kept, so that an update of the operator does not restart nodes.
      */
     private ZoneSettings news(String zone) {
         return seen.zoneSettings(zone)

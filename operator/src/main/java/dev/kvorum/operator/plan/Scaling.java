@@ -104,9 +104,9 @@ record Scaling(Observed seen, Roster roster) {
     }
 
     /**
-     * The wanted pods that must join and serve before shards are redistributed. While shards are already moving, nodes
-     * that hold or receive shards are not waited for. One of them may be down, and that may be the very reason to
-     * change the target.
+     * The pods whose nodes must still join the cluster or become ready before shards are redistributed. If shards are
+     * already moving, nodes that hold or receive shards are left out. One of them may be down, and the user may have
+     * changed the cluster's size for that very reason.
      */
     private List<String> awaited() {
         return roster.wantedPods().stream()

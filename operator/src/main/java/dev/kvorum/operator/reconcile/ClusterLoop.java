@@ -76,8 +76,9 @@ public final class ClusterLoop {
     }
 
     /**
-     * Reports in the status that the API server could not be asked for the desired objects that the cache lacks. These
-     * objects may exist, so this reconciliation fails without creating anything.
+     * Reports in the status that a read from the API server failed, and returns the exception that fails the
+     * reconciliation. The read was to check whether objects that the cache lacks really do not exist. Without that
+     * answer, nothing is created.
      */
     private PassFailedException unread(KVCluster resource, Observed seen, KubernetesClientException e) {
         String why = "looking for what the caches lack: " + ServerWords.of(e);

@@ -47,8 +47,8 @@ public final class Calls implements Api, NodeAdmin, RingAdmin {
     }
 
     /**
-     * The positions, among all of the operator's writes so far, of those that went to the Kubernetes API or to nodes,
-     * as {@code kind} says.
+     * The sequence numbers, counted from 0, of the operator's writes so far that went to the given target: the
+     * Kubernetes API or the nodes.
      */
     public List<Integer> of(Kind kind) {
         return IntStream.range(0, kinds.size())

@@ -210,7 +210,10 @@ public final class FakeCluster implements Api, ClusterView {
         return objects.containsKey(HasMetadata.getKind(type) + "/" + name);
     }
 
-    /** Stores an object as a person or a controller would. */
+    /**
+     * Stores an object directly, to simulate that a user or a Kubernetes controller has created it. Unlike the
+     * operator's requests, this is not checked against permissions and not recorded as a write.
+     */
     public void put(HasMetadata object) {
         ObjectNode json = json(object);
         ObjectNode metadata = json.withObject("/metadata");
@@ -221,7 +224,10 @@ public final class FakeCluster implements Api, ClusterView {
         objects.put(key(object), json);
     }
 
-    /** Stores an object as if an earlier operator had applied it. */
+    /**
+     * Stores an object and records its fields as set by the operator's server-side apply. Tests use this for objects
+     * that an earlier version of the operator has left.
+     */
     public void inherit(HasMetadata object) {
         put(object);
         ObjectNode json = json(object);
@@ -229,7 +235,10 @@ public final class FakeCluster implements Api, ClusterView {
         applied.put(key(object), json);
     }
 
-    /** Changes a stored object as a person or a controller would. This does not count as a write of the operator. */
+    /**
+     * Changes a stored object directly, to simulate an edit by a user or a Kubernetes controller. Unlike the operator's
+     * requests, this is not checked against permissions and not recorded as a write.
+     */
     public <T extends HasMetadata> void edit(Class<T> type, String name, Consumer<T> change) {
         T object = get(type, name);
         change.accept(object);

@@ -119,7 +119,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     }
 
     @Override
-    @SuppressWarnings("NullAway") // NullAway cannot see in the compiled record that its map may hold null values.
+    @SuppressWarnings("NullAway") // NodeReport's settings map allows null values, but NullAway cannot see that.
     public NodeReport node(Door door) {
         reach(door);
         Volume volume = volume(door.host());
@@ -202,7 +202,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
         volume(door.host()).settings.putAll(settings);
     }
 
-    /** Lets all nodes accept these settings without a restart, beginning with the default values. */
+    /** Makes the named settings changeable without a restart on all fake nodes. Each starts at its default value. */
     public void takeLive(String... names) {
         volumes.values().forEach(volume -> List.of(names).forEach(name -> volume.settings.put(name, null)));
     }
@@ -227,7 +227,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
         authority(door).declare(session, bucket);
     }
 
-    /** The fake Raft group of the only cluster, with its sessions and buckets. */
+    /** The fake Raft group that holds the operator sessions and buckets. For tests that have only one cluster. */
     public FakeAuthority authority() {
         return authorities.values().stream().findFirst().orElseThrow();
     }

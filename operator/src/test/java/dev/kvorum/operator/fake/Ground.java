@@ -241,7 +241,10 @@ public final class Ground {
         }
     }
 
-    /** Simulates the loss of the Lease. In this fixture that blocks only the writes to nodes. */
+    /**
+     * Simulates that the operator has lost the leader election's Lease. Its writes to nodes then fail, but this fixture
+     * still lets its writes to Kubernetes through.
+     */
     public void loseLease() {
         leads = false;
     }

@@ -69,6 +69,6 @@ public final class SmallServer implements AutoCloseable {
     /** An HTTP request that the test server has received. */
     public record Request(String method, String path, String body) {}
 
-    /** The answer that the client gets. */
+    /** The HTTP status and JSON body with which the test server answers a request. */
     public record Reply(int code, String json) {}
 }

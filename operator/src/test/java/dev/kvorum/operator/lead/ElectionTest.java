@@ -34,7 +34,10 @@ class ElectionTest {
         assertThat(election.leads(2000)).isTrue();
     }
 
-    /** The times written in the Lease are ignored, because its holder's clock may differ. */
+    /**
+     * An operator takes another's Lease once it has seen no change in it for the Lease's duration. It ignores the times
+     * written in the Lease, because the holder's clock may differ.
+     */
     @Test
     void leaseOfAnotherIsTakenWhenItDidNotChangeHereForAsLongAsItLasts() {
         assertThat(election.onRead(5000, lease("them", 1))).isEqualTo(Move.WAIT);

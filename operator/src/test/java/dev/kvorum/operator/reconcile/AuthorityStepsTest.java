@@ -121,7 +121,7 @@ class AuthorityStepsTest {
     @Test
     void aBucketThatTheAuthorityRefusesIsTold() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        // Fail the operator's second write from now on. The first only stores the new spec in the ConfigMap.
+        // The next write stores the new spec in the ConfigMap. Fail the one after it, which creates the bucket.
         ground.plan(new Trouble(
                 ground.calls().count() + 1,
                 Moment.BEFORE,

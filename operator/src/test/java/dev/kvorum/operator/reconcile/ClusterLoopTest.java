@@ -104,8 +104,8 @@ class ClusterLoopTest {
     }
 
     /**
-     * With {@code minAvailable} one below the number of nodes, Kubernetes itself refuses a second eviction, even while
-     * the operator is paused or down.
+     * The disruption budget's {@code minAvailable} is one below the number of nodes. So while one node is down,
+     * Kubernetes itself refuses to evict another, even if the operator is paused or down.
      */
     @Test
     void budgetKeepsAllNodesButOneAndNeedsNoWritingWhenOneIsDown() {

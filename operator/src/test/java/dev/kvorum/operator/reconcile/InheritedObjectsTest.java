@@ -40,7 +40,8 @@ class InheritedObjectsTest {
     }
 
     /**
-     * All nodes were down when the new operator started. The changed spec may be what fixes them, so it must be tried.
+     * A newer operator starts while all nodes are down and the spec names a new image. That image may be the fix, so
+     * the operator must try it, but in one zone only.
      */
     @Test
     void clusterWhoseNodesAreAllDownTriesAChangeInOneZone() {
@@ -65,8 +66,8 @@ class InheritedObjectsTest {
     }
 
     /**
-     * Somebody replaced {@code minAvailable} by {@code maxUnavailable}. An apply alone would leave both, which the API
-     * server refuses.
+     * Somebody replaced {@code minAvailable} by {@code maxUnavailable} in the disruption budget. The operator must
+     * remove that field: a server-side apply alone would leave both, which the API server refuses.
      */
     @Test
     void limitThatSomebodySetInPlaceOfOursGoes() {

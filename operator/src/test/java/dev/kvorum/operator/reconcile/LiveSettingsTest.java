@@ -57,7 +57,7 @@ class LiveSettingsTest {
         Ground ground = ready();
 
         ground.change("config: {requestTimeoutMs: 0}");
-        // The operator keeps retrying the refused value, so runUntilIdle() would fail here.
+        // Nodes refuse a timeout of 0 and the operator keeps resending it, so runUntilIdle() would fail here.
         ground.passOnce();
         ground.passOnce();
 

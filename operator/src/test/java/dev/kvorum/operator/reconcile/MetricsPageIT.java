@@ -62,7 +62,10 @@ class MetricsPageIT {
                 .containsPattern("kvorum_cluster_condition\\{cluster=\"measured\",condition=\"Degraded\".*} 1.0");
     }
 
-    /** The metric names in the text. A timer's recent maximum does not count as a metric of its own. */
+    /**
+     * The metric names that the pattern finds in the text. The {@code _max} series that Micrometer adds to the
+     * reconciliation timer is left out.
+     */
     private static SortedSet<String> names(Pattern pattern, String text) {
         var names = new TreeSet<String>();
         pattern.matcher(text).results().map(match -> match.group(1)).forEach(names::add);

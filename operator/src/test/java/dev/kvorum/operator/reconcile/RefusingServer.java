@@ -24,8 +24,8 @@ public final class RefusingServer implements QuarkusTestResourceLifecycleManager
             false);
 
     /**
-     * Starts the server, and names its address in the system property that Fabric8 clients read. The operator has no
-     * setting for it.
+     * Starts the mock API server and puts its URL in the system property that Fabric8 clients read. The operator has no
+     * setting of its own for the API server's address.
      */
     @Override
     public Map<String, String> start() {

@@ -108,7 +108,7 @@ class RestTest {
         return IntStream.rangeClosed(0, 10);
     }
 
-    /** Pods and StatefulSets with uid and generation. */
+    /** The uid and generation of each pod and StatefulSet, to show later that none was replaced or changed. */
     private static List<String> running(Ground ground) {
         return Stream.of(Pod.class, StatefulSet.class)
                 .flatMap(type -> ground.api.all(type).map(HasMetadata.class::cast))

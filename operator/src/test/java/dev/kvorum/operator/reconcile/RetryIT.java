@@ -48,7 +48,7 @@ class RetryIT {
                           replication: {factor: 1}
                         """, KVCluster.class)).create();
 
-        // With the SDK's built-in metrics, its retry timer would die after the first retry, and this would time out.
+        // Would time out with the Java Operator SDK's own metrics, which throw and so kill the SDK's retry timer.
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(failedPasses()).isGreaterThan(GIVEN_UP));
         assertThat(meters.get("kvorum.operator.writes").counter().count()).isPositive();
         assertThat(client.resources(Service.class).inNamespace("default").list().getItems())

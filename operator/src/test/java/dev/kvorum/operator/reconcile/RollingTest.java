@@ -192,7 +192,10 @@ class RollingTest {
         assertThat(images(ground).values()).containsOnly(NEXT);
     }
 
-    /** The test edits the StatefulSet as {@code kubectl rollout restart} does. */
+    /**
+     * {@code kubectl rollout restart} adds an annotation to a StatefulSet's pod template. The operator must then
+     * restart the pods of that StatefulSet.
+     */
     @Test
     void restartThatAPersonAsksOfAStatefulSetIsDone() {
         Ground ground = Ground.of(OF_SIX).runUntilIdle();

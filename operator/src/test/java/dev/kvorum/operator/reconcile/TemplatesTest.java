@@ -135,7 +135,8 @@ class TemplatesTest {
     }
 
     /**
-     * The stale cache shows a pod that never ran. A new pod of the same name serves by now, and must not be deleted.
+     * The operator's stale cache still shows a pod that never started. That pod has since been replaced by a healthy
+     * one of the same name, which the operator must not delete.
      */
     @Test
     void passOnAnOldCacheLeavesThePodAloneThatHasTheNameByNow() {
