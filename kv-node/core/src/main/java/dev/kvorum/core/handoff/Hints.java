@@ -22,10 +22,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hinted handoff: keeps on the disk the writes that a replica has missed, until a {@link Mailbox} has delivered them.
- * For a shard of which this node is no replica, a hint contains the whole object. For a write that this node
- * coordinated, it contains only the key. Hints are limited in bytes and age; anti-entropy repairs the keys of dropped
- * ones.
+ * Hinted handoff: keeps on the disk the writes that a replica has missed, until a {@link Mailbox} has delivered them. A
+ * hint for a write that this node coordinated contains only the key, because the node has the object anyway. A hint for
+ * a shard that this node does not replicate contains the whole object. Hints are dropped beyond a total size or an age;
+ * anti-entropy then repairs their keys.
  */
 public final class Hints {
     /** How long the coordinator waits for a late acknowledgement of a write before it stores a hint for the replica. */

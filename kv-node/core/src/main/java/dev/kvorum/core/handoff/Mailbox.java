@@ -199,7 +199,7 @@ final class Mailbox {
         Hint hint = Hint.of(note);
         Row row = here.table().row(here.shardOf(hint.key()));
         if (!row.entry().isReplica(replica)) {
-            done.add(note); // obsolete: the node that replaced this replica copies the whole shard
+            done.add(note); // Delete the hint: its replica has left the shard, and the successor copies all data.
         } else if (here.wallMs() >= expiresMs(hint)) {
             onDropped(hint.key());
             done.add(note);

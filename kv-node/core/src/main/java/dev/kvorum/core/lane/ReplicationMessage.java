@@ -87,9 +87,9 @@ public sealed interface ReplicationMessage {
     record Yield(long id, long epoch, int shard) implements ReplicationMessage {}
 
     /**
-     * The sender does not coordinate this shard's writes; the id tells two cases apart. If it is that of the receiver's
-     * {@link Yield} request, the sender accepts the receiver as the coordinator. If it is that of the sender's own
-     * earlier request, the sender resigns as the coordinator, and has already sent all its writes.
+     * Either accepts the receiver as a shard's write coordinator, or announces that the sender resigns from that role.
+     * An acceptance carries the id of the receiver's {@link Yield} request. A resignation carries the id of the
+     * sender's own earlier {@code Yield}, and comes after all writes that the sender coordinated.
      */
     record Yielded(long id, int shard) implements ReplicationMessage {}
 
@@ -237,8 +237,10 @@ public sealed interface ReplicationMessage {
     }
 
     /**
-     * Answer to {@link SweepStep}: the replica has finished that stage of purging tombstones. After the first stage,
-     * {@code held} lists the keys whose tombstones it holds durably, with the digest that was asked for.
+     * Answer to {@link SweepStep}: the replica has finished the requested stage of purging tombstones.
+     *
+     * @param held after the {@code CONFIRM} stage: those of the requested keys whose tombstones the replica holds
+     *     durably, with the same digest as in the request
      */
     record SweepDone(long id, List<DeadKey> held) implements Sweeping {}
 

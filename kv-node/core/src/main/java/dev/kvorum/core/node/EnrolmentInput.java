@@ -35,8 +35,8 @@ public sealed interface EnrolmentInput {
     record Forgotten(String what) implements EnrolmentInput {}
 
     /**
-     * The conclusion from the first message on a connection to another node. It may show that this node has lost synced
-     * data, or that its Raft group was replaced by a rebuilt one.
+     * This node has compared the handshake of another node with its own state. The verdict may be that this node has
+     * lost synced data, or that an administrator has replaced its Raft group by a rebuilt one.
      */
     record WordOfOthers(GreetingVerdict verdict) implements EnrolmentInput {}
 

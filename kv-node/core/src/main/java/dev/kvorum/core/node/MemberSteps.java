@@ -70,8 +70,8 @@ final class MemberSteps {
     }
 
     /**
-     * Whether the wanted Raft members contain this replica's node with another data directory, which replaces this
-     * replica's.
+     * Whether the Raft replica {@code id} is obsolete because its node has a new data directory. That is so if {@code
+     * all}, the wanted Raft members, lists the same node with another directory.
      */
     private static boolean isReplaced(ReplicaId id, SortedSet<ReplicaId> all) {
         return all.stream().anyMatch(other -> other.node().equals(id.node()) && !other.equals(id));

@@ -58,7 +58,7 @@ final class ObjectRouting implements LocalObjects.Listener {
         switch (look) {
             case Look.ForGather gather -> machine.coordinator.onLookFailed(gather);
             case Look.ForPeer peer -> machine.replica.onLookFailed(peer);
-            case Look.ForHint ignored -> {} // The write kept for another replica stays on disk for a retry.
+            case Look.ForHint ignored -> {} // The hint stays on the disk, and its delivery is tried again later.
             case Look.ForCondition condition -> machine.coordinator.onLookFailed(condition);
         }
     }

@@ -70,7 +70,10 @@ public final class Caller {
         resize(begunBytes - bytes, reservedBytes);
     }
 
-    /** Sets the queue space that is reserved for those keys of an admitted command that are not submitted yet. */
+    /**
+     * Reserves room in the event loop's request queue for the rest of a multi-key command, whose keys are submitted a
+     * few at a time. Replaces the previous reservation.
+     */
     public void reserve(long bytes) {
         resize(begunBytes, bytes);
     }

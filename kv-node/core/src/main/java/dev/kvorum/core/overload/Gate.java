@@ -120,7 +120,7 @@ public final class Gate {
 
     /** Whether a client whose requests take this many bytes must wait for an answer before it adds another. */
     boolean holdsBack(long ownBytes) {
-        // Let each client pipeline a little, or one huge command would limit all others to one request at a time.
+        // Hold back only clients above their share, or one huge command would stop all others from pipelining.
         boolean exceedsShare =
                 queuedBytes() >= config.pipelineBytes() && ownBytes >= config.pipelineBytes() / config.clients();
         return exceedsShare || isCrowded() || isAboveTightLimit();

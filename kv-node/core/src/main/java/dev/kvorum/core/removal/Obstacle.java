@@ -11,8 +11,8 @@ public enum Obstacle {
     /** A replica cannot be reached, or does not answer reads at present. */
     REPLICA_AWAY,
     /**
-     * A replica's clock is behind by more than {@code removeAfterMs}, the least time for which tombstones are kept.
-     * That replica refuses a cut-off time that lies in its future.
+     * A replica refuses to purge tombstones up to the requested time, because its own clock has not reached that time.
+     * So its clock is behind by more than {@code removeAfterMs}, the least time for which tombstones are kept.
      */
     CLOCK_BEHIND,
     /**

@@ -35,8 +35,8 @@ public final class Removal {
     private static final int MOST_PATIENCE_MS = 1_200_000;
 
     /**
-     * Spaces out the scans for tombstones in large shards. The next scan waits 1 ms for every so many bytes that the
-     * last one read, or half a minute per megabyte.
+     * Sets the pause between two scans of a shard for tombstones, so that large shards are scanned less often. The
+     * pause is 1 ms for this many bytes that the last scan read, which is half a minute per megabyte.
      */
     private static final int BYTES_PER_REST_MS = 32;
 

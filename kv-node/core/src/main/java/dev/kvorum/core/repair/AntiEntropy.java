@@ -47,8 +47,8 @@ final class AntiEntropy {
     private final TreeMap<Integer, List<NodeId>> urgent = new TreeMap<>();
 
     /**
-     * While an {@link #urgent} shard is being compared: its list of replicas still to fetch from. Null during a regular
-     * comparison.
+     * The replicas from which this node has yet to fetch the shard that it is now repairing out of turn, as listed in
+     * {@link #urgent}. Null during a regular round of anti-entropy.
      */
     private @Nullable List<NodeId> hurried;
 
@@ -169,8 +169,8 @@ final class AntiEntropy {
     }
 
     /**
-     * Whether Merkle trees may be compared with this peer. Both nodes must be serving reads. A node that is not is
-     * starting, stopping, barred from using its data, or copying its shards anyway.
+     * Whether this node may compare Merkle trees with the peer. Both must be serving reads. Any other node is starting,
+     * stopping, barred from using its data, or already copying its shards from other replicas.
      */
     private boolean mayCompare(NodeId peer) {
         return here.table().has(Feature.ANTI_ENTROPY)

@@ -285,9 +285,9 @@ final class Copies {
     }
 
     /**
-     * At the end of a shard copy, stores the time up to which the source may have purged tombstones. Even 0 is written,
-     * because the write syncs the disk. That makes durable the objects that were not sent because this node already had
-     * them.
+     * At the end of a shard copy, stores the time up to which the source replica may have purged tombstones. The time
+     * is written even if it is 0, because that write also syncs the disk. The source skipped objects that this node
+     * already had, and those might otherwise not be durable yet.
      */
     private void keepHorizon(Stream stream, long horizonMs) {
         stream.unmerged++;

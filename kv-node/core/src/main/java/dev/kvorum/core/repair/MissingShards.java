@@ -40,8 +40,8 @@ public final class MissingShards {
     private boolean merging;
 
     /**
-     * Whether the unsynced writes that a kernel restart may have lost are recovered for this instance's shards. Keeps
-     * the recovery from starting again while the node still waits for its other shards.
+     * Whether this instance has copied back from other replicas the unsynced writes that its shards may have lost in a
+     * kernel restart. Keeps it from copying again while the node's other instances are still recovering their shards.
      */
     private boolean merged;
 
@@ -65,7 +65,7 @@ public final class MissingShards {
             merging = false;
             copies.clear();
         }
-        // Copy missing shards even while recovering unsynced writes; else two such nodes could block each other.
+        // Copy missing shards even while recovering unsynced writes, or two recovering nodes could deadlock.
         if (here.coordinates() && here.hasRing()) {
             here.table().lacking().forEach(this::expectRebuild);
         } else if (!merging) {
@@ -123,9 +123,9 @@ public final class MissingShards {
     }
 
     /**
-     * Called when the replicas of a shard have changed. An unfinished copy of the shard is dropped, so that it starts
-     * again from the replicas that have all data now. Recovery of unsynced writes restarts only if this node still
-     * counts as having a full copy.
+     * Called when the replicas of a shard have changed. Drops an unfinished copy of the shard, so that it starts again
+     * from the replicas that have all data now. A copy that only recovers unsynced writes after a kernel restart is
+     * restarted only if the ring still lists this node as holding the shard's data.
      */
     void onEntryChanged(int shard) {
         if (copies.remove(shard) && merging) {

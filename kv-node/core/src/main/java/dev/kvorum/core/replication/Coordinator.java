@@ -117,9 +117,9 @@ public final class Coordinator implements Settling.Requests {
     }
 
     /**
-     * Called when a further replica has accepted this node as the shard's write coordinator. Sends it again the
-     * unfinished writes that depend on the present value, such as increments. Its earlier acknowledgements of those
-     * were not counted.
+     * Called when one more replica, {@code backer}, has accepted this node as the shard's write coordinator. Resends to
+     * that replica the unfinished writes that depend on the present value, such as increments. Acknowledgements of such
+     * writes count only after the acceptance, so any earlier ones were ignored.
      */
     public void onBacked(Claim claim, NodeId backer) {
         for (ClientOperation operation : operations.inOrder()) {

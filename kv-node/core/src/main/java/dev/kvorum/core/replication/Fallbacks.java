@@ -100,16 +100,17 @@ final class Fallbacks {
     }
 
     /**
-     * The given replicas, plus the reachable nodes that could keep hints for the others, if this write may use a sloppy
-     * quorum.
+     * The nodes that could count towards W for this write. These are the given replicas and, under a sloppy quorum, the
+     * reachable nodes that could keep hints for the unreachable replicas.
      */
     List<NodeId> withReachable(List<NodeId> replicas, WriteOperation write) {
         return isSloppy(write) ? with(replicas, choose(write).stream()) : replicas;
     }
 
     /**
-     * The given replicas, plus the nodes that have stored hints for the others, if this write may use a sloppy quorum.
-     * Hints count only once a replica that serves reads holds the write, because hints may be dropped.
+     * The nodes that count towards W for this write. These are the given replicas, which hold the write, and under a
+     * sloppy quorum the nodes that have stored hints for the other replicas. Hints may be dropped, so they count only
+     * once a replica that serves reads holds the write.
      */
     List<NodeId> withKept(List<NodeId> replicas, WriteOperation write) {
         boolean counts = isSloppy(write) && here.table().row(write.shard).hasVoterAmong(replicas);

@@ -29,8 +29,8 @@ final class Forwards {
     private static final int MOST_REFUSALS = 3;
 
     /**
-     * If a write is redirected more often, the nodes still disagree about who coordinates its shard. The write then
-     * waits for the next timer tick and starts over.
+     * How often a forwarded write follows a node's reply that another node coordinates its shard. More redirections
+     * mean that the nodes still disagree, so the write waits for the next timer tick and starts over.
      */
     private static final int MOST_REDIRECTIONS = 3;
 
@@ -176,7 +176,7 @@ final class Forwards {
                 ? nextTarget(forward)
                 : null;
         if (next == null && here.table().row(forward.shard).move() != null) {
-            // A replica of the shard is moving, and nodes learn of each stage at different times. Retry shortly.
+            // A replica is moving to another node, and other nodes may have a different ring than this one. Retry soon.
             operations.remove(forward.id);
             admission.hold(forward.origin, forward.request, forward.deadlineMs);
         } else if (next == null) {

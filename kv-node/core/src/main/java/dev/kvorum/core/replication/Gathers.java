@@ -180,18 +180,21 @@ final class Gathers {
     }
 
     /**
-     * Whether some replica is left to read that has only not yet accepted this node as the shard's write coordinator.
-     * If so, the read waits instead of failing, and the timer for hedged requests checks again.
+     * Whether a reachable replica remains that this node may read once it accepts this node as the shard's write
+     * coordinator. If so, a read that lacks answers waits instead of failing, and the timer for hedged requests checks
+     * again.
      */
     private boolean awaitsBackers(Gather gather) {
         return voters(gather.shard).stream().anyMatch(replica -> mayAsk(gather, replica));
     }
 
     /**
-     * Whether a new write coordinator must not read this replica before a write that depends on the present value, such
-     * as an increment. A replica that has not accepted the new coordinator could answer the read, and then still
-     * acknowledge an increment of the old one. With three replicas that can only be the old coordinator itself, whose
-     * answer includes its own writes.
+     * Whether this node, as a new write coordinator, must not yet read the replica before a write such as an increment.
+     * A replica that has not accepted this node could answer the read, and afterwards acknowledge an increment of the
+     * old coordinator, which this node would miss.
+     *
+     * <p>Always false with three replicas: the only such replica can be the old coordinator itself, whose answer
+     * includes its own writes.
      */
     private boolean mayBackAnother(Gather gather, NodeId replica) {
         if (!(gather.owner instanceof WriteOperation write) || write.tenure == null) {
@@ -280,8 +283,8 @@ final class Gathers {
 
     /**
      * The best other replica to coordinate a read in place of this node; null if none can serve reads. Even a slow
-     * replica is safer than coordinating on a node outside the replica set. The purging of tombstones waits only for
-     * reads that replicas coordinate.
+     * replica is chosen rather than coordinating outside the replica set. Tombstones are purged without waiting for
+     * reads coordinated there, so such a read could bring a deleted value back by read repair.
      */
     @Nullable
     NodeId bestReplica(int shard, List<NodeId> except) {

@@ -60,7 +60,7 @@ final class Mutations {
 
     Result apply(WriteOperation write) {
         if (here.remainingMs(write.deadlineMs) == 0) {
-            // The deadline timer may fire late. By now the client may have sent a newer write, which must not be lost.
+            // The deadline timer may fire late, and an expired write could replace a newer one from the same client.
             return refused(ErrorCode.TIMEOUT, "the deadline passed before the write's turn");
         }
         long shownHlc = write.request.contextHlc();

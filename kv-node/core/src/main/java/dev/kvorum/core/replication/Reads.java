@@ -96,7 +96,9 @@ final class Reads {
         } else if (isHeld(read, nodes)) {
             answer(read, object, nodes, Repair.NONE_NEEDED);
         } else if (object.isAbsent()) {
-            nodes.add(here.entry(read.shard).replicas().getLast()); // absent key: count it without a repair
+            // A replica is moving, and only one of its two nodes was read. An absent key needs no copying to the other,
+            // so count that node too.
+            nodes.add(here.entry(read.shard).replicas().getLast());
             answer(read, object, nodes, Repair.NONE_NEEDED);
         } else {
             repair(read, gather);
@@ -118,8 +120,8 @@ final class Reads {
     }
 
     /**
-     * Whether this node's own replica is among those that answered the read. If that replica is moving to another node,
-     * an answer of that node counts too.
+     * Whether this node's own replica is among those that answered the read. If the replica is being moved from this
+     * node to another, an answer from the destination counts as well.
      */
     private boolean hasOwnCopy(Gather gather) {
         Move move = here.table().row(gather.shard).move();
@@ -153,8 +155,9 @@ final class Reads {
     }
 
     /**
-     * While a replica is moving to another node, read repair needs R holders in both the old and the new replica set.
-     * If those that answered are too few, adds all other reachable replicas to the repair.
+     * Extends a read repair while one of the shard's replicas is moving to another node. R replicas must then hold the
+     * merged object in both the old and the new replica set. If the replicas that answered the read are too few for
+     * that, all other reachable ones are repaired too.
      */
     private void addSparesOfMove(ReadOperation read) {
         if (here.table().row(read.shard).hasTwoSets() && !mayBeHeld(read)) {
@@ -320,8 +323,8 @@ final class Reads {
     }
 
     /**
-     * Whether the repair for the read {@code done} also serves the read {@code next}: R replicas hold a state that
-     * includes all that {@code next} found.
+     * Whether the waiting read {@code next} can skip its own read repair, because that of the earlier read {@code done}
+     * was enough. It was if R replicas now hold an object that includes every write that {@code next} found.
      */
     private boolean isServedBy(ReadOperation next, ReadOperation done) {
         return isHeld(next, done.holders) && done.merged.version().covers(next.merged.version());

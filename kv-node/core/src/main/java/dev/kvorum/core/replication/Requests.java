@@ -84,9 +84,10 @@ final class Requests {
     }
 
     /**
-     * Whether a write must wait because a replica is moving, and fewer than W replicas have accepted this node as the
-     * write coordinator. The next stage of the move may choose another coordinator. The missing replicas would then
-     * never accept this node, and a write already sent could not be acknowledged.
+     * Whether a write must wait because one of the shard's replicas is moving to another node, and fewer than W
+     * replicas have accepted this node as the write coordinator. As the move proceeds, another node may become the
+     * coordinator. The remaining replicas would then never accept this node, and a write already sent could not reach
+     * W.
      */
     private boolean awaitsMove(WriteOperation write, Claim tenure) {
         Row row = here.table().row(write.shard);

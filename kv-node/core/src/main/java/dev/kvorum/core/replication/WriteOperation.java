@@ -32,12 +32,15 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     Phase phase = Phase.WAITING;
 
     /**
-     * Queued writes of one key are applied as a group, and only the final result is stored and replicated. This is the
-     * group's first write, whose id those messages carry; it may be this write itself.
+     * The write under whose id this write's result is stored and replicated; it may be this write itself. Queued writes
+     * of one key are applied as a group. Only their final result is stored and sent, under the id of the first.
      */
     WriteOperation lead = this;
 
-    /** When queued writes of one key are applied as a group: the write that was applied to the result of this one. */
+    /**
+     * The next write of the same key, if it was applied in one batch with this write, directly after it; otherwise
+     * null.
+     */
     @Nullable
     WriteOperation next;
 
@@ -60,8 +63,8 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     long askedHlc;
 
     /**
-     * The period as the shard's write coordinator in which this node accepted the write. If that period ends before the
-     * write is applied, the write starts over.
+     * Identifies the period for which this node has been the shard's write coordinator, as of when it accepted this
+     * write. If the node loses that role before the write is applied, the write starts over.
      */
     @Nullable
     Claim tenure;
@@ -81,8 +84,8 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     // ---- state of the whole group, kept in its first write
 
     /**
-     * The object to store and replicate: the result of this write, or of the last one that was applied in a group with
-     * it.
+     * The object to store and replicate. Queued writes of one key are applied as a group; the group's first write keeps
+     * here the result of the last.
      */
     KvObject written = KvObject.ABSENT;
 
@@ -90,7 +93,8 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     List<Fallbacks.StandIn> standIns = List.of();
 
     /**
-     * Whether this node's own copy of the result is durable. It still counts after the shard's replica set has changed.
+     * Whether this write is durable on this node's own disk. When the shard's replica set changes, other replicas must
+     * acknowledge the write again, but this copy still counts towards W.
      */
     boolean isHeldHere;
 
@@ -100,7 +104,10 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
      */
     long countsFromEpoch;
 
-    /** Of the writes that were applied as a group with this one, itself included: how many are not answered yet. */
+    /**
+     * How many clients still wait for this write to be replicated. It can be more than one, because later writes of the
+     * key may be folded into this one and replicated with it.
+     */
     int open = 1;
 
     /**
@@ -109,7 +116,10 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
      */
     boolean isDependent;
 
-    /** The latest deadline among this write and those that were applied in a group with it. */
+    /**
+     * The deadline that replicas are told for this write. If later writes of the key are replicated together with it,
+     * this is the latest of all their deadlines.
+     */
     long lastDeadlineMs;
 
     WriteOperation(
@@ -120,8 +130,11 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     }
 
     /**
-     * Adds this write to the group of writes of its key that are stored and replicated under the id of {@code first}.
-     * This write's result, {@code object}, replaces the group's result so far.
+     * Lets this write share one disk write and one message per replica with {@code first}, an earlier write of the same
+     * key. From now on {@code first} carries the result of both, and the replicas' acknowledgements of it count for
+     * this write too.
+     *
+     * @param object the key's object after this write; it includes the effects of the earlier writes
      */
     void follow(WriteOperation first, KvObject object) {
         lead = first;
@@ -131,17 +144,17 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     }
 
     /**
-     * Whether an acknowledgement of this replica counts towards W. For a write such as an increment, the replica must
-     * accept this node as the write coordinator. Otherwise a new coordinator may have read the replica before the write
-     * arrived, and computed the same number.
+     * Whether an acknowledgement from this replica counts towards W. For a write such as an increment, the replica must
+     * accept this node as the write coordinator. Otherwise another coordinator may have read the old value there before
+     * this write arrived, and two increments would return the same number.
      */
     boolean isFoundOn(NodeId replica) {
         return !isDependent || tenure == null || tenure.isBackedBy(replica);
     }
 
     /**
-     * Whether this write was applied and sent to the replicas under its own id. Of writes that are applied as a group,
-     * only the first is.
+     * Whether this write was applied and sent to the replicas under its own id. False for a write that was folded into
+     * an earlier write of the same key, and is replicated under that write's id.
      */
     boolean isSent() {
         return phase == Phase.ACKING && lead == this;

@@ -201,8 +201,9 @@ final class Writes {
     }
 
     /**
-     * For each write in the group whose condition failed, starts to wait until the object that was checked is durable.
-     * The client is shown that object, and a crash must not take it back.
+     * Goes through the writes of one key that were just applied together, and prepares the answers of those whose
+     * condition failed. Each answer waits until the object that failed the check is durable, because the client is
+     * shown that object and a crash must not take it back.
      */
     private void showFailed(WriteOperation first) {
         for (WriteOperation write = first; write != null; write = write.next) {
@@ -256,9 +257,9 @@ final class Writes {
     }
 
     /**
-     * Called when the local disk has refused a write. If the write depends on the present value, as an increment does,
-     * its client is told {@code unknown}. The next increment may not see it, so after a success two clients could get
-     * the same number.
+     * Called when this node's disk has failed to store a write that the node coordinates. A write such as an increment
+     * then fails as {@code unknown}, even if other replicas store it. This node may compute the next increment without
+     * it, so reporting success could give two clients the same number.
      */
     void onSelfNotStored(WriteOperation lead) {
         for (WriteOperation write = lead; lead.isDependent && write != null; write = write.next) {

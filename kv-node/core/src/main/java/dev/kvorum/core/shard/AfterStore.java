@@ -14,16 +14,22 @@ public sealed interface AfterStore {
     record CountRepair(long operationId) implements AfterStore {}
 
     /**
-     * While a whole shard is copied from another replica: count one object of the current page as merged ({@code
-     * Copies}).
+     * The stored object came in a page of a shard that this node is copying from another replica. Count it as done; the
+     * next page is requested only when all objects of this one are durable.
+     *
+     * @param pullId identifies that copy in {@code Copies}
      */
     record CountPage(long pullId) implements AfterStore {}
 
-    /** For an object that anti-entropy fetched from another replica: count it as merged. */
+    /**
+     * The stored object came in a page that anti-entropy fetched from another replica. Count it as done; the next page
+     * is requested only when all objects of this one are durable.
+     */
     record CountFetched(long fetchId) implements AfterStore {}
 
     /**
-     * While tombstones are purged: count one key whose tombstone is now confirmed as durable, or removed from the disk.
+     * This replica was asked to confirm or to purge a batch of tombstones, and has durably done so for one key. Count
+     * that key as done; the replica answers when the whole batch is.
      */
     record CountSwept(long stepId) implements AfterStore {}
 }

@@ -42,8 +42,8 @@ final class Backing {
     private final TreeMap<Question, Asked> asked = new TreeMap<>();
 
     /**
-     * By shard: the time by which a write coordinator that this replica dropped without its consent has stopped
-     * writing.
+     * By shard: when the former write coordinator is sure to have stopped writing. Set when this replica stops
+     * accepting a coordinator that has not resigned, because that node needs time to notice.
      */
     private final TreeMap<Integer, Long> stoppedMs = new TreeMap<>();
 

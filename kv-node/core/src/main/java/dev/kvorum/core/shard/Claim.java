@@ -68,8 +68,8 @@ public final class Claim {
         this.sinceMs = sinceMs;
         this.former = former;
         if (former != null && former.former != null) {
-            // Only this node's last two attempts to be write coordinator hear when a replica withdraws its acceptance.
-            // Older ones must therefore stop counting on any replica.
+            // When a replica stops accepting this node as write coordinator, only the two newest claims are updated. So
+            // clear the older claim's list of accepting replicas, which would go stale.
             former.former.backers.clear();
             former.former = null;
         }

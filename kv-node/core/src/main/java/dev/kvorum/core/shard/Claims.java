@@ -118,9 +118,9 @@ public final class Claims {
     }
 
     /**
-     * Once the shard's previous write coordinator must have stopped, makes this node read each key from other replicas
-     * again before overwriting it. An increment takes its timestamp from that read, so it wins over anything that the
-     * previous coordinator stored.
+     * Makes this node read each key of the shard from other replicas again before overwriting it, once the previous
+     * write coordinator has had enough time to stop. An increment takes its timestamp from that read, so it wins over
+     * anything that the previous coordinator stored.
      */
     private void readAgainIfUndisputed(int shard) {
         if (here.nowMs() >= undisputedMs.getOrDefault(shard, 0L)) {
@@ -198,7 +198,8 @@ public final class Claims {
      * Handles a message by which another replica either accepts this node as a shard's write coordinator, or resigns
      * from that role itself.
      *
-     * @return this node's claim to the role if the sender accepted it while it was already coordinating; otherwise null
+     * @return this node's claim to the role, if the message is an acceptance that came after this node had begun to
+     *     coordinate; otherwise null
      */
     public @Nullable Claim onYielded(NodeId from, Yielded message) {
         Claim claim = here.homes.claim(message.shard());
@@ -260,8 +261,8 @@ public final class Claims {
     }
 
     /**
-     * Resumes asking the replicas that do not accept this node as the write coordinator, unless it has given up that
-     * attempt.
+     * Resumes asking those replicas that do not accept this node as the shard's write coordinator. Does nothing if this
+     * node has given up this claim to the role.
      */
     private void reopen(Claim claim) {
         if (claim.state != Claim.State.ENDED) {

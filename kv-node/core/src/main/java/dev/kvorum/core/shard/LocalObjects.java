@@ -222,8 +222,8 @@ public final class LocalObjects {
     // ---- work begun before the replicas of a shard changed
 
     /**
-     * Appends a marker to the task queue of each busy key in the shards of {@code round}. Once all markers are reached,
-     * the modifications that were queued before this call have run.
+     * Lets {@code round} wait for the modifications that are now queued on its shards. Appends a marker to the task
+     * queue of each busy key there; once all markers are reached, those modifications have run.
      */
     void mark(Settling.Round round) {
         turns.forEach((key, queue) -> {

@@ -112,8 +112,8 @@ public final class LongMap<V> {
     }
 
     /**
-     * Where the search for a key begins. Takes the highest bits of the product, because the lower ones repeat for keys
-     * that are a power of two apart.
+     * The index at which the search for a key begins. Multiplies the key by a constant and takes the highest bits,
+     * because the lower ones repeat for keys that are a power of two apart.
      */
     private int home(long key) {
         return (int) ((key * 0x9E3779B97F4A7C15L) >>> (Long.numberOfLeadingZeros(keys.length) + 1));

@@ -157,9 +157,9 @@ public final class MachineContext implements ShardOutlook {
     }
 
     /**
-     * Switches to a new actor id, the id under which this node counts its writes in version vectors. After a failed
-     * disk write, a higher count of the old id would falsely imply that this node has seen the lost write. Also needed
-     * when a client's forged version vector already includes counts that were never issued.
+     * Switches to a new actor id, the id under which this node numbers its writes in version vectors. Needed after a
+     * failed disk write: a vector entry covers all lower numbers, so the next write under the old id would falsely mark
+     * the lost one as seen. Also needed when a client's forged version vector includes numbers that were never issued.
      */
     public void renewActor() {
         actor = random.nextLong();
@@ -213,7 +213,10 @@ public final class MachineContext implements ShardOutlook {
         return table().isOwn(shard);
     }
 
-    /** Whether reads of the shard go to this node. Late in a move, the old replica has all data but is not read. */
+    /**
+     * Whether reads of the shard go to this node. When its replica has almost finished moving to another node, this
+     * node still has all data but is no longer read.
+     */
     public boolean isRead(int shard) {
         return table().isRead(shard);
     }
@@ -279,7 +282,7 @@ public final class MachineContext implements ShardOutlook {
             emit(new ReplicationEffect.WriteNotes(nextId(), inherited));
         }
         if (former != null) {
-            // This node may have skipped rings under which other nodes coordinated writes, so it must reread keys.
+            // Other nodes may have written under rings that this node missed, so reread keys before overwriting them.
             next.changedSince(former).forEach(homes::takeOverAgain);
             if (next.hasWeakerWrites(former)) {
                 homes.takeOverAllAgain();

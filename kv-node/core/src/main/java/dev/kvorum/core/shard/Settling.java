@@ -36,15 +36,16 @@ public final class Settling {
         private final BitSet shards = new BitSet();
 
         /**
-         * The newest id at the moment when the wait began. Work with a higher id started later and is not waited for.
+         * The newest id of any request or disk operation when this wait for work in progress began. Ids only grow, so
+         * work with a higher id started later and is not waited for.
          */
         private final long lastId;
 
         private int milestones;
 
         /**
-         * The id of the last disk write to wait for. It is 0 as long as the awaited requests may still start further
-         * disk writes.
+         * Disk writes with ids up to this one must finish before the shards' earlier work counts as ended. It is 0
+         * while earlier requests are still running, because they may start further disk writes.
          */
         private long lastStoreId;
 
@@ -67,7 +68,8 @@ public final class Settling {
     /** The client requests that this node is working on. */
     public interface Requests {
         /**
-         * Whether a request with an id up to {@code lastId} is still in progress on one of the shards of {@code round}.
+         * Whether a client request with an id up to {@code lastId} is still in progress on one of the shards whose
+         * earlier work {@code round} waits for.
          */
         boolean hasAny(Round round, long lastId);
     }

@@ -156,8 +156,8 @@ public final class KvObject {
 
     /**
      * The set of writes to report as seen to a client that has read the values {@code shown}. It is the object's whole
-     * version if the client was shown every value that is neither deleted nor expired, else only the writes shown.
-     * Otherwise the client's next write would replace a value that it has not seen.
+     * version if the client was shown every value that is neither deleted nor expired. If not, it contains only the
+     * writes shown, so that the client's next write cannot replace a value that it has not seen.
      */
     public Version contextOf(List<Sibling> shown, long nowMs) {
         Version dots = Version.EMPTY;
