@@ -7,8 +7,8 @@ import java.util.Arrays;
 
 /**
  * A model of Kubernetes' HorizontalPodAutoscaler, with which our autoscaler is compared. It has the default tolerance
- * of 10 % and waits five minutes before shrinking. To be fair to it, the model also scales by one node per zone and
- * ignores the load during a resize.
+ * of 10 % and waits five minutes before shrinking. For a fair comparison it follows two rules of our autoscaler: it
+ * keeps equally many nodes in each zone, and ignores the load during a resize.
  */
 final class Hpa {
 

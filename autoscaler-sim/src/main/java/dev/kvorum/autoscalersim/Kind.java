@@ -23,8 +23,8 @@ enum Kind {
     }
 
     /**
-     * Whether demand grows slowly enough for a scaler to keep up. While one node is being added in each zone, the
-     * demand then rises by less than these nodes can serve.
+     * Whether demand in this traffic pattern grows slowly enough for a scaler to keep up. That is so if, in the time
+     * that it takes to add one node to each zone, demand rises by less than the added nodes can serve.
      */
     boolean growsSlowly() {
         return this == RAMP || this == DAILY || this == DISK || this == MISSING;

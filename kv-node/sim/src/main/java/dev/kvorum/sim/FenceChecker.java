@@ -40,7 +40,7 @@ final class FenceChecker {
             long there = node.ring().entry(shard).epoch();
             Question question = new Question(node.index(), from, write.id());
             Asked former = asked.get(question);
-            // A coordinator resends a write under each new epoch. Keep a copy that the replica may accept, if any.
+            // A write is resent in each new epoch of its shard. Remember an attempt that was not outdated, if any.
             if (former == null || (former.epoch < write.epoch() && former.epoch < former.epochThere)) {
                 asked.put(question, new Asked(shard, write.epoch(), there));
             }

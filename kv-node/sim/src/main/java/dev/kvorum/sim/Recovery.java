@@ -123,7 +123,7 @@ final class Recovery {
     private void killSome() {
         var settings = world.settings();
         if (chaos.decidesRows()) {
-            return; // nodes may have lost their disks in this run, so quorums may need all the others
+            return; // kill none: this run may have emptied disks, so quorums may need every remaining replica
         }
         long spare = settings.factor()
                 - Math.max(settings.read(), settings.write())
@@ -321,9 +321,9 @@ final class Recovery {
     // ---- agreement
 
     /**
-     * Whether the replicas of every shard in use count towards read quorums again, and know the shard's newest replica
-     * list. Replicas learn of a newer list from each other's messages. So a replica is excused if all others have lost
-     * their disks, because then no node may have told it.
+     * Whether the replicas of the shards that clients use have recovered: each counts towards read quorums again, and
+     * knows its shard's newest list of replicas. A shard's only usable replica need not know that list. Replicas learn
+     * the list from each other, so no node may have told it.
      */
     private boolean areCurrent() {
         for (Key key : clients.keys()) {

@@ -152,9 +152,9 @@ final class RowChecker {
     }
 
     /**
-     * Checks that as many replicas acknowledged a write as the answer to the client says. The coordinator may have sent
-     * the same object in several writes, because repairs send objects too. One of these writes must have enough
-     * acknowledgements.
+     * Checks an answer that tells a client how many replicas hold its write: that many must really have acknowledged
+     * it. The coordinator may have sent the same object to the replicas several times, for example in a repair. One of
+     * these sends must have got enough acknowledgements.
      */
     void onReply(Node node, ClientReply reply) {
         if (!(reply instanceof ClientReply.Written written)

@@ -7,9 +7,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes an {@link Arrival}, which says whether the cluster has yet to learn that this node began anew on an empty
- * store. If not, the column family {@code meta} has no such record. Otherwise the record identifies the replaced data
- * as {@code [volume id, 16 bytes][start count u64]}, or is empty if they are unknown.
+ * Encodes an {@link Arrival} for the column family {@code meta}. The record exists only while the cluster has yet to
+ * learn that this node has started over on an empty store. It identifies the replaced data as {@code [volume id, 16
+ * bytes][start count u64]}, or is empty if they are unknown.
  */
 final class ArrivalRecord {
 

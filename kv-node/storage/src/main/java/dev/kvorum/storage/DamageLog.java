@@ -72,7 +72,7 @@ final class DamageLog {
         try {
             volume.note(met);
         } catch (IOException notNoted) {
-            // The damage was not saved. This process still stops serving, but after a restart it is unknown.
+            // The damage could not be recorded on disk. This process still stops serving, but a restart forgets it.
             damage.set(Optional.of(new Damage(met.file(), met.what() + "; not noted: " + notNoted)));
         }
     }

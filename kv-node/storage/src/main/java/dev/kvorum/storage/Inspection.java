@@ -25,7 +25,7 @@ final class Inspection {
     private final boolean cacheKept;
 
     /**
-     * @param starts how often the node has started on this data directory so far, with the ids of both
+     * @param starts the ids of the node and its data directory, and how often the node has started on it so far
      * @param cache identifies the kernel's boot and the mount under which the directory is opened now
      */
     Inspection(StorageConfig config, StoreFiles files, Starts starts, CommitMark mark, PageCache cache) {
@@ -72,7 +72,7 @@ final class Inspection {
     /**
      * Inspects the database again with RocksDB's check for gaps between write-ahead logs turned off. That check is
      * experimental, and a false alarm would make all nodes of a cluster discard their data. So its alarm counts only if
-     * a batch number is really missing in the logs. Returns empty if one is, or if there is other damage.
+     * a batch number is really missing in the logs. Returns empty if a batch is missing or there is other damage.
      */
     private Optional<Finding> lookWithoutCheck() throws IOException, RocksDBException {
         try {
@@ -152,8 +152,9 @@ final class Inspection {
     }
 
     /**
-     * Describes batches that are missing between the tables and the logs. With an old copy of its manifest, RocksDB
-     * ignores the newer tables and still replays the newest log.
+     * Builds the damage report for write batches that are neither in RocksDB's table files nor in its write-ahead logs.
+     * An old copy of the manifest causes such a gap: RocksDB then ignores the newer tables, but still replays the
+     * newest log.
      */
     private Damage gapBehindTables(long flushed) throws IOException {
         String what = "batch " + (flushed + 1) + " is in no table and no log: the manifest is old, or a log is missing";

@@ -2,13 +2,13 @@ package dev.kvorum.storage;
 
 /**
  * How RocksDB replays its write-ahead logs at an open. In both modes it stops at the first damaged record and silently
- * drops everything behind it. To notice such a loss, the caller compares the last replayed batch with the last
- * acknowledged one, whose number is kept in a separate file.
+ * drops all later ones. To notice such a loss, the caller compares the last replayed batch with the last acknowledged
+ * one, whose number is kept in a separate file.
  */
 enum LogReplay {
     /**
-     * RocksDB checks that its logs follow one another: each log names the one before it, with its size and last
-     * sequence number. So it also notices a hole that has newer batches behind it.
+     * RocksDB checks that its write-ahead logs follow one another: each log names the one before it, with its size and
+     * last sequence number. So RocksDB also notices missing batches that are followed by newer ones.
      */
     VERIFIED,
     /**

@@ -38,8 +38,8 @@ final class LoggedBatches implements LogScan.Visitor {
     }
 
     /**
-     * The first log before which batches are missing, with the number of the first missing batch; empty if there is no
-     * gap.
+     * Looks for a gap in the batch numbers of the write-ahead logs. The result names the log that follows the first
+     * gap, and the first missing batch; empty if there is no gap.
      */
     static Optional<Damage> firstGap(StoreFiles files, String volumeId) throws IOException {
         LoggedBatches batches = new LoggedBatches(volumeId);

@@ -63,12 +63,13 @@ public final class NodeStorage implements AutoCloseable {
 
     /**
      * Replaces a store that has lost or damaged data by an empty one. The old store is moved to {@code store.former}
-     * inside the data directory; an earlier one there is deleted. Only the old store's counter of node starts changes.
-     * The new store gets a new volume id, and keeps the node id if any file still has it. Restarts find it
-     * {@link Recovery.Clean}, but {@link #arrival} names the replaced store until {@link #forgetArrival} is called.
+     * inside the data directory; an earlier one there is deleted. The old store's count of node starts is raised, and
+     * the rest of it stays unchanged. The new store gets a new volume id, and keeps the node id if any file still has
+     * it. Later opens return {@link Recovery.Clean}, but {@link #arrival} names the replaced store until {@link
+     * #forgetArrival} is called.
      *
      * @param verdict what {@link #open} has just returned for this directory
-     * @return {@link Recovery.Fresh}, or why not; refused when the directory has changed since
+     * @return {@link Recovery.Fresh}, or the reason for a failure; refused if the directory changed after the verdict
      * @throws IOException when the lock of the directory cannot be released after a failed open
      */
     public static Recovery openAnew(StorageConfig config, Recovery.Amnesia verdict) throws IOException {
@@ -164,7 +165,7 @@ public final class NodeStorage implements AutoCloseable {
         return committer.submit(op);
     }
 
-    /** Queues a write without waking the writer thread, so that writes up to {@link #wake} can share a batch. */
+    /** Queues a write without waking the writer thread, so that writes before {@link #wake} can share a batch. */
     public Submitted queue(WriteOp op) {
         return committer.queue(op);
     }
@@ -212,10 +213,10 @@ public final class NodeStorage implements AutoCloseable {
     /**
      * Reads one page of the objects in a range of hash slots; blocks.
      *
-     * @param fromSlot first slot
-     * @param toSlot first slot behind the range, at most {@link StoredKey#SLOTS}
-     * @param cursor of the page before; empty for the first page
-     * @param limits of the page's size; at least one entry is returned, however small they are
+     * @param fromSlot start of the range, inclusive
+     * @param toSlot end of the range, exclusive; at most {@link StoredKey#SLOTS}
+     * @param cursor the cursor that the previous page returned; empty for the first page
+     * @param limits the largest size of the page; however small the limits are, they let one entry through
      */
     public Scan scan(int fromSlot, int toSlot, Optional<byte[]> cursor, PageLimits limits) {
         return reader.scan(fromSlot, toSlot, cursor, limits);
@@ -348,7 +349,8 @@ public final class NodeStorage implements AutoCloseable {
     public void close() {
         if (closed.compareAndSet(false, true)) {
             committer.close();
-            // Compacting away deleted shards can take minutes, and Kubernetes would kill a node that waited for it.
+            // Closing waits for a running compaction, which can take minutes after shards were deleted. Cancel it, so
+            // that the node stops before Kubernetes kills it for taking too long.
             open.store().cancelCompactions();
             reading.close();
             if (broken().isEmpty()) {

@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 record Owners(Optional<Identity> identity, Optional<Identity> commit, Optional<Identity> starts) {
 
     /**
-     * The identity whose volume id is in most of the three files, with the node id that was assigned last. Files with
-     * another configured node name than {@code name} do not count. Empty when no file is left, or when two volume ids
-     * are named equally often.
+     * Decides the data directory's identity by a vote among its files {@code identity}, {@code commit} and {@code
+     * starts}. The volume id that most of them hold wins, together with the node id that was assigned last. Only
+     * readable files with the configured node name {@code name} take part. Empty if there is no such file, or on a tie.
      */
     Optional<Identity> told(String name) {
         Map<String, List<Identity>> byVolume = readable().stream()
@@ -32,7 +32,10 @@ record Owners(Optional<Identity> identity, Optional<Identity> commit, Optional<I
                 : Optional.empty();
     }
 
-    /** The name of the node to which the data directory belongs, if no readable file has the given {@code name}. */
+    /**
+     * Detects a data directory that belongs to another node, and returns that node's name. Empty if a readable file has
+     * the given {@code name}, or if no file is readable.
+     */
     Optional<String> otherName(String name) {
         List<Identity> readable = readable();
         return readable.stream().anyMatch(owner -> owner.name().equals(name))

@@ -14,7 +14,8 @@ public sealed interface Recovery {
 
     /**
      * The data directory holds every write that it ever acknowledged. The node may count towards read quorums at once,
-     * unless {@link NodeStorage#arrival} says that the store began empty and the cluster has not registered it yet.
+     * unless {@link NodeStorage#arrival} says that it has started over on an empty store which the cluster has not
+     * registered yet.
      */
     record Clean(NodeStorage storage) implements Recovery {}
 

@@ -66,9 +66,9 @@ final class Renewal {
     }
 
     /**
-     * Raises the counter of node starts in the store that is being replaced, and returns the store's id with the new
-     * count. Other nodes were told only lower counts, so knowing this one shows that a process had those files, or a
-     * copy of them.
+     * Raises the count of node starts in the store that is being replaced, and returns the store's id with the new
+     * count. Other nodes know only lower counts. So the new count proves to the cluster that its sender had the old
+     * files, or a copy of them.
      *
      * <p>If the file {@code starts} is damaged, it stays as it is, and the result is one more than the count in the
      * file {@code commit}. That file is updated before any other node is told of a start.

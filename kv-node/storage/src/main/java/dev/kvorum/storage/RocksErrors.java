@@ -78,7 +78,8 @@ final class RocksErrors {
         if (text.contains("no WAL files")) {
             return "*.log";
         }
-        // The message names no file. Logs and manifests are scanned for damage separately, so assume a table file.
+        // RocksDB's error names no file. Unless the whole database is missing, blame a table file, because logs and
+        // manifests are scanned for damage separately.
         return text.contains(MISSING_DATABASE) ? "CURRENT" : "*.sst";
     }
 

@@ -118,7 +118,7 @@ final class RocksSink implements CommitSink, AutoCloseable {
         try {
             store.resize(room.sizes());
         } catch (RocksDBException failure) {
-            // The resize is tried again in 100 ms. If the disk is at fault, the next write fails and reports that.
+            // The new file sizes are tried again in 100 ms. If the disk is at fault, the next write reports that.
             damages.metWhileWriting(failure);
         }
     }

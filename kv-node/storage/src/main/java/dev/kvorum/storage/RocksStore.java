@@ -170,9 +170,9 @@ final class RocksStore implements AutoCloseable {
     }
 
     /**
-     * Looks a key up in memory only. Compared with the variants of RocksDB that report a miss without an exception,
-     * this one is 20 % faster for a hit and 45 % for an absent key. A miss costs 5 µs more, but has to go to the disk
-     * anyway.
+     * Looks a key up in memory only, and throws if the answer would need the disk. RocksDB also has calls that report
+     * this without an exception, but this one is 20 % faster for a found key and 45 % for an absent one. The exception
+     * costs 5 µs more, which is little beside the disk read that follows.
      *
      * @throws RocksDBException with the status Incomplete when the answer is not in memory
      */

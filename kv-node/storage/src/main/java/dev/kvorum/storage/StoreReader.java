@@ -88,7 +88,7 @@ final class StoreReader {
         }
     }
 
-    /** Returns false if the objects could not be read. */
+    /** Recomputes leaves of the hash tree from the stored objects. Returns false if the objects could not be read. */
     boolean rehash(Rehash rehash, StoredTree tree) {
         if (!gate.enter()) {
             return false;

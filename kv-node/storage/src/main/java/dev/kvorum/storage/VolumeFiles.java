@@ -32,7 +32,7 @@ final class VolumeFiles implements AutoCloseable {
      * Opens the files {@code identity} and {@code commit}, and updates them to the ids in {@code starts}. The caller
      * has already checked the data directory and written the file {@code starts}.
      *
-     * @param starts how often the node has started on the directory, this time included, with the ids of both
+     * @param starts the ids of the node and its data directory, and the count of node starts including this one
      */
     static VolumeFiles open(StoreFiles names, Starts starts, CommitMark mark) throws IOException {
         Identity owner = starts.owner();

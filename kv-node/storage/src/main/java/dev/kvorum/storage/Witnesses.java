@@ -61,8 +61,8 @@ final class Witnesses {
     void forget(String volumeId) {
         Seen seen = byVolume.remove(volumeId);
         if (seen != null) {
-            // The write batch that is being built may still store this entry. The deletion is queued after the removal
-            // from the map, so it is written later and wins.
+            // The writer thread may be storing this node's batch number right now. The deletion is queued only after
+            // the removal from the map, so it reaches the disk later and wins.
             forgotten.add(seen.key);
         }
     }
@@ -107,7 +107,10 @@ final class Witnesses {
     private static final class Seen {
         private final byte[] key;
         private final AtomicLong highest;
-        /** The batch number that is on the disk or about to be. Only the storage's writer thread uses it. */
+        /**
+         * The other node's batch number as it is stored on this node's disk, or is about to be. Only the storage's
+         * writer thread uses it.
+         */
         private long kept;
 
         Seen(byte[] key, long kept) {

@@ -170,8 +170,8 @@ class DamageIT {
     }
 
     /**
-     * Checks that the damage report names the file in which a bit was flipped. Other kinds of damage are not checked,
-     * because a report of missing data may name the file that refers to them.
+     * Checks that the damage report names the file in which a bit was flipped. For other kinds of damage the name is
+     * not checked: if data are missing, the report may name another file that refers to these data.
      */
     private static void assertNamed(Damage damage, Case harmed) {
         if (harmed.harm() == Harm.FLIP && !kind(harmed.file()).equals("CURRENT")) {

@@ -28,7 +28,8 @@ class FormatIT {
     void aNewerFormatIsRefusedBeforeAnythingElseIsReadAndLeftAsItIs() throws IOException {
         Identity identity = written();
         IdentityFile.write(volume.dataDir().resolve(StoreFiles.IDENTITY), identity, IdentityFile.FORMAT + 1);
-        // An empty file "commit" is damage in this format. It may be valid in a newer one, so it must not be judged.
+        // This release takes an empty file "commit" for damage, but a newer format may allow one. So the open must
+        // refuse the format before it looks at that file.
         Harm.EMPTY.to(volume.dataDir().resolve(StoreFiles.COMMIT), volume.directory(), 0);
         assertRefused("it has format 3, the newest one known here is 2");
     }

@@ -75,7 +75,7 @@ class RecoveryIT {
     void aCommitFileThatFellBehindTheLogOwesAMergeAndLosesNothing() throws IOException {
         Path commit = volume.dataDir().resolve(StoreFiles.COMMIT);
         NodeStorage writing = volume.open();
-        // Restored below, to simulate a file system that failed before it wrote back the updates of this file.
+        // Save the file's content. Restoring it below simulates a file system that lost all later updates of it.
         byte[] onDisk = Files.readAllBytes(commit);
         Volume.write(writing, 1, 300, Durability.FSYNC);
         volume.kill(writing);

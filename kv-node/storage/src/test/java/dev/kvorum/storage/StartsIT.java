@@ -118,8 +118,8 @@ class StartsIT {
     }
 
     /**
-     * An old copy of a whole data directory looks intact. It is noticed only because its count of node starts and its
-     * last batch number are behind those that other nodes remember.
+     * An old copy of a whole data directory looks intact, and only other nodes can recognise it. It repeats a count of
+     * node starts that was already registered, and its last batch number is lower than the one that they remember.
      */
     @Test
     void anOlderCopyOfTheWholeDirectoryIsBehindWhatOthersHeard(@TempDir Path elsewhere) throws IOException {

@@ -65,8 +65,9 @@ class StoredTreeIT {
     }
 
     /**
-     * Recomputes a hash again and again during unsynced writes. If a race made it store a false correction, that would
-     * be the only synced batch, so the test expects no sync.
+     * Recomputes a leaf of the hash tree again and again while another thread writes, and checks that no race causes a
+     * false correction of the leaf. The writes are unsynced and a correction would be synced, so the test expects no
+     * sync at all.
      */
     @Test
     void checksBesideWritesFindNothingToCorrect() {

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests how the storage keeps facts that it learns from other nodes. These are its proper node id, that it has lost
- * data, and the numbers of the other nodes' last synced batches.
+ * Tests how the storage keeps facts that it learns from other nodes. These are the id by which the cluster knows this
+ * node, reports that this node has lost data, and the numbers of the other nodes' last synced batches.
  */
 class TrustIT {
 

@@ -155,9 +155,10 @@ final class AuthorityChaos {
     }
 
     /**
-     * Takes a backup of the node's disk, or restores an earlier backup. A backup is restored only if the cluster is
-     * able to notice that. Either another node remembers a later state of the disk, or the cluster's Raft group has
-     * registered later starts on it. The second reason counts only for nodes that are not Raft voters.
+     * Takes a backup of the node's disk, or restores an earlier backup. A backup is restored only if the cluster can
+     * tell that it is outdated. The cluster can if another node remembers more synced writes of this disk than the
+     * backup has. For a node that is not a Raft voter, it also can if the Raft group has registered later process
+     * starts on the disk.
      */
     private void copyOrRestore(AuthorityNode node) {
         Volume copy = takeCopy(node);
@@ -172,7 +173,7 @@ final class AuthorityChaos {
         } else if (isSeen) {
             lose(node, () -> {
                 node.replace(copy);
-                node.start(); // start while the nodes that saw a later state of this disk are up
+                node.start(); // start at once, while nodes that can tell that this disk is an old copy are up
             });
         }
     }

@@ -123,7 +123,8 @@ final class AuthorityChecker {
 
     /**
      * Checks a node's report that it uses the new replica sets of some shards, and has finished all work under the old
-     * ones. The report must not name an epoch above {@code settledEpoch}, for which the node has really done so.
+     * ones. {@code settledEpoch} is the newest epoch for which that is really true, so the report must not name a
+     * higher one.
      */
     void onReport(String node, Command.BarrierPassed report, long settledEpoch) {
         report.shards()

@@ -373,10 +373,10 @@ final class AuthorityNode implements Victim {
     }
 
     /**
-     * The evidence with which the node asks the cluster's Raft group to register a new disk in place of the present
-     * one. There is evidence only if the Raft log was lost: the present disk's count of process starts, which is above
-     * every registered count. If the present disk was never registered, the evidence about its predecessor is used
-     * again.
+     * Builds the evidence that this node's disk has lost data, which the node sends when it asks the cluster to
+     * register a replacement disk. The evidence is the old disk's count of process starts, which is higher than any
+     * count that the cluster has registered. There is none unless the Raft log was lost. If the old disk was itself a
+     * replacement that was never registered, the evidence about the disk before it is used again.
      */
     private Proof proof() {
         if (!logLost) {

@@ -30,8 +30,8 @@ final class AuthorityWorld {
     static final String CLUSTER = "c-1";
 
     /**
-     * Addresses from this number on belong to clients, lower ones to nodes. The address is the low part of a client's
-     * id.
+     * The lowest network address of a simulated client; nodes have the addresses below it. A client's address is also
+     * the low part of its id.
      */
     static final int FIRST_CLIENT = 1_000;
 

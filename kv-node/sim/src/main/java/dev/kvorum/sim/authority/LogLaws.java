@@ -113,7 +113,7 @@ final class LogLaws {
                     || (hard.term() == packet.term() && packet.to().equals(hard.vote()));
             law(isKept, "I11: %s tells a vote that is not durable: %s", volume, packet);
         } else if (message instanceof Appended(long matchIndex)) {
-            // the entry was durable in the packet's term, even if the same sync replaced it in a later term
+            // It is enough that the entry was durable in the packet's term: a later leader may have replaced it.
             boolean isKept = hard.term() >= packet.term() && reached(address, packet.term()) >= matchIndex;
             law(isKept, "I11: %s acknowledges what is not durable: %s", volume, packet);
         }

@@ -46,8 +46,8 @@ final class Strangers {
     }
 
     /**
-     * Starts a process at another address on a copy of the node's disk. It reports the same count of process starts as
-     * the original registered with the cluster.
+     * Starts a second process at another address, on a copy of the node's disk. The clone asks to be registered with
+     * the same count of process starts that the original node has already registered.
      */
     void startClone(AuthorityNode node) {
         NodeEntry known = world.checker().latest().node(node.volume().node);

@@ -209,9 +209,9 @@ final class VolumeLaws {
     }
 
     /**
-     * Whether so many replicas have kept their data that each acknowledged write is on one of them. That takes N−W+1
-     * replicas, for the lowest write quorum W up to the time of the loss. Lowering W afterwards affects only later
-     * writes, which the remaining replicas have.
+     * Whether enough replicas of the shard have kept their data that each acknowledged write is still on one of them.
+     * Of N replicas that takes N−W+1, where W is the lowest write quorum in use before the others lost their disks.
+     * Lowering W afterwards affects only later writes, which the remaining replicas have.
      */
     private boolean isEnough(ShardState shard, Set<NodeId> without) {
         int replicas = shard.entry().replicas().size();

@@ -88,8 +88,9 @@ public final class DotChecker {
     private final Terms terms;
 
     /**
-     * Values that clients were shown, or told are stored, while fewer than W replicas held them. Losing one disk may
-     * lose such a value. They are recorded at once, because the write quorum W may be lowered later.
+     * Values that clients were shown, or were told are stored, while fewer replicas than the write quorum W held them.
+     * Losing one disk may lose such a value. The comparison with W is made when the client gets the answer, because W
+     * may be lowered later.
      */
     private final Set<Promise> belowW = new HashSet<>();
 
@@ -193,7 +194,7 @@ public final class DotChecker {
         }
     }
 
-    /** How many replicas are sure to hold an acknowledged write: only one if hints counted, as they may be dropped. */
+    /** Replicas sure to hold an acknowledged write: only one if hints counted towards W, as hints may be dropped. */
     private int holders(Attempt attempt, Achieved achieved) {
         boolean isHinted = achieved.repair() == Achieved.Repair.HINTED;
         Violation.unless(
@@ -235,8 +236,8 @@ public final class DotChecker {
     }
 
     /**
-     * Checks the answer to an increment or append. The result must follow from the previous object in the reply, and
-     * must be the value that the coordinator stored.
+     * Checks the answer to an increment or append. The answer carries the key's object from before the change. Applying
+     * the change to that object must give the value that the coordinator stored.
      */
     private void requireTold(Attempt attempt, Operation.Modify modify, ClientReply.Written reply, Sibling written) {
         Sibling newest = reply.previous().newest(reply.nowHlcMs());
@@ -250,8 +251,9 @@ public final class DotChecker {
     }
 
     /**
-     * The writes that must not be lost after this answer to a client. For a change of expiry that is only the changed
-     * value. For any other write it is every write in the version that the answer returns.
+     * The writes that the store must not lose once it has acknowledged this request. If the request only changed an
+     * expiry, that is the one value whose expiry changed. Otherwise it is every write in the version vector that the
+     * client got back.
      */
     private static Version promised(Attempt attempt, ClientReply.Written reply, Dot dot) {
         return attempt.request().operation() instanceof Operation.Expire ? Version.EMPTY.withDot(dot) : reply.context();
@@ -378,7 +380,7 @@ public final class DotChecker {
      * they may recover from each other and all miss the write.
      */
     private boolean isVoid(Key key, Promise promise) {
-        // A value that a client was shown before W replicas held it may have been on a lost volume only.
+        // A value that a client saw before W replicas held it may have been only on a disk that was lost since.
         boolean isGone = (promise.holders() < terms.write(key) || belowW.contains(promise))
                 && promise.sinceUs() < terms.volumeLostUs();
         if (isGone || promise.sinceUs() < terms.excusedUntilUs(key)) {

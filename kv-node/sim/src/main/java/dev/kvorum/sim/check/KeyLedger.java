@@ -249,7 +249,7 @@ final class KeyLedger {
     }
 
     /**
-     * The ids of all writes whose fate is explained if the key ends with this object. These are the object's own
+     * The ids of all writes that do not count as lost if this is the key's final object. These are the object's own
      * values, the removed tombstones, and every write that those replaced, directly or through other writes.
      */
     Set<Dot> accountedFor(KvObject object) {

@@ -11,7 +11,10 @@ import dev.kvorum.core.version.Version;
  */
 record Promise(Version version, int holders, long madeUs, long sinceUs) {
 
-    /** Whether every read of {@code replicasRead} replicas must include one that holds the object. */
+    /**
+     * Whether every read of {@code replicasRead} out of {@code factor} replicas must reach one that holds the promised
+     * version of the key.
+     */
     boolean binds(int replicasRead, int factor) {
         return holders + replicasRead > factor;
     }

@@ -62,9 +62,10 @@ final class Removed {
     }
 
     /**
-     * The writes that a read counts as having seen when it returns this object: the object's version, plus the versions
-     * of removed tombstones. A removal is left out if the object still has a value that it deleted, because the read
-     * then happened before that removal.
+     * The writes that a read counts as having seen when it returns this object. These are the writes in the object's
+     * version, and those in the versions of the key's tombstones that nodes have removed from their disks. A tombstone
+     * is left out if the object still has a value that the tombstone deleted, because the read then happened before the
+     * removal.
      */
     Version shownBy(KvObject object) {
         return steps.reversed().stream()

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 final class GroupClients {
 
     /**
-     * Longest pause between two requests of a client after the faults, when clients are slowed down. It is short enough
-     * that the run still sees a write and a read succeed in time.
+     * Longest pause between two requests of a client in the final, fault-free phase of a run, in which clients slow
+     * down so that replicas can catch up. It is short enough that a write and a read still succeed within the run's
+     * time limit.
      */
     private static final long SLOW_US = 1_000_000;
 

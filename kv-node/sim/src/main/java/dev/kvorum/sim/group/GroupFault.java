@@ -28,7 +28,7 @@ public enum GroupFault {
     OLD_COPY,
     /** A leader is asked to hand its leadership to another node. */
     HAND_OVER,
-    /** The operator decides that other nodes should vote in the group. */
+    /** An administrator chooses other nodes as the voters of the Raft group. */
     NEW_VOTERS,
     /** The clock of a node jumps ahead, as after a virtual machine was suspended. */
     CLOCK_JUMP,

@@ -132,7 +132,7 @@ final class GroupNode implements Victim {
         machine = new Consensus(GroupWorld.GROUP, id, world.settings().config(), dice.splitSource());
         step(new Recovered(found.saved(), damage));
         if (damage instanceof Damage.TornTail) {
-            damage = new Damage.None(); // recovery removes an incomplete last write, so report it only once
+            damage = new Damage.None(); // an incomplete last write is cut off at start-up, so report it only once
         }
         laterInThisLife(dice.between(0L, Consensus.TICK_MS * 1_000L), this::tick);
     }

@@ -65,7 +65,7 @@ final class Mail {
         }
     }
 
-    /** Delivers the last packets that this node has received a second time. */
+    /** Delivers duplicates: this node gets its most recently received packets once more. */
     void replay(int to) {
         for (byte[] bytes : List.copyOf(kept.getOrDefault(to, new ArrayDeque<>()))) {
             world.nodes().get(to).receive(bytes);

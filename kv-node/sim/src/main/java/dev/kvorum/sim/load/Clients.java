@@ -270,7 +270,7 @@ public final class Clients {
         return succeeded;
     }
 
-    /** How many requests were refused as overload. */
+    /** How many requests the nodes refused because they were overloaded. */
     public long refused() {
         return doors.stream().mapToLong(Door::refused).sum();
     }

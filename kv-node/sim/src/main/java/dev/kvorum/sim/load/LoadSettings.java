@@ -9,13 +9,14 @@ package dev.kvorum.sim.load;
  *     sync
  * @param thinkMostMs longest time that a client waits between two requests
  * @param timeoutMs how long a request may take
- * @param oddLevelsPerMille of a thousand requests, how many ask for another R and W than the bucket's
+ * @param oddLevelsPerMille of a thousand requests, how many ask for other quorums R and W than the bucket's
  * @param largePerMille of a thousand values, how many are above 512 bytes, so that replicas answer a read with a digest
  *     first
  * @param again what a client does when a request fails
- * @param buckets number of buckets over which the keys are spread; with more than one, a request asks for the bucket's
- *     R and W as the node that gets the request knows them
- * @param deletesPerMille share of requests that are plain deletions, besides those among all other requests
+ * @param buckets number of buckets over which the keys are spread. With more than one, each request takes R and W from
+ *     the bucket's settings on the node that receives it
+ * @param deletesPerMille of a thousand requests, how many are made plain deletions; the rest are the usual mix, which
+ *     has deletions too
  */
 public record LoadSettings(
         int clients,

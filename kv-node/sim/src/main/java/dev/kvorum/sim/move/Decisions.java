@@ -99,7 +99,8 @@ final class Decisions {
     }
 
     /**
-     * The state after a command that places the shard on nodes 0, 1 and the given one. Naming node 2 cancels the move.
+     * The state after a command that places the shard on nodes 0, 1 and the given one. The shard starts on nodes 0, 1
+     * and 2, so passing 2 cancels a running move.
      */
     Decisions movingTo(int node) {
         Weights nodes = Weights.of(List.of(NODES.get(0), NODES.get(1), NODES.get(node)));

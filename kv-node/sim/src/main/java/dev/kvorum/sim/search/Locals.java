@@ -35,7 +35,10 @@ import java.util.function.Supplier;
  */
 final class Locals {
 
-    /** The numbers of the events that can happen to a node. All higher numbers are deliveries of packets. */
+    /**
+     * The number of the event in which a node's election timeout ends. This constant and the next ones number the
+     * events that can happen to a node; all higher numbers stand for deliveries of packets.
+     */
     static final int TIMEOUT = 0;
 
     static final int STORED = 1;
@@ -133,8 +136,8 @@ final class Locals {
     }
 
     /**
-     * Delivers a packet to the node. A node ignores requests for votes while it hears from a leader. So a request for a
-     * vote is delivered after enough time without a leader.
+     * Delivers a packet to the node. Before a request for a vote, a node that does not lead has its clock advanced by
+     * two election timeouts. It would ignore the request if it had heard from a leader recently.
      */
     private Transition deliver(Local from, ConsensusPacket packet) {
         boolean waits = packet.message() instanceof Vote && from.view.role() != Role.LEADER;
@@ -182,8 +185,9 @@ final class Locals {
 
     /**
      * Whether a packet in flight can no longer have an effect that matters, not even after a crash, so that the search
-     * may drop it. That is so if its Raft term is over, or if it could only tell a later term to a node that does not
-     * lead.
+     * may drop it. That is so if the receiver has durably reached a later Raft term, or if the packet is a reply that
+     * the receiver has no use for. An outdated append still matters while its sender leads that old term, because the
+     * refusal makes the sender step down.
      *
      * @param state the state of the whole group; it begins with the states of the nodes
      */

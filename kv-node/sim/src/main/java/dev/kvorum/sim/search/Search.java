@@ -40,8 +40,9 @@ public final class Search {
     }
 
     /**
-     * The array index of the number of crashes so far. A state of the group is an int array. It holds the states of the
-     * three nodes, then the fields at this index and the following ones, then the packets in flight in ascending order.
+     * Where the number of crashes so far is kept in the int array that encodes a state of the Raft group. The array
+     * holds the states of the three nodes, then this field and those of the next constants, then the packets in flight
+     * in ascending order.
      */
     private static final int CRASHES = Bounds.NODES;
 
@@ -223,8 +224,10 @@ public final class Search {
     }
 
     /**
-     * Records which entries this node knows to be committed. Other nodes must know the same entries. For each entry its
-     * term is recorded, and also the term in which it was committed. The leader is always the first to commit an entry.
+     * Adds the log entries that this node knows to be committed to the bit-packed record {@code committed}. Fails if
+     * another node has committed a different entry at the same index. For each entry the record has its term, and the
+     * term in which it was committed. The latter is the term of the first node to commit it, which is always the
+     * leader.
      */
     private static int commit(int committed, int node, Local.View view) {
         int all = committed;

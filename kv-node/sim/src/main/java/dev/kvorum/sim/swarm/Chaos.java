@@ -178,10 +178,11 @@ public final class Chaos {
 
     /**
      * Cuts a node off from the others for a moment, so that another node takes over the coordination of its writes.
-     * Half of the time its connections break too. Otherwise they would deliver the node's writes as soon as the network
-     * heals, and the other nodes would never have to fetch them.
+     * Half of the time the node's connections are broken too. Intact connections deliver the node's writes as soon as
+     * the network heals, so the other nodes would never have to fetch them.
      *
-     * <p>If the run changes R and W of buckets, such a change is made now, when it is most likely to expose a bug.
+     * <p>If the run changes the quorums R and W of buckets, one such change is made within two seconds, when it is most
+     * likely to expose a bug.
      */
     private void isolate(Node node) {
         cuts.isolate(node.index());
@@ -227,8 +228,8 @@ public final class Chaos {
     }
 
     /**
-     * Restarts a node and pauses it again and again, as happens to a JVM that warms up. Quorums can do without only one
-     * such node, so this is done only while all nodes serve.
+     * Restarts a node and pauses it again and again, as happens to a JVM that warms up. Does nothing unless all nodes
+     * serve, because quorums tolerate only one unresponsive node at a time.
      */
     private void coldStart(Node node) {
         if (!somebodyIsCold && world.nodes().stream().allMatch(Node::answers)) {
@@ -270,7 +271,7 @@ public final class Chaos {
             blows.after(REST_AFTER_COLD_START_MS, () -> somebodyIsCold = false);
             return;
         }
-        // If retries must succeed, pause beyond the request timeout. A shorter pause would cause no retry.
+        // In runs that test client retries, pause the node beyond the request timeout, or no client would retry.
         int mostPauseMs = settings.load().again() == LoadSettings.Again.PATIENTLY ? 4_000 : 1_200;
         blows.after(dice.between(20, dice.of(300, 1_500)), () -> {
             node.pause();
@@ -329,7 +330,7 @@ public final class Chaos {
 
     /**
      * Sends the newest placement of shards to all nodes except a random one, which has to learn of it from the messages
-     * of the others. In runs in which no message might tell that node, it gets the placement directly too.
+     * of the others. In runs in which that node might never get such a message, all nodes are told directly.
      */
     public void tellRing() {
         oracle.tellAllBut(dice.pick(world.nodes()));

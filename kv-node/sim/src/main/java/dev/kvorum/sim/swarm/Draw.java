@@ -36,15 +36,15 @@ public final class Draw {
 
     /**
      * Draws a run in which one node replaces another as write coordinator, and both write the same key within a moment.
-     * That needs few keys and many clients. A few clients would all be waiting for the silent node by the time that it
-     * is replaced.
+     * That needs few keys and many clients. With few clients, all would be stuck waiting for the unresponsive old
+     * coordinator, and none would write through the new one.
      */
     private static RunSettings takeover(WorldSettings.Flaws flaws, Dice dice) {
         int write = dice.of(1, 2);
         var clocks = new WorldSettings.Clocks(0, 0);
         var world = new WorldSettings(4, 3, 3, 4 - write, write, 4, 1, 1, 1 << 10, SOUND, disk(dice), clocks, flaws);
         EnumSet<Fault> faults = faults(Scenario.TAKEOVER, dice);
-        // Only with several buckets do requests follow changes of R and W. The only key is in the first bucket.
+        // Clients follow changes of the quorums R and W only in runs with several buckets, so add an unused one.
         int buckets = faults.contains(Fault.NEW_LEVELS) ? 2 : 1;
         int timeoutMs = dice.of(2_000, 4_000);
         var load = new LoadSettings(100, 1, 0, 5_000, timeoutMs, 0, 0, LoadSettings.Again.AT_ONCE, buckets, 0);

@@ -24,7 +24,8 @@ interface Oracle {
 
     /**
      * Sends the newest placement of shards to all nodes except the given one, which has to learn of it from the
-     * messages of the others. If no message might tell that node, it gets the placement directly too.
+     * messages of the others. An implementation tells that node directly too if the node might never get such a
+     * message.
      */
     void tellAllBut(Node one);
 

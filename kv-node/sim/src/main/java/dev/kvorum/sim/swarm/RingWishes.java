@@ -47,8 +47,8 @@ final class RingWishes {
     }
 
     /**
-     * Reorders the nodes so that the list begins with one node of each zone. The first nodes get the shards, and some
-     * writes ask for a replica in every zone.
+     * Reorders the nodes so that the list begins with one node of each zone. The caller places the shards on the first
+     * nodes of the list, and these must cover all zones because some writes ask for a replica in every zone.
      */
     private static void spread(List<RingNode> nodes) {
         TreeSet<String> zones = new TreeSet<>();

@@ -32,9 +32,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Replaces the cluster's Raft group by its real state machine without a log, so each command takes effect at once. It
- * replaces lost disks, declares and changes buckets, accepts data losses, and collects the reports of nodes that have
- * finished a change. Nodes hear of a decision at different times, some only from other nodes.
+ * Stands in for the cluster's Raft group in a simulation. It runs the group's real state machine without a log, so each
+ * command takes effect at once. It registers new disks for lost ones, declares and changes buckets, accepts data
+ * losses, and collects the reports of nodes that have finished a change. Nodes hear of a decision at different times,
+ * some only from other nodes.
  */
 final class RowOracle implements Oracle {
 
@@ -52,8 +53,9 @@ final class RowOracle implements Oracle {
     private boolean finishing;
     private long volumeLostUs;
     /**
-     * Longest delay until a decision reaches a node, as if the node followed the Raft log. It is 0 until shards first
-     * move; until then a node may miss decisions and hear of them only from other nodes.
+     * Longest delay until a decision of the cluster's Raft group reaches a node. It is 0 until shards first move, which
+     * means that delivery is not guaranteed: a node may miss decisions and hear of them only from other nodes.
+     * Afterwards every node catches up, as if it followed the Raft log.
      */
     private long mostLagUs;
 

@@ -156,7 +156,7 @@ public final class Node implements Victim {
         return loops.get(number);
     }
 
-    /** The event loop that handles a new connection: any of them. */
+    /** Picks one of this node's event loops at random, to handle a new connection. */
     Loop anyLoop() {
         return loops.size() == 1 ? loops.getFirst() : dice.pick(loops);
     }

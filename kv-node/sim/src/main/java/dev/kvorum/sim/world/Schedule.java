@@ -70,7 +70,7 @@ public final class Schedule {
         while (at > 0) {
             int parent = (at - 1) >>> 1;
             if (times[parent] <= time) {
-                break; // at equal times, the parent in the heap was scheduled first
+                break; // also stop at an equal time: the parent was scheduled earlier, so it must run first
             }
             place(at, times[parent], orders[parent], actions[parent]);
             at = parent;

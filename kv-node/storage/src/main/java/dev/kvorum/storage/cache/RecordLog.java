@@ -78,7 +78,10 @@ final class RecordLog {
         return number(end) - number(position) < mostChunks;
     }
 
-    /** Whether the record will soon be overwritten: it is in the last quarter of its life. */
+    /**
+     * Whether the record will soon be overwritten, because the ring buffer has advanced by more than three quarters of
+     * its capacity since the record was appended.
+     */
     boolean isAging(long position) {
         return (number(end) - number(position)) * 4 > 3L * mostChunks;
     }

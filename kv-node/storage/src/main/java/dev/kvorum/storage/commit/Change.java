@@ -9,7 +9,7 @@ import java.util.List;
 @SuppressWarnings("ArrayRecordComponent") // nobody compares these arrays, and a copy would cost on each operation
 public sealed interface Change {
 
-    /** How many bytes its keys and values have. */
+    /** The total size of the keys and values in this change, in bytes. */
     int sizeBytes();
 
     /** Sets {@code key} to {@code value}. */

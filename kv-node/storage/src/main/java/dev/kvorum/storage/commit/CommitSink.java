@@ -5,8 +5,8 @@ import java.io.IOException;
 
 /**
  * The database to which the group commit writes its batches. Only the {@link Committer}'s thread calls these methods,
- * and they may block. After an exception it adds and writes nothing more, because nobody knows how much of the current
- * batch reached the disk.
+ * and they may block. Once a method has thrown, that thread adds and writes nothing more, because nobody knows how much
+ * of the current batch reached the disk.
  */
 public interface CommitSink {
 

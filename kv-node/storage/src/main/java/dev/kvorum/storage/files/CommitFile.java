@@ -33,9 +33,9 @@ public final class CommitFile implements AutoCloseable {
     private static final int FILE_BYTES = SECTORS * Sector.BYTES;
 
     /**
-     * Orders the file's two records of the last acknowledged batch, the newest last. Their numbers can be equal and
-     * their flags for possibly lost writes differ, if the process was killed while it changed the flag. Then the record
-     * that says that writes may be lost wins, which is the safe choice.
+     * Orders the file's two records of the last acknowledged write batch, the newest last. Each record also has a flag
+     * that says whether acknowledged writes may be lost. A kill while the flag is being changed leaves two records that
+     * differ only in the flag. The one that admits a possible loss then counts as newer, which is the safe choice.
      */
     private static final Comparator<CommitMark> NEWEST = Comparator.comparingLong(CommitMark::committed)
             .thenComparingLong(CommitMark::synced)
@@ -91,8 +91,9 @@ public final class CommitFile implements AutoCloseable {
     }
 
     /**
-     * Replaces the file by one that holds {@code start} in both of its alternating sectors, then syncs and maps it.
-     * Opening RocksDB has put all batches on the disk, so the file records that none is only in the page cache.
+     * Rewrites the commit file with {@code start} in both sectors that hold the last acknowledged batch, then syncs the
+     * file and maps it into memory. Opening RocksDB has synced all batches, so the file records that no batch is only
+     * in the page cache.
      *
      * @param start the last batch, with the kernel boot and the mount under which the directory is used now
      */
@@ -151,7 +152,8 @@ public final class CommitFile implements AutoCloseable {
     }
 
     /**
-     * Writes the record to both alternating sectors and syncs after each, so that no crash brings an older one back.
+     * Writes this record of acknowledged batches over both copies in the file, and syncs after each. So no later crash
+     * can bring an older record back.
      */
     private void writeDurably(CommitMark durable) {
         write(durable);

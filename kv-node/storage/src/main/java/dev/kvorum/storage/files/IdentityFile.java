@@ -21,7 +21,10 @@ public final class IdentityFile {
     /** The format of a new data directory. It is raised only when the cluster uses features that need a later one. */
     private static final int FIRST = 1;
 
-    /** The first release wrote no format number, so its files have zeros in that place. This counts as format 1. */
+    /**
+     * The format number that is read from files of the first release, which wrote none and left zeros in its place. It
+     * counts as format 1.
+     */
     private static final int NONE = 0;
 
     private static final long MAGIC = 0x6b766f72756d6964L;
@@ -33,7 +36,7 @@ public final class IdentityFile {
         write(file, identity, format(file));
     }
 
-    /** Writes the file as a release with this format would. */
+    /** Writes the identity together with this format number of the data directory. */
     public static void write(Path file, Identity identity, int format) throws IOException {
         ByteBuffer sector = Sector.begin(MAGIC);
         identity.write(sector);

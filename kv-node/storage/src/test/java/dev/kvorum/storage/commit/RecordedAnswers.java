@@ -25,7 +25,7 @@ public final class RecordedAnswers implements CommitListener {
         answers.release(count);
     }
 
-    /** Waits until so many operations were answered since the last call. */
+    /** Waits until this many more operations have been answered, beyond those that earlier calls waited for. */
     public void await(int operations) {
         try {
             if (!answers.tryAcquire(operations, 20, TimeUnit.SECONDS)) {
