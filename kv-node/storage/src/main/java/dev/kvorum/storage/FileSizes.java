@@ -6,13 +6,13 @@ package dev.kvorum.storage;
  * RocksDB is fastest. On a disk that is getting full, compactions have only the reserve, the space that client writes
  * must leave free. Then the largest compaction must fit into half of the reserve, beside the memtables.
  *
- * @param memtableBytes of the column family {@code data}; the files of level 0 have this size
+ * @param flushBytes in the memtables of the column family {@code data} that are flushed into one file of level 0
  * @param fileBytes of a file in the other levels; a compaction reads about ten of them
  * @param levelBytes in level 1, all of which a compaction of level 0 reads
  * @param levelZeroFiles the number of files at which writes are slowed down, so that compactions keep up
  * @param logBytes in all write-ahead logs; beyond it memtables are flushed so that the oldest log can be deleted
  */
-record FileSizes(long memtableBytes, long fileBytes, long levelBytes, int levelZeroFiles, long logBytes) {
+record FileSizes(long flushBytes, long fileBytes, long levelBytes, int levelZeroFiles, long logBytes) {
 
     private static final long MIB = 1 << 20;
 
@@ -41,15 +41,15 @@ record FileSizes(long memtableBytes, long fileBytes, long levelBytes, int levelZ
 
     /** How many bytes the largest usual compaction reads. It writes as many before it deletes what it read. */
     private long compactionBytes() {
-        return levelZeroFiles * memtableBytes + levelBytes;
+        return levelZeroFiles * flushBytes + levelBytes;
     }
 
     /** The largest sizes with which memtables and compactions fit into the disk space that clients must leave free. */
     static FileSizes within(long reserveBytes) {
-        long memtable = share(reserveBytes, 32, LARGEST.memtableBytes);
-        long levelZeroFiles = share(reserveBytes, 6, Long.MAX_VALUE) / memtable;
+        long flushBytes = share(reserveBytes, 32, LARGEST.flushBytes);
+        long levelZeroFiles = share(reserveBytes, 6, Long.MAX_VALUE) / flushBytes;
         return new FileSizes(
-                memtable,
+                flushBytes,
                 share(reserveBytes, 32, LARGEST.fileBytes),
                 share(reserveBytes, 8, LARGEST.levelBytes),
                 Math.clamp(levelZeroFiles, LEAST_LEVEL_ZERO_FILES, LARGEST.levelZeroFiles),

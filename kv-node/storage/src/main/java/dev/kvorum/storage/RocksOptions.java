@@ -9,6 +9,7 @@ import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompressionOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.HyperClockCache;
@@ -33,6 +34,18 @@ final class RocksOptions implements AutoCloseable {
     private static final int BLOOM_BITS_PER_KEY = 10;
     private static final double MEMTABLE_BLOOM_SHARE = 0.01;
     private static final int BACKGROUND_JOBS = 2;
+
+    /** On blocks of 4 KiB the default level 3 takes longer and gives files of nearly the same size. */
+    private static final int ZSTD_LEVEL = 1;
+
+    /**
+     * Objects go into small memtables, of which this many are flushed into one file. A memtable is a skip list, and an
+     * insert into a small one misses the processor's cache less often.
+     */
+    private static final int MEMTABLES_PER_FLUSH = 8;
+
+    /** RocksDB's default for the number of files in level 0 at which their compaction begins. */
+    private static final int USUAL_COMPACTION_TRIGGER = 4;
 
     private final NativeHandles handles = new NativeHandles();
     private final Cache blockCache;
@@ -91,15 +104,30 @@ final class RocksOptions implements AutoCloseable {
      */
     List<ColumnFamilyDescriptor> families() {
         List<ColumnFamilyDescriptor> families = new ArrayList<>();
-        families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, family(SMALL_MEMTABLE_BYTES)));
+        families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, common()));
         for (Family family : Family.values()) {
-            families.add(new ColumnFamilyDescriptor(family.nameBytes(), family(memtableBytes(family, sizes))));
+            families.add(new ColumnFamilyDescriptor(family.nameBytes(), family == Family.DATA ? objects() : common()));
         }
         return families;
     }
 
+    private ColumnFamilyOptions objects() {
+        return common().setWriteBufferSize(memtableBytes(Family.DATA, sizes))
+                .setMinWriteBufferNumberToMerge(MEMTABLES_PER_FLUSH)
+                .setMaxWriteBufferNumber(2 * MEMTABLES_PER_FLUSH)
+                .setLevel0FileNumCompactionTrigger(compactionTrigger(Family.DATA, sizes));
+    }
+
     private static long memtableBytes(Family family, FileSizes sizes) {
-        return family == Family.DATA ? sizes.memtableBytes() : SMALL_MEMTABLE_BYTES;
+        return family == Family.DATA ? sizes.flushBytes() / MEMTABLES_PER_FLUSH : SMALL_MEMTABLE_BYTES;
+    }
+
+    /**
+     * The number of files in level 0 at which their compaction begins. Each such compaction rewrites the whole next
+     * level, so objects wait for more files. The compaction must still begin well before writes are slowed down.
+     */
+    private static int compactionTrigger(Family family, FileSizes sizes) {
+        return Math.max(USUAL_COMPACTION_TRIGGER, family == Family.DATA ? sizes.levelZeroFiles() * 2 / 5 : 0);
     }
 
     /** The sizes of memtables, files and compactions with which the database is opened. */
@@ -111,14 +139,15 @@ final class RocksOptions implements AutoCloseable {
     static MutableColumnFamilyOptions resized(Family family, FileSizes sizes) {
         return MutableColumnFamilyOptions.builder()
                 .setWriteBufferSize(memtableBytes(family, sizes))
+                .setLevel0FileNumCompactionTrigger(compactionTrigger(family, sizes))
                 .setTargetFileSizeBase(sizes.fileBytes())
                 .setMaxBytesForLevelBase(sizes.levelBytes())
                 .setLevel0SlowdownWritesTrigger(sizes.levelZeroFiles())
                 .build();
     }
 
-    private ColumnFamilyOptions family(long memtableBytes) {
-        BlockBasedTableConfig table = new BlockBasedTableConfig()
+    private BlockBasedTableConfig table() {
+        return new BlockBasedTableConfig()
                 .setBlockCache(blockCache)
                 .setFilterPolicy(bloom)
                 .setBlockSize(BLOCK_BYTES)
@@ -126,9 +155,12 @@ final class RocksOptions implements AutoCloseable {
                 .setCacheIndexAndFilterBlocks(true)
                 .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setPinL0FilterAndIndexBlocksInCache(true);
+    }
+
+    private ColumnFamilyOptions common() {
         return handles.own(new ColumnFamilyOptions())
-                .setTableFormatConfig(table)
-                .setWriteBufferSize(memtableBytes)
+                .setTableFormatConfig(table())
+                .setWriteBufferSize(SMALL_MEMTABLE_BYTES)
                 // Keys that miss the node's own cache are rarely in a memtable. A Bloom filter saves that search.
                 .setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_SHARE)
                 .setMemtableWholeKeyFiltering(true)
@@ -139,7 +171,10 @@ final class RocksOptions implements AutoCloseable {
                 // compaction has room, and would block Raft votes too.
                 .setLevel0StopWritesTrigger(Integer.MAX_VALUE)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
-                .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION);
+                .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION)
+                .setBottommostCompressionOptions(handles.own(new CompressionOptions())
+                        .setLevel(ZSTD_LEVEL)
+                        .setEnabled(true));
     }
 
     long blockCacheUsageBytes() {

@@ -38,9 +38,12 @@ class FileSizesIT {
         var options = new RocksOptions(StorageConfig.Memory.DEFAULT, LogReplay.VERIFIED, FileSizes.LARGEST);
         try (RocksStore store = RocksStore.create(directory, options)) {
             store.resize(SMALL);
+            assertThat(store.database().getOptions(store.family(Family.DATA)).writeBufferSize())
+                    .isEqualTo(SMALL.flushBytes() / 8);
             for (Family family : Family.values()) {
                 MutableColumnFamilyOptionsBuilder now = store.database().getOptions(store.family(family));
                 assertThat(now.level0SlowdownWritesTrigger()).isEqualTo(SMALL.levelZeroFiles());
+                assertThat(now.level0FileNumCompactionTrigger()).isLessThan(SMALL.levelZeroFiles());
                 assertThat(now.targetFileSizeBase()).isEqualTo(SMALL.fileBytes());
                 assertThat(now.maxBytesForLevelBase()).isEqualTo(SMALL.levelBytes());
             }
