@@ -98,10 +98,19 @@ enum Program {
      * Growing the heap or the metaspace would pause the node for half a second. By default the JVM allows as much
      * direct memory again, which the node uses for its cache. The operator keeps all its data in the heap, and so gets
      * half.
+     *
+     * <p>A node asks for huge pages for its heap and compiled code, which saves address translations. Where the kernel
+     * has them switched off, the JVM goes on without them, and its warning about that is not logged.
      */
     private List<String> memory() {
         return switch (this) {
-            case KV_NODE -> List.of("-XX:InitialRAMPercentage=25", "-XX:MaxRAMPercentage=25", "-XX:MetaspaceSize=96m");
+            case KV_NODE ->
+                List.of(
+                        "-XX:InitialRAMPercentage=25",
+                        "-XX:MaxRAMPercentage=25",
+                        "-XX:MetaspaceSize=96m",
+                        "-XX:+UseTransparentHugePages",
+                        "-Xlog:pagesize=off");
             case OPERATOR -> List.of("-XX:MaxRAMPercentage=50");
         };
     }

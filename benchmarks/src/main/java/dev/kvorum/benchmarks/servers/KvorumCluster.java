@@ -25,12 +25,15 @@ public final class KvorumCluster {
      * @param loops event loops of each node; null leaves the choice to the node
      * @param read the consistency level of reads in the default bucket, since the Redis protocol cannot choose one for
      *     a request
-     * @param hasDefaultJit whether the nodes run without the JIT inlining limits that their container image sets
+     * @param hasDefaultJit whether the nodes run without the huge pages and inlining limits of their container image
      */
     public record Shape(Path jar, int nodes, @Nullable Integer loops, String read, boolean hasDefaultJit) {}
 
-    private static final List<String> INLINING =
-            List.of("-XX:MaxInlineLevel=5", "-XX:InlineSmallCode=1000", "-XX:FreqInlineSize=150");
+    private static final List<String> TUNING = List.of(
+            "-XX:MaxInlineLevel=5",
+            "-XX:InlineSmallCode=1000",
+            "-XX:FreqInlineSize=150",
+            "-XX:+UseTransparentHugePages");
 
     /** The number of zones. It is also the replication factor, and the number of voters in the cluster's Raft group. */
     private static final int ZONES = 3;
@@ -109,7 +112,7 @@ public final class KvorumCluster {
                 "-jar",
                 shape.jar().toString());
         if (!shape.hasDefaultJit()) {
-            builder.command().addAll(1, INLINING);
+            builder.command().addAll(1, TUNING);
         }
         return builder;
     }

@@ -12,13 +12,15 @@ import java.util.stream.Stream;
 record Builds(Program node, Program operator) {
 
     // JVM flags for a node of the local cluster. Heap and metaspace start large enough, because growing them would
-    // pause a starting node for half a second. The limits on inlining, which the container image has too, shorten JIT
-    // compilation after a start.
+    // pause a starting node for half a second. Huge pages and the limits on inlining are those of the container image:
+    // the first make requests cheaper, the second shorten JIT compilation after a start.
     private static final List<String> NODE = List.of(
             "-Xms256m",
             "-Xmx256m",
             "-XX:MetaspaceSize=96m",
             "-XX:MaxDirectMemorySize=320m",
+            "-XX:+UseTransparentHugePages",
+            "-Xlog:pagesize=off",
             "-XX:MaxInlineLevel=5",
             "-XX:InlineSmallCode=1000",
             "-XX:FreqInlineSize=150");
