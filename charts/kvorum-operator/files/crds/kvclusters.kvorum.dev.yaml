@@ -613,8 +613,8 @@ spec:
                 - type: "integer"
                 - type: "string"
                 default: "30m"
-                description: "How long a node may be gone before its place is given\
-                  \ away, such as 30m; 0 is never."
+                description: "Has no effect yet. How long a node may be gone before\
+                  \ it is replaced; 0 is never."
                 x-kubernetes-int-or-string: true
                 x-kubernetes-validations:
                 - messageExpression: "'spec.replaceAfter is ' + (type(self) == int\

@@ -136,7 +136,7 @@ public record KVClusterSpec(
         @JsonPropertyDescription("How data moves when the ring changes.") @Default("{}")
         Rebalance rebalance,
 
-        @JsonPropertyDescription("How long a node may be gone before its place is given away, such as 30m; 0 is never.")
+        @JsonPropertyDescription("Has no effect yet. How long a node may be gone before it is replaced; 0 is never.")
         @Default("30m")
         @ValidationRule(
                 value = "type(self) == int ? self == 0 : self.matches('^(0|[1-9][0-9]{0,4}[smhd])$')",
