@@ -149,7 +149,8 @@ class SameAsRedisIT {
         }
         if (command.toUpperCase(Locale.ROOT).endsWith("TTL") && theirs.matches(":[1-9].*")) {
             long apart = Long.parseLong(ours.substring(1)) - Long.parseLong(theirs.substring(1));
-            return ours.matches(":[1-9].*") && Math.abs(apart) <= 60_000;
+            long minute = command.toUpperCase(Locale.ROOT).endsWith("PTTL") ? 60_000 : 60;
+            return ours.matches(":[1-9].*") && Math.abs(apart) <= minute;
         }
         return ours.equals(theirs);
     }
