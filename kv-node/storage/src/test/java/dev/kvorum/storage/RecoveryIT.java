@@ -136,8 +136,8 @@ class RecoveryIT {
     @Test
     void anObjectionOfTheExperimentalCheckAloneOwesAMergeAndLosesNothing() throws IOException {
         long last = writeUntilThereAreLogs(2);
-        // Appended zeros lose no data: RocksDB reads them as the end of the log. But its experimental option
-        // track_and_verify_wals objects, because the next log has recorded another size for this one.
+        // Appended zeros lose no data: RocksDB reads them as the end of the log. But its experimental check
+        // track_and_verify_wals fails, because the next log has recorded another size for this one.
         Files.write(files(".log").getFirst(), new byte[4096], StandardOpenOption.APPEND);
         closing(opened(Recovery.AfterKernelRestart.class), storage -> Volume.assertHolds(storage, 1, last));
     }

@@ -116,7 +116,8 @@ public final class LaneLoop {
 
     /**
      * Accepts a client request that arrived at this event loop. The client is answered once, within this call or later.
-     * If the loop was just paused, the pause is subtracted from the request's timeout, which may leave no time at all.
+     * If the loop has just stalled, the request may have waited in its socket. So the stall is subtracted from its
+     * timeout, which may leave no time at all.
      */
     public void ask(long now, long requestId, ClientRequest request) {
         long waitedMs = backlog.mayHaveWaitedMs(now);

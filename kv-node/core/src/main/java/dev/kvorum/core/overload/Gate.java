@@ -170,7 +170,7 @@ public final class Gate {
 
     /**
      * Advances the clock, and ends the measuring window if it is over. A pause of the event loop counts as one window,
-     * however long it was, so it cannot start load shedding by itself.
+     * however long it was. Load is shed only after several slow windows, so one pause cannot cause that.
      */
     private void advance(long nowMs) {
         if (nowMs > clockMs) {

@@ -64,7 +64,8 @@ final class Copies {
         int pageAtLastRetry = -1;
         int silentRetries;
         /**
-         * When the shard is moving to this node: the earliest time for the next page under that move's own rate limit.
+         * While the shard moves to this node: the earliest time at which the move's rate limit allows asking for the
+         * next batch of its objects.
          */
         long notBeforeMs = Long.MIN_VALUE;
 

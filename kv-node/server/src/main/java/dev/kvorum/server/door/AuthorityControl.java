@@ -46,7 +46,10 @@ public interface AuthorityControl {
 
     /** A node's answer when it is invited to join a cluster. */
     sealed interface Joining {
-        /** The node belongs to the invitation's cluster. */
+        /**
+         * This node is part of the cluster that an administrator or the operator has asked it to join: it has just
+         * joined, or had done so before.
+         */
         record Accepted() implements Joining {}
 
         /** The node belongs to another cluster, or is retired. */

@@ -22,8 +22,8 @@ final class Commands {
     private static final int SHOWN_NAME_CHARACTERS = 128;
 
     /**
-     * The commands that still run between MULTI and EXEC or DISCARD, where the server refuses all others. QUIT and
-     * RESET are exempt because they end a transaction too.
+     * This server has no transactions, and refuses the commands between MULTI and EXEC or DISCARD. QUIT and RESET still
+     * run there, because they end a transaction too.
      */
     private static final Set<String> ALSO_IN_TRANSACTION = new TreeSet<>(List.of("quit", "reset"));
 
