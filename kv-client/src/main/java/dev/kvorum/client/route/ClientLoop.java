@@ -75,7 +75,7 @@ public final class ClientLoop {
         return result.future();
     }
 
-    /** Refuses new requests, and closes the connections when the open ones have ended. */
+    /** Refuses new requests, and closes the connections once the requests in flight have ended. */
     public Future<Void> shutdown() {
         closing = true;
         ContextInternal caller = ContextInternal.current();

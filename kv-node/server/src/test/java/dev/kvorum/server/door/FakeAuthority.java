@@ -69,7 +69,10 @@ public final class FakeAuthority implements AuthorityControl {
         return new AuthorityView(state, FakeNode.id(1), Role.FOLLOWER, 4, index, index + 2, List.of(FakeNode.id(0)));
     }
 
-    /** Makes all further commands fail without a decision, reporting this cause and this outcome. */
+    /**
+     * Makes all further commands fail as if the cluster's Raft group did not answer. The outcome tells the caller
+     * whether its command was certainly not applied, or may have been.
+     */
     public void fallSilent(Trouble trouble, Outcome outcome) {
         insteadOfAnswers = new Decision.Unanswered(trouble, outcome);
     }

@@ -6,22 +6,25 @@ package dev.kvorum.sim.group;
  */
 public enum GroupShellFlaw {
     /**
-     * A replica stores the position up to which it has applied the log before it stores the resulting state. A crash
-     * between the two writes loses applied entries.
+     * A deliberate bug: a replica stores the position up to which it has applied the log before it stores the resulting
+     * state. A crash between the two writes loses applied entries.
      */
     APPLIED_NOT_ATOMIC,
     /**
-     * A replica that receives a snapshot stores the snapshot's log position before its content. A crash between the two
-     * writes leaves the old state under the new position.
+     * A deliberate bug: a replica that receives a snapshot stores the snapshot's log position before its content. A
+     * crash between the two writes leaves the old state under the new position.
      */
     SNAPSHOT_NOT_ATOMIC,
-    /** Writes are reported as durable before they are. */
+    /** A deliberate bug: writes are reported as durable before they are. */
     STORED_BEFORE_SYNC,
     /**
-     * After its disk was replaced by an earlier copy, a node keeps its replica id, although it has forgotten votes and
-     * log entries.
+     * A deliberate bug: after its disk was replaced by an earlier copy, a node keeps its replica id, although it has
+     * forgotten votes and log entries.
      */
     OLD_COPY_UNNOTICED,
-    /** After its disk was emptied, a node keeps its replica id, although it has forgotten its votes and its log. */
+    /**
+     * A deliberate bug: after its disk was emptied, a node keeps its replica id, although it has forgotten its votes
+     * and its log.
+     */
     WIPED_KEEPS_IDENTITY
 }

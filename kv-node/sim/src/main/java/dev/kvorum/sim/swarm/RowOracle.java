@@ -53,9 +53,9 @@ final class RowOracle implements Oracle {
     private boolean finishing;
     private long volumeLostUs;
     /**
-     * Longest delay until a decision of the cluster's Raft group reaches a node. It is 0 until shards first move, which
-     * means that delivery is not guaranteed: a node may miss decisions and hear of them only from other nodes.
-     * Afterwards every node catches up, as if it followed the Raft log.
+     * Longest delay until a decision of the cluster's Raft group reaches a node. Until shards first move it has the
+     * special value 0, for no guarantee: a node may miss decisions and hear of them only from other nodes. Afterwards
+     * every node catches up, as if it followed the Raft log.
      */
     private long mostLagUs;
 
