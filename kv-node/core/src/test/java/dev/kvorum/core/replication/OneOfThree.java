@@ -70,7 +70,7 @@ final class OneOfThree {
     final TreeSet<NodeId> deaf = new TreeSet<>();
 
     /**
-     * Whether the peers say that they run without pauses, or that they have just started. Nodes of the first kind are
+     * Whether the peers report that they are warmed up, or that they have just started or stalled. Warmed-up nodes are
      * preferred as write coordinators. If there is none, the first replica, node 0, coordinates.
      */
     Pace peers = Pace.WARMING_UP;
