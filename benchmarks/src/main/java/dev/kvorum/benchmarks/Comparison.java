@@ -14,10 +14,13 @@ import java.util.function.ToDoubleFunction;
  */
 record Comparison(Meter own, Meter other, int pairs, int warmUpSeconds) {
 
-    /** Seconds of load before each recording. In them the connections open, and the resting cluster ends its work. */
+    /**
+     * Seconds of load before each recording. Meanwhile the connections open, and the cluster that was measured before
+     * can finish its flushes and compactions, which would take processor time from this one.
+     */
     private static final int LEAD_SECONDS = 2;
 
-    /** Two measurements of one workload that followed each other. */
+    /** One workload, measured on this build and on the other one right after each other. */
     record Pair(Row own, Row other) {}
 
     /** Warms both clusters up, measures the pairs and reports each row. Returns a line with the ratios. */
