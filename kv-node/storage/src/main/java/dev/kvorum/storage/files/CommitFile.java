@@ -72,7 +72,8 @@ public final class CommitFile implements AutoCloseable {
     }
 
     /**
-     * Reads the node's identity and the newest record of acknowledged batches; empty if the file is missing or damaged.
+     * Reads the node's identity, and the number of the last batch of writes that the storage has reported as written.
+     * Empty if the file is missing or damaged.
      */
     public static Optional<Content> read(Path file) throws IOException {
         return DurableFiles.read(file)
@@ -141,7 +142,7 @@ public final class CommitFile implements AutoCloseable {
         return mark.cache().mount() != PageCache.NOTHING;
     }
 
-    /** Records that all acknowledged batches are synced by now. Durable on return. */
+    /** Records that all batches of writes that were reported as written are synced by now. Durable on return. */
     public synchronized void catchUp() {
         writeDurably(mark.reached(mark.committed(), mark.committed()).heldBy(cache.holding(PageCache.NOTHING)));
     }
@@ -152,8 +153,8 @@ public final class CommitFile implements AutoCloseable {
     }
 
     /**
-     * Writes this record of acknowledged batches over both copies in the file, and syncs after each. So no later crash
-     * can bring an older record back.
+     * Writes this mark, which says how far the storage has written and synced, over both copies in the file, and syncs
+     * after each. So no later crash can bring an older mark back.
      */
     private void writeDurably(CommitMark durable) {
         write(durable);
