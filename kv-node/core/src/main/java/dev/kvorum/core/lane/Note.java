@@ -22,9 +22,15 @@ public record Note(byte[] name, byte[] content) {
         return name.length + content.length;
     }
 
-    /** A range of record names on the disk, from {@code from} inclusive to {@code to} exclusive. */
+    /**
+     * A range of the keys under which a node stores its hints and other internal records, from {@code from} inclusive
+     * to {@code to} exclusive.
+     */
     public record Range(byte[] from, byte[] to) {
-        /** The range of all names with this prefix. Its first byte is the kind of record, such as {@link #HINT}. */
+        /**
+         * The range of the internal records whose keys begin with this prefix. The prefix's first byte selects the kind
+         * of record, such as {@link #HINT} for hinted handoff.
+         */
         public static Range of(byte... prefix) {
             int length = prefix.length;
             while (prefix[length - 1] == -1) {

@@ -26,7 +26,7 @@ public sealed interface Change {
     @SuppressWarnings("ArrayRecordComponent") // nobody calls equals() on a result
     record Made(Kind kind, String contentType, byte[] value, long shown) implements Change {}
 
-    /** The value is neither bytes nor JSON, so this operation cannot change it. */
+    /** The key's value is neither bytes nor JSON, so an increment or an append cannot change it. */
     record WrongKind() implements Change {}
 
     /** The value is not a 64-bit integer in decimal digits. */
