@@ -141,7 +141,7 @@ public final class Planner {
         };
     }
 
-    /** The plan for a spec that breaks a rule while no valid one is known: change nothing. */
+    /** The plan for an invalid spec when no earlier, valid spec is known: change nothing. */
     private static Plan refusal(FollowedSpec followed) {
         Step refused = Step.blocked("check the spec", Reason.INVALID_SPEC, String.join("; ", followed.broken()));
         return new Plan(

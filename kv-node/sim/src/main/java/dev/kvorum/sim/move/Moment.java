@@ -201,8 +201,8 @@ final class Moment {
     }
 
     /**
-     * Whether every quorum read that could succeed in this state would return the search's one write. True as long as
-     * that write is not acknowledged.
+     * Whether every quorum read that could succeed in this state would return the write. The model checker tests a
+     * shard's move with a single client write; until that is acknowledged, this is true.
      */
     boolean isSafe() {
         for (int one = 0; write == Write.ACKNOWLEDGED && one < NODES; one++) {
@@ -216,8 +216,8 @@ final class Moment {
     }
 
     /**
-     * Whether the move has ended correctly: all replicas have their data, a write quorum of them holds the search's one
-     * write, and no other node keeps it.
+     * Whether the shard's move has ended correctly in this state of the model checker. All replicas must have their
+     * data. A write quorum of them must hold the model's single client write, and no other node may keep it.
      */
     boolean isGoodEnd() {
         Row row = decisions.shard().row();
