@@ -6,8 +6,9 @@ import java.util.Optional;
 public sealed interface Arrival {
 
     /**
-     * The cluster need not be told of a new store. Either this store replaced no earlier data of the node, or the
-     * cluster has registered it and {@link NodeStorage#forgetArrival} was called.
+     * The normal case: the cluster has no loss of this node's data to learn of. Either the node never started over on
+     * an empty store, or the cluster has registered that and the node has cleared its flag with {@link
+     * NodeStorage#forgetArrival}.
      */
     record Kept() implements Arrival {}
 
@@ -23,8 +24,9 @@ public sealed interface Arrival {
     /**
      * Identifies the earlier content of the data directory, which an empty store has replaced.
      *
-     * @param boot one more than the number of times that the node started on the old data. Other nodes know only lower
-     *     numbers. So this number proves to the cluster that its sender had the old files, or a copy of them
+     * @param boot one more than the number of times that the node started on the old data. The cluster would accept
+     *     this count as proof that the new store may replace the old one. The server does not send it, because anybody
+     *     with a copy of the old files could do the same
      */
     record FormerVolume(String volumeId, long boot) {}
 }

@@ -14,7 +14,10 @@ record BatchMark(long number, long boot, String volumeId) {
     private static final int VOLUME_BYTES = 16;
     static final int BYTES = 2 * Long.BYTES + VOLUME_BYTES;
 
-    /** Decodes a stored record; empty if the bytes have the wrong length. */
+    /**
+     * Decodes the record in which a RocksDB write batch stores its number, the count of node starts and the data
+     * directory's id. Empty if the bytes have the wrong length.
+     */
     static Optional<BatchMark> read(byte[] kept) {
         if (kept.length != BYTES) {
             return Optional.empty();
@@ -26,8 +29,9 @@ record BatchMark(long number, long boot, String volumeId) {
     }
 
     /**
-     * Encodes a record with batch number 0. The other fields stay the same until the node restarts, so all batches
-     * reuse these bytes.
+     * Encodes the record with which each RocksDB write batch identifies itself, with 0 in place of the batch's number.
+     * The other fields stay the same until the node restarts, so each batch reuses these bytes and fills in only its
+     * {@link #number}.
      */
     static byte[] template(long boot, String volumeId) {
         return ByteBuffer.allocate(BYTES)
@@ -37,7 +41,12 @@ record BatchMark(long number, long boot, String volumeId) {
                 .array();
     }
 
-    /** Sets the number in the bytes that {@link #template} made. */
+    /**
+     * Fills in the sequence number of the next RocksDB write batch, in the encoded record that the batch will store
+     * about itself.
+     *
+     * @param mark that record, made once by {@link #template} and reused for every batch
+     */
     static void number(byte[] mark, long number) {
         ByteBuffer.wrap(mark).putLong(number);
     }

@@ -46,13 +46,19 @@ final class CompactionRoom implements AutoCloseable {
         return manager;
     }
 
-    /** Adapts the limits to the space that is free now. */
+    /**
+     * Adapts two limits to the disk space that is free now: how much space compactions may take, and how large
+     * RocksDB's memtables and files may be.
+     */
     void follow(long freeBytes) {
         sizes = FileSizes.of(reserveBytes, freeBytes, sizes);
         manager.setMaxAllowedSpaceUsage(manager.getTotalSize() + ABOVE + freeBytes);
     }
 
-    /** How large memtables, files and compactions may be for now. */
+    /**
+     * How large RocksDB's memtables, files and compactions may be, given the free disk space that was last passed to
+     * {@link #follow}.
+     */
     FileSizes sizes() {
         return sizes;
     }

@@ -20,7 +20,10 @@ final class DamageLog {
         this.volume = volume;
     }
 
-    /** The first damage that was found here or reported by other nodes. */
+    /**
+     * The first known damage to this node's stored data. Either this node found a corrupt file, or other nodes noticed
+     * that it lacks writes which it once reported as synced.
+     */
     Optional<Damage> damage() {
         return damage.get();
     }

@@ -39,12 +39,20 @@ record FileSizes(long flushBytes, long fileBytes, long levelBytes, int levelZero
         return besidesReserve < 2 * LARGEST.compactionBytes() ? present : LARGEST;
     }
 
-    /** How many bytes the largest usual compaction reads. It writes as many before it deletes what it read. */
+    /**
+     * The free disk space that a compaction of RocksDB's level 0 needs, normally the largest kind. It reads all of
+     * levels 0 and 1, and writes as many bytes before it deletes its input.
+     */
     private long compactionBytes() {
         return levelZeroFiles * flushBytes + levelBytes;
     }
 
-    /** The largest sizes with which memtables and compactions fit into the disk space that clients must leave free. */
+    /**
+     * The largest memtable and file sizes with which RocksDB can still flush and compact on a nearly full disk.
+     *
+     * @param reserveBytes the free disk space below which client writes are refused; flushes and compactions must fit
+     *     into it
+     */
     static FileSizes within(long reserveBytes) {
         long flushBytes = share(reserveBytes, 32, LARGEST.flushBytes);
         long levelZeroFiles = share(reserveBytes, 6, Long.MAX_VALUE) / flushBytes;

@@ -44,8 +44,11 @@ public final class GroupRecords {
     }
 
     /**
-     * Stores a vote and log entries. The entries replace all that the log holds from {@code firstIndex} on; without
-     * entries the log stays as it is.
+     * Queues one atomic write of the Raft vote and log entries. The entries replace all that the log holds from {@code
+     * firstIndex} on; without entries the log stays as it is.
+     *
+     * @param order names the listener that is told when the write is synced
+     * @return whether the write was queued, not whether it is durable
      */
     public Submitted store(Order order, byte[] vote, long firstIndex, List<byte[]> entries) {
         List<Change> changes = new ArrayList<>();

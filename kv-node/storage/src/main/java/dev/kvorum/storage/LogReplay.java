@@ -12,8 +12,8 @@ enum LogReplay {
      */
     VERIFIED,
     /**
-     * RocksDB does not check for gaps between its write-ahead logs. That check is experimental and may raise false
-     * alarms, so this mode is used when only that check has rejected the logs.
+     * In this mode RocksDB's check for gaps between its write-ahead logs is switched off. The check is experimental and
+     * may raise false alarms, so the storage falls back to this mode when nothing else finds fault with the logs.
      */
     UNVERIFIED
 }

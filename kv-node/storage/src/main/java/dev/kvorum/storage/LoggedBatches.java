@@ -18,9 +18,9 @@ final class LoggedBatches implements LogScan.Visitor {
     private static final int LAST = 4;
 
     /**
-     * Each write batch ends with a put of its own {@link BatchMark}. This many bytes of that put precede the value.
-     * They are the kind of change, the column family, the key's length, the one-byte key {@link RocksStore#COMMIT_KEY},
-     * and the value's length.
+     * Each RocksDB write batch ends with a put whose value, a {@link BatchMark}, holds the batch's number. To find that
+     * value in a raw log, this class needs to know how many bytes of the put precede it. They are the kind of change,
+     * the column family, the key's length, the one-byte key {@link RocksStore#COMMIT_KEY}, and the value's length.
      */
     private static final int BEFORE_MARK = 5;
 
@@ -67,7 +67,7 @@ final class LoggedBatches implements LogScan.Visitor {
         return Optional.empty();
     }
 
-    /** The number of the oldest batch in the logs; 0 if they hold none. */
+    /** The number of the oldest write batch in RocksDB's write-ahead logs; 0 if they hold none. */
     static long first(StoreFiles files, String volumeId) throws IOException {
         LoggedBatches batches = new LoggedBatches(volumeId);
         for (Path log : files.logs()) {

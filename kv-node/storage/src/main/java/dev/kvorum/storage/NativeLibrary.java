@@ -38,7 +38,7 @@ final class NativeLibrary {
                 Files.deleteIfExists(file);
             }
         } catch (IOException notLinux) {
-            // Not Linux, or no permission. At worst the file stays and takes up space, which is no reason not to start.
+            // Not Linux, or no permission to delete RocksDB's unpacked library. Start anyway: it only wastes space.
         }
     }
 

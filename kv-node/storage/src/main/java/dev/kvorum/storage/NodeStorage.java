@@ -63,10 +63,11 @@ public final class NodeStorage implements AutoCloseable {
 
     /**
      * Replaces a store that has lost or damaged data by an empty one. The old store is moved to {@code store.former}
-     * inside the data directory; an earlier one there is deleted. The old store's count of node starts is raised, and
-     * the rest of it stays unchanged. The new store gets a new volume id, and keeps the node id if any file still has
-     * it. Later opens return {@link Recovery.Clean}, but {@link #arrival} names the replaced store until {@link
-     * #forgetArrival} is called.
+     * inside the data directory; an earlier one there is deleted. Only its count of node starts changes, because this
+     * open counts as one more. The new store gets a new volume id, and keeps the node id if any file still has it.
+     *
+     * <p>Later opens return {@link Recovery.Clean}. But the cluster must still learn that the old data are gone, so
+     * {@link #arrival} reports the replacement until {@link #forgetArrival} is called.
      *
      * @param verdict what {@link #open} has just returned for this directory
      * @return {@link Recovery.Fresh}, or the reason for a failure; refused if the directory changed after the verdict
@@ -91,8 +92,8 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     /**
-     * Records that the cluster has registered this node's new, initially empty store. From now on {@link #arrival}
-     * returns {@link Arrival.Kept}. Blocks until that is durable.
+     * Records that the cluster has registered this node's new, initially empty store, so that later starts do not
+     * announce it as new again. Blocks until that is durable.
      *
      * @throws IOException when it may or may not be durable
      */
@@ -102,10 +103,11 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     /**
-     * Changes the id of this node to the one by which the cluster knows it. {@link #identity} returns it from now on,
-     * also after restarts, and even if one of the files that hold it is damaged later. Blocks until that is durable.
+     * Gives this node its old id back, after it lost its disk, made up a new id, and the cluster recognised it by name.
+     * {@link #identity} returns that id from now on, also after restarts, and even if one of the files that hold it is
+     * damaged later. Blocks until that is durable.
      *
-     * <p>The node had other data under that id, so this also calls {@link #arriveAnew} to mark the store as new.
+     * <p>Also calls {@link #arriveAnew}, so that the cluster does not assume that the node still has its old data.
      *
      * @throws IOException when it may or may not be durable
      */
@@ -115,8 +117,9 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     /**
-     * Marks the store as new to the cluster, so that the node is not assumed to hold the data of its shards already.
-     * The flag shows in {@link #arrival} until {@link #forgetArrival}. Blocks until it is durable.
+     * Sets a flag that makes the node announce its store as new and empty when it registers with the cluster. Otherwise
+     * the cluster could count it as a replica that holds its shards' data. {@link #arrival} reads the flag, and {@link
+     * #forgetArrival} clears it. Blocks until it is durable.
      */
     public void arriveAnew() throws IOException {
         if (arrival instanceof Arrival.Kept) {
@@ -147,14 +150,18 @@ public final class NodeStorage implements AutoCloseable {
         open.sink().witnesses().saw(volumeId, syncedCommit);
     }
 
-    /** The highest batch number that {@link #witness} was ever given for this id, across restarts; 0 for none. */
+    /**
+     * The highest number of a synced write batch that another node has reported for its data directory; 0 for none.
+     * Kept across restarts. If that node now reports a lower number, it runs on an old copy of its data.
+     */
     public long witnessed(String volumeId) {
         return open.sink().witnesses().highest(volumeId);
     }
 
     /**
-     * Forgets the batch number that {@link #witness} remembered for another node's data directory, because the cluster
-     * no longer uses those data. The stored number is deleted with the next write batch.
+     * Forgets how many write batches another node has reported as synced in a data directory that the cluster no longer
+     * uses. The number served to detect a restart on an old copy of that directory. It is deleted from the disk with
+     * this node's next write batch.
      */
     public void forgetWitnessed(String volumeId) {
         open.sink().witnesses().forget(volumeId);
@@ -240,7 +247,10 @@ public final class NodeStorage implements AutoCloseable {
         commitBlocking("meta \"" + name + '"', new Change.Put(Family.META, metaKey(name), value.clone()));
     }
 
-    /** A value that {@link #putMeta} kept; blocks. Never returns {@link Read.NeedsIo}. */
+    /**
+     * Reads a named metadata value, such as the cluster's initial configuration, that {@link #putMeta} has stored.
+     * Blocks, and never returns {@link Read.NeedsIo}.
+     */
     public Read getMeta(String name) {
         return reader.get(Family.META, metaKey(name));
     }

@@ -18,9 +18,9 @@ import java.util.Optional;
 import org.rocksdb.RocksDBException;
 
 /**
- * Opens a data directory: takes the lock, checks the files, and returns the result. All checks are read-only, also
- * those of the database, and come before anything is opened for writing. So if data were lost, the files stay as they
- * were, and a person can still find the cause.
+ * Opens a data directory: takes the lock, checks the files, and returns either the open storage or the reason why it
+ * cannot be used. All checks are read-only, also those of the database, and come before anything is opened for writing.
+ * So if data were lost, the files stay as they were, and a person can still find the cause.
  */
 final class Opening {
 

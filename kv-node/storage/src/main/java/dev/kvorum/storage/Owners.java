@@ -45,7 +45,9 @@ record Owners(Optional<Identity> identity, Optional<Identity> commit, Optional<I
 
     /**
      * Describes the first of the files {@code identity}, {@code commit} and {@code starts} that is missing, damaged, or
-     * has another volume id than {@code told}.
+     * comes from another data directory. Empty if all three are in order.
+     *
+     * @param told the ids on which most of these files agree; if it is empty, every file counts as faulty
      */
     Optional<Damage> flaw(Optional<Identity> told) {
         Map<String, Optional<Identity>> files = new LinkedHashMap<>();

@@ -11,7 +11,10 @@ interface Passage {
 
     Passage FREE = step -> {};
 
-    /** Called when this step is done, and durable. */
+    /**
+     * Called when one step of creating, opening or replacing a store is done and durable. A test throws here to
+     * simulate a power cut.
+     */
     void passed(Step step) throws IOException;
 
     /** The steps of creating, replacing and opening a store, in order. Each kind of open takes only some of them. */

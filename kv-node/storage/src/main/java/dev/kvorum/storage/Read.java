@@ -1,7 +1,7 @@
 package dev.kvorum.storage;
 
 /** What a look-up found. Only {@link Absent} means that the key is not there. */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares these arrays, and a copy would cost on each operation
+@SuppressWarnings("ArrayRecordComponent") // the byte[] in Found is never compared, and copying it would slow reads
 public sealed interface Read {
 
     /** The value of the key. The array belongs to the caller. */

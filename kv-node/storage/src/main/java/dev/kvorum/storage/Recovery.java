@@ -13,9 +13,9 @@ public sealed interface Recovery {
     record Fresh(NodeStorage storage) implements Recovery {}
 
     /**
-     * The data directory holds every write that it ever acknowledged. The node may count towards read quorums at once,
-     * unless {@link NodeStorage#arrival} says that it has started over on an empty store which the cluster has not
-     * registered yet.
+     * The store holds every write that it has acknowledged since it was created. Normally the node may count towards
+     * read quorums at once. The exception is a store that began empty, as after a loss of data, which the cluster has
+     * yet to learn ({@link NodeStorage#arrival}). It still lacks its shards' older data.
      */
     record Clean(NodeStorage storage) implements Recovery {}
 

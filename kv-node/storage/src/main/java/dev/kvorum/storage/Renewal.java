@@ -66,9 +66,10 @@ final class Renewal {
     }
 
     /**
-     * Raises the count of node starts in the store that is being replaced, and returns the store's id with the new
-     * count. Other nodes know only lower counts. So the new count proves to the cluster that its sender had the old
-     * files, or a copy of them.
+     * Raises the count of node starts in a damaged store that an empty one is about to replace, and returns the damaged
+     * store's id with the new count. The cluster would accept a count above all that it has seen as proof that the
+     * replacement is genuine. The server does not send it, because anybody with a copy of the old files could do the
+     * same.
      *
      * <p>If the file {@code starts} is damaged, it stays as it is, and the result is one more than the count in the
      * file {@code commit}. That file is updated before any other node is told of a start.

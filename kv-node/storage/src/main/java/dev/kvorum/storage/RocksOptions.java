@@ -124,7 +124,8 @@ final class RocksOptions implements AutoCloseable {
 
     /**
      * The number of files in level 0 at which their compaction begins. Each such compaction rewrites the whole next
-     * level, so objects wait for more files. The compaction must still begin well before writes are slowed down.
+     * level, so the large column family of clients' data gets a higher trigger than the others. The compaction must
+     * still begin well before writes are slowed down.
      */
     private static int compactionTrigger(Family family, FileSizes sizes) {
         return Math.max(USUAL_COMPACTION_TRIGGER, family == Family.DATA ? sizes.levelZeroFiles() * 2 / 5 : 0);

@@ -118,7 +118,8 @@ final class RocksSink implements CommitSink, AutoCloseable {
         try {
             store.resize(room.sizes());
         } catch (RocksDBException failure) {
-            // The new file sizes are tried again in 100 ms. If the disk is at fault, the next write reports that.
+            // RocksDB did not apply the options for memtable and file sizes. The next check of the free disk space, in
+            // 100 ms, tries again. If the disk is at fault, the next write reports that.
             damages.metWhileWriting(failure);
         }
     }
@@ -134,11 +135,12 @@ final class RocksSink implements CommitSink, AutoCloseable {
                 store.database().syncWal();
                 volume.commit().catchUp();
             } catch (RocksDBException failure) {
-                // The file "commit" still records unsynced batches, so the next open checks if they may be lost.
+                // Syncing the write-ahead log failed, so its last writes stay marked as unsynced, and the next open
+                // checks whether they survived. If the cause is corruption, record that too.
                 damages.metWhileWriting(failure);
             } catch (UncheckedIOException | InternalError notWritten) {
-                // The memory-mapped file "commit" could not be updated. It still records unsynced batches, which only
-                // makes the next open more careful.
+                // The write-ahead log is synced, but recording that in the memory-mapped file "commit" failed. At
+                // worst, after a remount the node fetches writes from other replicas that it has not lost.
             }
         }
     }

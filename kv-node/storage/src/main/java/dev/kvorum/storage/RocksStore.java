@@ -37,8 +37,9 @@ import org.rocksdb.WriteOptions;
 final class RocksStore implements AutoCloseable {
 
     /**
-     * The key in the column family {@code meta} under which each write batch stores its {@link BatchMark}. The keys of
-     * named metadata values begin with a letter, so they cannot collide with this one.
+     * The key in the column family {@code meta} under which each write batch stores its own number, in a {@link
+     * BatchMark}. From it the next open learns which batch was the last to survive. The keys of named metadata values
+     * begin with a letter, so they cannot collide with this one.
      */
     static final byte[] COMMIT_KEY = {0};
 
@@ -46,8 +47,9 @@ final class RocksStore implements AutoCloseable {
     static final byte[] VOLUME_KEY = {1};
 
     /**
-     * The key in the column family {@code meta} of the record that says that the node began anew on this store. The
-     * record is deleted once the cluster has registered the new store.
+     * The key in the column family {@code meta} of a flag that says that this store began empty, as after a loss of the
+     * node's data. The node must tell the cluster so, or it would count as a replica that holds its shards. The flag is
+     * deleted once the cluster has registered the new store.
      */
     static final byte[] ARRIVAL_KEY = {2};
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * One page of a scan. Each page shows the store as it was when that page was read, so a later page may contain newer
  * writes.
  */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares these arrays, and a copy would cost on each operation
+@SuppressWarnings("ArrayRecordComponent") // the records' byte[] fields are never compared, and too costly to copy
 public sealed interface Scan {
 
     /**

@@ -19,7 +19,11 @@ public final class StoreNotes {
         this.storage = storage;
     }
 
-    /** Builds one atomic change that stores these records. A record with empty content is deleted instead. */
+    /**
+     * Builds one atomic change that stores replication's named records in the column family {@code hints}. Each holds a
+     * write kept for an absent replica, or the time up to which a shard's tombstones may have been removed. A record
+     * with empty content is deleted instead.
+     */
     public static Change change(List<Note> notes) {
         return new Change.Together(notes.stream().map(StoreNotes::change).toList());
     }
@@ -30,7 +34,10 @@ public final class StoreNotes {
                 : new Change.Put(Family.HINTS, note.name(), note.content());
     }
 
-    /** Reads the records whose names are in the range, in order, until a page limit is reached; blocks. */
+    /**
+     * Reads a range of keys from the column family {@code hints}, in order, until a page limit is reached; blocks. The
+     * results are writes kept for absent replicas, or the times up to which shards' tombstones may have been removed.
+     */
     public List<Note> read(Note.Range range, PageLimits limits) throws IOException {
         List<Note> notes = new ArrayList<>();
         long[] bytes = new long[1];

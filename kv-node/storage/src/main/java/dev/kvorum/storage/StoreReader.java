@@ -9,8 +9,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Status.Code;
 
 /**
- * Reads from the database unless the storage is closing, and passes every failure to the damage log. All methods but
- * {@link #getFromMemory} may wait for the disk.
+ * Reads from the database unless the storage is closing. Every failed read is recorded in the {@link DamageLog}, which
+ * takes the node out of service. All methods but {@link #getFromMemory} may wait for the disk.
  */
 final class StoreReader {
 

@@ -39,7 +39,10 @@ final class StoredTree {
      */
     private final WireWriter changes = new WireWriter();
 
-    /** Corrections of hashes that are applied in memory but not yet written to the disk. */
+    /**
+     * Corrections to leaves of the hash tree that turned out wrong when they were recomputed from the stored objects.
+     * They are applied in memory already, and go to the disk with the next write batch.
+     */
     private final WireWriter corrections = new WireWriter();
 
     private boolean isSealed;
@@ -122,7 +125,10 @@ final class StoredTree {
         lastBatch = batch;
     }
 
-    /** XORs the hash changes of the batch that is being written into the tree. A second call undoes that. */
+    /**
+     * XORs the hash changes of the write batch in progress into the hash tree over the stored objects. A second call
+     * undoes that, so {@link #moment} can read the hashes both with and without a batch that may not be written yet.
+     */
     private void toggleSealed() {
         if (isSealed) {
             TreeRecords.apply(new WireReader(changes.array(), 0, changes.size()), tree);

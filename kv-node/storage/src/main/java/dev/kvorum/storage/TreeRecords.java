@@ -16,7 +16,10 @@ import org.rocksdb.RocksDBException;
  */
 final class TreeRecords {
 
-    /** After this many write batches the whole hash tree is stored, and the journal's keys are reused. */
+    /**
+     * After this many write batches the whole hash tree is stored. In between, each batch stores only its changes to
+     * the tree, keyed by its number modulo this constant, so new changes overwrite obsolete ones.
+     */
     static final int JOURNAL_BATCHES = 1_024;
 
     private static final byte[] CHECKPOINT_KEY = {'c'};

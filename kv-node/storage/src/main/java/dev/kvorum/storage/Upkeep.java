@@ -19,8 +19,8 @@ import org.rocksdb.SstFileReader;
  */
 public final class Upkeep {
     /**
-     * A deleted key range up to this size is not compacted. RocksDB estimates sizes in whole blocks, so even an empty
-     * range can seem to be a few blocks large.
+     * After a key range is deleted, a manual compaction frees its disk space, unless the range takes at most this many
+     * bytes. RocksDB estimates sizes in whole blocks, so even an empty range can seem to be a few blocks large.
      */
     private static final int NEGLIGIBLE_BYTES = 32 << 10;
 

@@ -20,8 +20,9 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Witnesses {
 
     /**
-     * Begins the key of each remembered batch number in the column family {@code meta}. The 16-byte id of the other
-     * node's data directory follows. The value is the number as a u64.
+     * The prefix of the keys in the column family {@code meta} that record how many write batches each peer has
+     * reported as synced. A peer that later reports fewer runs on an old copy of its data. The 16-byte id of the peer's
+     * data directory follows the prefix, and the value is the number as a u64.
      */
     private static final byte PREFIX = 'w';
 
@@ -38,7 +39,10 @@ final class Witnesses {
         return new byte[] {PREFIX + 1};
     }
 
-    /** Loads another node's batch number as an earlier process stored it. Called only while the storage is opened. */
+    /**
+     * Loads from the disk how many write batches a peer had reported as synced, so that an old copy of its data is
+     * detected even after this node restarts. Called only while the storage is opened.
+     */
     void load(byte[] key, byte[] value) {
         long commit = ByteBuffer.wrap(value).getLong();
         String volumeId = HexFormat.of().formatHex(key, 1, key.length);
@@ -61,15 +65,16 @@ final class Witnesses {
     void forget(String volumeId) {
         Seen seen = byVolume.remove(volumeId);
         if (seen != null) {
-            // The writer thread may be storing this node's batch number right now. The deletion is queued only after
-            // the removal from the map, so it reaches the disk later and wins.
+            // The writer thread may be storing the forgotten peer's record right now. Its deletion from RocksDB is
+            // queued only after the removal from byVolume, so it reaches the disk later and wins.
             forgotten.add(seen.key);
         }
     }
 
     /**
-     * Returns puts and deletes for the other nodes' batch numbers that were raised or forgotten since the last call.
-     * Only the storage's writer thread calls this, and it must write the changes.
+     * Returns the puts and deletes that update, on disk, how many write batches each peer has reported as synced. These
+     * numbers reveal a peer that restarts on an old copy of its data. Each change is returned once, so the only caller,
+     * the storage's writer thread, must write it.
      */
     List<Change> changes() {
         List<Change> changes = List.of();
@@ -108,8 +113,8 @@ final class Witnesses {
         private final byte[] key;
         private final AtomicLong highest;
         /**
-         * The other node's batch number as it is stored on this node's disk, or is about to be. Only the storage's
-         * writer thread uses it.
+         * The value of {@code highest}, the most write batches that a peer has reported as synced, that was last handed
+         * over for storing. It avoids writing an unchanged value again. Only the storage's writer thread uses it.
          */
         private long kept;
 

@@ -52,7 +52,7 @@ class DamageIT {
         Volume template = new Volume(directory.resolve("template"));
         Path older = directory.resolve("older");
         makeTemplate(template, older, ADOPTED);
-        // A source of foreign files: the data directory of another node with the same name and the same writes.
+        // A second node with the same name and writes. Harm.FOREIGN replaces the template's files by this node's.
         makeTemplate(new Volume(directory.resolve("foreign")), directory.resolve("earlier"), new NodeId(8, 8, 8));
         long content = content(template);
         assertThat(files(template).stream().map(DamageIT::kind))
@@ -73,8 +73,9 @@ class DamageIT {
 
     /**
      * Whether the described damage must be reported. That holds for all damage to the files {@code identity}, {@code
-     * commit} and {@code starts}, except where a redundant copy covers it: a flipped bit in {@code commit}, or an old
-     * {@code identity}.
+     * commit} and {@code starts}, with two exceptions. A flipped bit in {@code commit} may be harmless, because that
+     * file holds its batch number twice. So may replacing {@code identity} by an outdated version, because the other
+     * two files hold the current node id.
      */
     private static boolean mustBeSeen(String what) {
         return Stream.of("identity", "commit", "starts").anyMatch(file -> what.contains("of store/" + file + " "))
@@ -153,7 +154,8 @@ class DamageIT {
 
     /**
      * Checks a data directory that opens, but reports that writes may be missing and must be fetched from other
-     * replicas. An older file {@code commit}, a lost log or a shortened MANIFEST can cause that.
+     * replicas. A lost log or a shortened MANIFEST can cause that. So can an outdated version of the file named {@code
+     * commit}, which records the last acknowledged write batch.
      */
     private static void judgeMerging(Volume volume, Case harmed) throws RocksDBException {
         assertThat(kind(harmed.file())).as(harmed.what()).isIn("commit", "log", "MANIFEST");

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.MutableColumnFamilyOptions.MutableColumnFamilyOptionsBuilder;
 
-/** Tests that RocksDB uses smaller, slower file sizes only on a disk that is getting full. */
+/**
+ * Tests that RocksDB gets smaller memtables and table files only on a disk that is getting full. With them compactions
+ * need less free space, but RocksDB is slower.
+ */
 class FileSizesIT {
 
     private static final long MIB = 1 << 20;

@@ -36,7 +36,10 @@ final class Volume {
         this(directory, UUID.randomUUID());
     }
 
-    /** Uses an existing test directory under the boot id that it has, as a second process on the same host would. */
+    /**
+     * Uses an existing test directory without simulating a reboot: the fake kernel boot id in its file {@code boot_id}
+     * stays. So the storage expects unsynced writes to have survived, as after a restart of only the process.
+     */
     static Volume ofRunningKernel(Path directory) {
         return new Volume(directory, BootId.read(directory.resolve("boot_id")));
     }
@@ -66,7 +69,10 @@ final class Volume {
         show("mount", String.valueOf(pageCache(directory).mount() + 1));
     }
 
-    /** Simulates a file system on which one mount cannot be told from the next. */
+    /**
+     * Simulates a file system on which the storage cannot detect a remount. A remount may drop unsynced writes, so each
+     * open must then assume that such writes are lost.
+     */
     void hideMount() {
         show("mount", String.valueOf(PageCache.UNKNOWN));
     }
@@ -186,7 +192,10 @@ final class Volume {
         return new Change.Put(Family.DATA, StoredKey.of(slot(number), 1, key(number)), value(number));
     }
 
-    /** Writes the numbered objects, one batch each, and waits for them. */
+    /**
+     * Writes one test object for each number in {@code from..to}, with key and value derived from the number. Waits for
+     * each, so that each gets a write batch of its own.
+     */
     static void write(NodeStorage storage, long from, long to, Durability durability) {
         RecordedAnswers answers = new RecordedAnswers();
         for (long number = from; number <= to; number++) {
@@ -196,7 +205,10 @@ final class Volume {
         assertThat(answers.failed()).isEmpty();
     }
 
-    /** Submits all the numbered objects at once, so that they can share batches, and waits until they are written. */
+    /**
+     * Writes one test object for each number in {@code from..to}, with key and value derived from the number. Submits
+     * them all at once, so that they can share write batches, and waits until they are written.
+     */
     static void writeTogether(NodeStorage storage, long from, long to) {
         RecordedAnswers answers = new RecordedAnswers();
         for (long number = from; number <= to; number++) {

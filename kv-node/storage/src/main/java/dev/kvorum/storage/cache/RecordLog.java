@@ -18,7 +18,10 @@ final class RecordLog {
     private static final int UNIT_BYTES = 8;
     private static final int CHUNK_UNITS = CHUNK_BYTES / UNIT_BYTES;
 
-    /** Positions start here, because the cache's table uses 0 for an empty place. */
+    /**
+     * The position of the first record in this ring buffer. It is not 0, because the hash table of {@link ObjectCache},
+     * which maps keys to positions, uses 0 for an empty entry.
+     */
     private static final long FIRST = 1;
 
     private final int mostChunks;
@@ -104,7 +107,10 @@ final class RecordLog {
         return true;
     }
 
-    /** A copy of the value of a record, which must still be there. */
+    /**
+     * A copy of the value of the record at this position. The caller must have checked that the ring buffer has not
+     * overwritten the record yet.
+     */
     byte[] value(long position) {
         ByteBuffer chunk = chunk(position);
         int at = at(position);

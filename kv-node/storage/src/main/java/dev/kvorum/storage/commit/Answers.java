@@ -49,7 +49,7 @@ final class Answers {
         return taken;
     }
 
-    @SuppressWarnings("ReferenceEquality") // two equal listeners must still get separate answers
+    @SuppressWarnings("ReferenceEquality") // == on purpose: equal listeners must each get their own writes' results
     private Owed owedTo(CommitListener listener) {
         for (int at = owed.size() - 1; at >= 0; at--) {
             Owed candidate = owed.get(at);

@@ -6,7 +6,7 @@ import java.util.List;
  * What an operation changes in RocksDB's column families. The arrays belong to the change from here on: the caller must
  * not write to them again.
  */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares these arrays, and a copy would cost on each operation
+@SuppressWarnings("ArrayRecordComponent") // the records' byte[] fields are never compared, and too costly to copy
 public sealed interface Change {
 
     /** The total size of the keys and values in this change, in bytes. */

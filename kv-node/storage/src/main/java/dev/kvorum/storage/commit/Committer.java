@@ -161,7 +161,8 @@ public final class Committer implements AutoCloseable {
             try {
                 turn();
             } catch (Throwable failure) {
-                // Catch everything: the JVM may throw the error of a memory-mapped page long after the access.
+                // Even Errors: the JVM may throw InternalError for an I/O fault in the memory-mapped file "commit" long
+                // after the access, anywhere in this thread.
                 breakWith(failure);
                 answer();
             }
@@ -252,7 +253,10 @@ public final class Committer implements AutoCloseable {
         return takenBytes < BATCH_BYTES ? queue.poll() : null;
     }
 
-    /** Answers every listener, also when an earlier one throws. */
+    /**
+     * Tells the submitters of the current batch's writes, through their listeners, whether the writes were committed or
+     * failed. If one listener throws, the others are still told.
+     */
     private void answer() {
         queuedBytes.addAndGet(-takenBytes);
         takenBytes = 0;

@@ -23,7 +23,7 @@ public enum Family {
     /** The hash tree that replicas compare in the background. */
     TREE;
 
-    /** Whether this release has a family of that name. */
+    /** Whether this release knows a RocksDB column family of that name. */
     public static boolean isKnown(byte[] name) {
         return Arrays.stream(values()).anyMatch(family -> Arrays.equals(family.nameBytes(), name));
     }

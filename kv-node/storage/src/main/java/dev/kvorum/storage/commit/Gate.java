@@ -25,7 +25,10 @@ public final class Gate implements AutoCloseable {
     private final AtomicLongArray inside = new AtomicLongArray((STRIPES + 1) * SPACING);
     private volatile boolean closed;
 
-    /** Whether the operation may go on; if so, the same thread must call {@link #exit} after it. */
+    /**
+     * Begins a use of the guarded resource, such as the database, unless it is closing or closed. After {@code true}
+     * the resource stays open until the same thread calls {@link #exit}, which it must.
+     */
     public boolean enter() {
         int stripe = stripe();
         inside.getAndIncrement(stripe);
@@ -36,7 +39,10 @@ public final class Gate implements AutoCloseable {
         return true;
     }
 
-    /** Ends an operation that {@link #enter} has let in. */
+    /**
+     * Ends a use of the guarded resource, such as the database, that {@link #enter} began. {@link #close} no longer
+     * waits for that use.
+     */
     public void exit() {
         inside.getAndDecrement(stripe());
     }

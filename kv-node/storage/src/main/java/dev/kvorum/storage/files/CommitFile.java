@@ -54,7 +54,10 @@ public final class CommitFile implements AutoCloseable {
         this.mark = mark;
     }
 
-    /** The content of an undamaged commit file. */
+    /**
+     * What the file {@code commit} holds: the ids of the node and its data directory, and the number of the last
+     * acknowledged write batch. With that number an open detects a truncated write-ahead log.
+     */
     public record Content(Identity owner, CommitMark mark) {}
 
     /** Writes a new file that says that nothing was committed yet. */
@@ -92,11 +95,12 @@ public final class CommitFile implements AutoCloseable {
     }
 
     /**
-     * Rewrites the commit file with {@code start} in both sectors that hold the last acknowledged batch, then syncs the
-     * file and maps it into memory. Opening RocksDB has synced all batches, so the file records that no batch is only
-     * in the page cache.
+     * Rewrites, syncs and memory-maps the file that records the last acknowledged write batch, by which a truncated
+     * write-ahead log is detected. The file holds that record twice, in case a write is torn, and both copies are set
+     * to {@code start}. They say that no batch is unsynced, because opening RocksDB has synced them all.
      *
-     * @param start the last batch, with the kernel boot and the mount under which the directory is used now
+     * @param start the last batch, and the ids of the current kernel boot and file system mount. From these a later
+     *     open learns whether the page cache, with its unsynced writes, was lost
      */
     public static CommitFile open(Path file, Identity owner, CommitMark start) throws IOException {
         CommitMark synced = start.heldBy(start.cache().holding(PageCache.NOTHING));
@@ -137,7 +141,10 @@ public final class CommitFile implements AutoCloseable {
         }
     }
 
-    /** Whether a write batch was acknowledged without a sync since the open or the last {@link #catchUp}. */
+    /**
+     * Whether a write batch was acknowledged without a sync since this file was opened, or since {@link #catchUp}
+     * recorded that all batches are synced. If so, RocksDB's log must be synced before an orderly close.
+     */
     public synchronized boolean isAhead() {
         return mark.cache().mount() != PageCache.NOTHING;
     }

@@ -28,7 +28,10 @@ public record Identity(NodeId nodeId, String volumeId, String name, int adoption
         return mint(name, new NodeId(random.nextLong(), random.nextLong(), random.nextInt()));
     }
 
-    /** Creates the identity for the empty data directory of a known node: only the directory's id is new. */
+    /**
+     * Creates the ids for the empty store of a node that keeps its node id, as when its damaged data are replaced. Only
+     * the volume id, which identifies the directory's content, is new and random.
+     */
     public static Identity mint(String name, NodeId nodeId) {
         int nameBytes = name.getBytes(StandardCharsets.UTF_8).length;
         if (nameBytes > NAME_MOST_BYTES) {
@@ -40,7 +43,10 @@ public record Identity(NodeId nodeId, String volumeId, String name, int adoption
         return new Identity(nodeId, HexFormat.of().formatHex(volume), name, 0);
     }
 
-    /** This identity with another node id. The id of the data directory stays, and the change is counted. */
+    /**
+     * A copy with another node id, for a node that lost its disk and gets its old id back from the cluster. The volume
+     * id stays. {@code adoptions} grows by one, so that the new id wins over a file that still holds the previous one.
+     */
     public Identity becoming(NodeId other) {
         return new Identity(other, volumeId, name, adoptions + 1);
     }

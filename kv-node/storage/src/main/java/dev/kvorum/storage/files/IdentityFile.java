@@ -43,7 +43,7 @@ public final class IdentityFile {
         DurableFiles.replace(file, Sector.seal(sector.putInt(format)));
     }
 
-    /** The identity; empty when the file is missing or damaged. */
+    /** Reads the node's id and name, and the id of its data directory; empty when the file is missing or damaged. */
     public static Optional<Identity> read(Path file) throws IOException {
         return DurableFiles.read(file)
                 .flatMap(bytes -> Sector.open(ByteBuffer.wrap(bytes), MAGIC))

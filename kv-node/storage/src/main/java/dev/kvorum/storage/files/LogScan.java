@@ -30,11 +30,12 @@ public final class LogScan {
 
     private LogScan() {}
 
-    /** Sees the fragments of a log file, in order. */
+    /** Sees the records of a RocksDB write-ahead log or manifest in order, each in one or more fragments. */
     @FunctionalInterface
     public interface Visitor {
         /**
-         * Called for each fragment.
+         * Called for each fragment of a RocksDB write-ahead log or manifest. RocksDB splits a record into fragments
+         * where it crosses the border of a 32 KiB block.
          *
          * @param type as RocksDB numbers them: a whole record, or its first, middle or last part
          * @param content valid only until the visit ends
@@ -42,14 +43,17 @@ public final class LogScan {
         void visit(int type, ByteBuffer content);
     }
 
-    /** The offset of the first fragment that does not match its checksum or is cut off; empty when there is none. */
+    /**
+     * Finds the first damage in a RocksDB write-ahead log or manifest. Returns the offset of the first record, or part
+     * of one, that fails its checksum or is cut off; empty when there is none.
+     */
     public static OptionalLong firstDamage(Path file) throws IOException {
         return read(file, (type, content) -> {});
     }
 
     /**
-     * Shows all fragments up to the first damaged one to the visitor. Returns the offset of the damaged one; empty when
-     * there is none.
+     * Shows the records of a RocksDB write-ahead log or manifest to the visitor, fragment by fragment, up to the first
+     * damaged fragment. Returns the offset of that one; empty when there is none.
      */
     public static OptionalLong read(Path file, Visitor visitor) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {

@@ -11,24 +11,37 @@ import java.util.UUID;
  * restarts. They are also lost when the file system shut down after disk errors and was mounted again: then the kernel
  * runs on, but has dropped them.
  *
- * @param kernel the run of the kernel, as {@link BootId} shows it
- * @param mount identifies the mount of the file system; or {@link #NOTHING}, {@link #UNKNOWN}, {@link #UNTOLD}
+ * @param kernel Linux's boot id, which changes with every reboot; see {@link BootId}
+ * @param mount a number that changes whenever the file system is mounted again. Or {@link #NOTHING} if no write is
+ *     unsynced, {@link #UNKNOWN} if Linux shows no such number, or {@link #UNTOLD} if an older release stored none
  */
 public record PageCache(UUID kernel, long mount) {
 
-    /** In place of a mount's id: every write was synced, so losing the page cache loses nothing. */
+    /**
+     * A special value of {@code mount}, which normally detects that a remount of the file system has dropped unsynced
+     * writes. It says that every write was synced, so a remount loses nothing.
+     */
     public static final long NOTHING = -1;
 
-    /** In place of a mount's id: the mount cannot be identified, so every start must assume a remount. */
+    /**
+     * A special value of {@code mount}: on the data directory's file system a remount cannot be detected. A remount may
+     * drop unsynced writes, so a node that restarts with such writes must assume that they are lost.
+     */
     public static final long UNKNOWN = -2;
 
-    /** In place of a mount's id: an older release wrote the record, and stored only the kernel's boot id. */
+    /**
+     * The value of {@code mount} in a file {@code commit} from an older release, which did not record the file system's
+     * mount. Then only a reboot, not a remount, is taken as a sign that unsynced writes may be lost.
+     */
     public static final long UNTOLD = 0;
 
     private static final Path DEVICES = Path.of("/sys/dev/block");
     private static final Path FILE_SYSTEMS = Path.of("/sys/fs");
 
-    /** Identifies the kernel boot and the mount under which a directory is used now. Tests replace it. */
+    /**
+     * Identifies the current kernel boot, and the current mount of the data directory's file system. If either differs
+     * at the node's next start, unsynced writes may be lost. Tests replace it to simulate that.
+     */
     @FunctionalInterface
     public interface Source {
 
@@ -38,7 +51,12 @@ public record PageCache(UUID kernel, long mount) {
         PageCache of(Path directory);
     }
 
-    /** Whether unsynced writes that were made under this kernel boot and mount have survived until {@code now}. */
+    /**
+     * Whether unsynced writes that went into this page cache are certain to have survived. A reboot drops them, and a
+     * remount of the file system may.
+     *
+     * @param now identifies the current kernel boot and mount
+     */
     public boolean isKeptIn(PageCache now) {
         return kernel.equals(now.kernel)
                 && (mount == UNTOLD || mount == NOTHING || (mount == now.mount && mount != UNKNOWN));
@@ -49,10 +67,11 @@ public record PageCache(UUID kernel, long mount) {
     }
 
     /**
-     * Identifies the current mount of a directory's file system, by the inode number of the device's directory in
-     * {@code /sys/fs} (ext4, XFS and F2FS have one). Each mount creates a new one, and the kernel does not reuse its
-     * numbers. All containers of a host see the same number. The kernel's mount id would not do: each start of a
-     * container gets another one, and the next mount may get the old one again.
+     * Identifies the current mount of a directory's file system, so that the next start notices a remount, which may
+     * have dropped unsynced writes. The id is the inode number of the device's directory in {@code /sys/fs} (ext4, XFS
+     * and F2FS have one). Each mount creates a new one, and the kernel does not reuse its numbers. All containers of a
+     * host see the same number. The kernel's mount id would not do: each start of a container gets another one, and the
+     * next mount may get the old one again.
      */
     private static long mountOf(Path directory) {
         try {

@@ -21,7 +21,10 @@ final class Sector {
         return ByteBuffer.allocate(BYTES).limit(CRC_AT).putLong(magic);
     }
 
-    /** Adds the checksum and makes the sector ready to be written out. */
+    /**
+     * Finishes a 512-byte block of one of the storage's small metadata files. Puts the CRC-32C into its last four
+     * bytes, and rewinds the buffer so that all 512 bytes can be written.
+     */
     static ByteBuffer seal(ByteBuffer sector) {
         sector.clear();
         return sector.putInt(CRC_AT, crc(sector));

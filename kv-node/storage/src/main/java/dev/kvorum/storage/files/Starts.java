@@ -3,7 +3,10 @@ package dev.kvorum.storage.files;
 /** How many times a node has started on its data directory, and whether damage to the data was recorded. */
 public record Starts(Identity owner, long boot, Trust trust) {
 
-    /** Whether the data directory was marked as damaged. The flag is needed because an open may not see the damage. */
+    /**
+     * Whether the data directory was marked as damaged. A starting node reads only a part of its files, so without this
+     * flag it could miss corruption that an earlier run has found.
+     */
     public enum Trust {
         /** No damage was recorded. */
         BELIEVED,
