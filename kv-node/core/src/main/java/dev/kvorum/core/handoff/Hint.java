@@ -13,8 +13,10 @@ import dev.kvorum.core.wire.WireWriter;
  * type, the shard's group ({@link Lane}), the replica, the time, the session and a serial number. So within a group of
  * shards, the hints for one replica are adjacent on the disk, the oldest first.
  *
- * @param session identifies the process that wrote the hint
- * @param object absent if this node is a replica of the key too; it then delivers its own current object
+ * @param session a random id of the process that wrote the hint. It keeps database keys unique across restarts, and
+ *     tells the hints of earlier processes from those of this one
+ * @param object {@link KvObject#ABSENT} if this node is a replica of the key too; it then delivers its own current
+ *     object
  */
 record Hint(NodeId replica, long createdMs, long session, Key key, KvObject object) {
     static Note.Range rangeOf(Lane lane) {

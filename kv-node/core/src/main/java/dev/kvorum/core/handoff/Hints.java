@@ -44,8 +44,8 @@ public final class Hints {
     private final LongMap<Writing> writing = new LongMap<>();
 
     /**
-     * After a start, the hints on the disk are counted page by page. This is the range of their names still to count;
-     * null when done.
+     * After a start, this node scans the hints on its disk to learn their number and size. This is the range of
+     * database keys that remains to be scanned; null when the scan is done.
      */
     private Note.@Nullable Range uncounted;
 

@@ -199,7 +199,8 @@ final class Mailbox {
         Hint hint = Hint.of(note);
         Row row = here.table().row(here.shardOf(hint.key()));
         if (!row.entry().isReplica(replica)) {
-            done.add(note); // Delete the hint: its replica has left the shard, and the successor copies all data.
+            // Delete the hint: its node no longer holds the shard, and the new replica copies all data anyway.
+            done.add(note);
         } else if (here.wallMs() >= expiresMs(hint)) {
             onDropped(hint.key());
             done.add(note);

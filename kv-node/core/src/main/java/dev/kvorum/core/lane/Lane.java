@@ -32,8 +32,9 @@ public record Lane(int number, int lanes) {
     }
 
     /**
-     * The smallest id above the given one with {@code id % lanes == number}, so that {@link #of} can tell who issued
-     * it.
+     * The next id for a request to another node or the disk: the smallest number above {@code id} with this lane's
+     * remainder. A lane is a subset of the shards with its own state machine, and {@link #of} uses the remainder to
+     * route the answer back to it.
      */
     public long next(long id) {
         return id - id % lanes + number + (id % lanes < number ? 0 : lanes);

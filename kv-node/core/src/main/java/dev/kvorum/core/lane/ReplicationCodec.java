@@ -48,8 +48,9 @@ public final class ReplicationCodec {
     private static final int YIELDED = 14;
 
     /**
-     * A {@code Yielded} message ends with an empty list of nodes, because earlier builds expect a list. This is its
-     * length.
+     * The length of an unused list of nodes at the end of a {@code Yielded} message, which accepts a write coordinator
+     * or resigns from that role. The empty list is written only because earlier builds fail to decode the message
+     * without it.
      */
     private static final int NO_NODES = 0;
 

@@ -67,8 +67,8 @@ public sealed interface ReplicationEffect {
 
     /**
      * Delete all objects whose keys hash to these slots, and reset their Merkle tree hashes. This is one synced write
-     * that must succeed even on a full disk, and take effect before any later {@link Store}. Answered like {@link
-     * WriteNotes}.
+     * that must succeed even on a full disk, and take effect before any later {@link Store}. Report success with {@link
+     * ReplicationInput.NotesWritten} and failure with {@link ReplicationInput.NotesFailed}, under the same id.
      */
     record Drop(long id, SlotRange slots) implements ReplicationEffect {}
 
@@ -84,9 +84,10 @@ public sealed interface ReplicationEffect {
     record RingBehind(NodeId ahead, int shard, long epoch) implements ReplicationEffect {}
 
     /**
-     * This replication state machine uses the ring of this epoch, and has ended all work on changed shards that it
-     * began under older rings. From now on it acknowledges, returns and stores nothing for requests made under their
-     * old epochs. The server reports this to the cluster's Raft group. Emitted once for each ring, in order.
+     * This replication state machine has switched to the ring of this epoch. All requests and disk writes that it began
+     * earlier on shards whose replicas changed have ended. From now on it acknowledges, returns and stores nothing for
+     * a request that was sent under such a shard's old replica set. The server reports this to the cluster's Raft
+     * group, which waits for it before new replicas copy the shard. Emitted once for each ring, in order.
      */
     record Settled(int lane, long epoch) implements ReplicationEffect {}
 

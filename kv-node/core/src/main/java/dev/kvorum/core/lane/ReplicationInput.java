@@ -83,8 +83,9 @@ public sealed interface ReplicationInput {
     record NotesWritten(long id) implements OfNotes {}
 
     /**
-     * The first page of the records that {@link ReplicationEffect.ReadNotes} asked for, sorted by name. Empty only if
-     * the range has no records.
+     * The result of reading a range of bookkeeping records, such as hints for handoff, from the database ({@link
+     * ReplicationEffect.ReadNotes}). Holds the first records of that range, sorted by database key; empty only if the
+     * range has none.
      */
     record NotesRead(long id, List<Note> notes) implements OfNotes {}
 

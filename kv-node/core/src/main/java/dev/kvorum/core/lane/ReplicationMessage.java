@@ -67,9 +67,15 @@ public sealed interface ReplicationMessage {
 
     /** What the receiver of a forwarded write does if another node coordinates the shard's writes. */
     enum Detour {
-        /** The receiver only tells the sender which node coordinates the shard's writes. */
+        /**
+         * No relaying. If a forwarded write reaches a node that is not the shard's write coordinator, that node only
+         * replies with the coordinator's id.
+         */
         NONE,
-        /** The receiver passes the write on to the shard's home, the replica that coordinates its writes. */
+        /**
+         * Relaying is allowed. If a forwarded write reaches a node that is not the shard's write coordinator, that node
+         * passes it on to the coordinator.
+         */
         ALLOWED
     }
 
@@ -88,8 +94,9 @@ public sealed interface ReplicationMessage {
 
     /**
      * Either accepts the receiver as a shard's write coordinator, or announces that the sender resigns from that role.
-     * An acceptance carries the id of the receiver's {@link Yield} request. A resignation carries the id of the
-     * sender's own earlier {@code Yield}, and comes after all writes that the sender coordinated.
+     * A node asks for the role with a {@link Yield} message, and the id here tells the two meanings apart. An
+     * acceptance carries the id with which the receiver asked. A resignation carries the id with which the sender once
+     * asked, and comes after all writes that the sender coordinated.
      */
     record Yielded(long id, int shard) implements ReplicationMessage {}
 
@@ -112,11 +119,14 @@ public sealed interface ReplicationMessage {
     /** Asks a replica for the object of a key, or for its digest. */
     record ReadReplica(long id, long epoch, Key key, Detail detail, int remainingMs) implements ReplicationMessage {}
 
-    /** How much of an object a reader wants to see. */
+    /** Whether a node that reads a key from a replica asks for the whole stored object, or only for its digest. */
     enum Detail {
-        /** The replica sends only the object's digest, unless the object is small enough to send anyway. */
+        /**
+         * The replica answers a read with only the stored object's digest, unless the object is small enough to send
+         * anyway.
+         */
         DIGEST,
-        /** The replica sends the whole object. */
+        /** The replica answers a read with the whole stored object, not only its digest. */
         OBJECT
     }
 
@@ -148,17 +158,21 @@ public sealed interface ReplicationMessage {
             STORAGE_FULL,
             /** The replica's store could not be read or written. */
             STORE_FAILED,
-            /** The asking node has stopped waiting. */
+            /** The request is refused because its timeout ran out before the replica could carry it out. */
             EXPIRED,
             /** This forwarded request is a duplicate of one that has already arrived. */
             REPEATED,
             /** The merged object would exceed its size limit. */
             TOO_LARGE,
-            /** Too many messages already wait at the replica for a newer ring. */
+            /**
+             * The request is refused for lack of room. Its sender has a newer ring than the replica, which queues such
+             * requests until it has that ring too, and this queue is full.
+             */
             OVERLOADED,
             /**
-             * The write contains a value that the replica does not know and that is older than its last purge of
-             * tombstones. The value may have been deleted, and accepting it could bring it back.
+             * The write is refused because it might bring back a deleted value, as a late hint or read repair can. It
+             * contains a value that the replica does not know, from a period whose tombstones the replica may have
+             * purged.
              */
             BEFORE_HORIZON,
             /** The replica was asked to purge tombstones up to a time that its own clock has not reached yet. */
@@ -237,10 +251,10 @@ public sealed interface ReplicationMessage {
     }
 
     /**
-     * Answer to {@link SweepStep}: the replica has finished the requested stage of purging tombstones.
+     * A replica reports that it has finished the stage of purging tombstones that a {@link SweepStep} asked for.
      *
-     * @param held after the {@code CONFIRM} stage: those of the requested keys whose tombstones the replica holds
-     *     durably, with the same digest as in the request
+     * @param held filled only in the first stage, which checks that every replica has the tombstones to be purged.
+     *     Lists the requested keys for which this replica durably holds the same tombstone as the asking node
      */
     record SweepDone(long id, List<DeadKey> held) implements Sweeping {}
 
@@ -250,10 +264,13 @@ public sealed interface ReplicationMessage {
     /** The messages of anti-entropy. */
     sealed interface Comparing extends Upkeep {}
 
-    /** Asks for the hashes of these ranges in the receiver's {@link HashTree}. */
+    /** Asks another replica for its Merkle tree hashes of these ranges of hash slots, for anti-entropy. */
     record HashRequest(long id, List<SlotRange> ranges) implements Comparing {}
 
-    /** Answer to {@link HashRequest}: one hash for each range, in the same order. */
+    /**
+     * Answers an anti-entropy {@link HashRequest} with the replica's Merkle tree hash of each requested range of hash
+     * slots, in the order of the request.
+     */
     record HashAnswer(long id, List<Long> hashes) implements Comparing {}
 
     /**

@@ -85,7 +85,7 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
     }
 
     /** An encoded snapshot of the Raft state machine, kept while it is sent to a replica that lags behind. */
-    @SuppressWarnings("ArrayRecordComponent") // this record is never compared with equals()
+    @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
     private record Sent(Mark mark, byte[] bytes) {}
 
     /**

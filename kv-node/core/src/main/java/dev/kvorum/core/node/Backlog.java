@@ -10,15 +10,16 @@ package dev.kvorum.core.node;
 final class Backlog {
 
     /**
-     * The shortest pause of the event loop that is counted against the timeouts of requests. A busy loop is often late
-     * by less than this, and then its requests are better answered late than refused.
+     * If the event loop stalls for at least this long, the stall is subtracted from the timeouts of the requests that
+     * it reads next. A request with no time left is refused. Shorter stalls are ignored: they are common on a busy
+     * loop, whose requests are better answered late than refused.
      */
     static final int LEAST_MS = 1_000;
 
     /**
-     * For how many ticks after a pause of the event loop new requests are assumed to have waited through it. A large
-     * backlog takes several turns of the loop to read. Counted in ticks, not in time, because on a busy host ticks are
-     * late as well.
+     * For how many timer ticks after a stall of the event loop the stall is still subtracted from the timeouts of
+     * incoming requests. They may have waited in socket buffers all that time, and a large backlog takes several turns
+     * of the loop to read. Counted in ticks, not in time, because on a busy host ticks are late as well.
      */
     static final int TICKS = 3;
 
@@ -40,8 +41,8 @@ final class Backlog {
     }
 
     /**
-     * How long a request that is read now may have waited because the event loop was paused; 0 while the loop runs
-     * normally.
+     * How long a request that is now taken from its socket may have waited there while the event loop was stalled. The
+     * caller subtracts this from the request's timeout. It is 0 while the loop runs normally.
      */
     long mayHaveWaitedMs(long nowMs) {
         long gapMs = nowMs - lastTickMs;

@@ -106,9 +106,10 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
     }
 
     /**
-     * Called when this node is the Raft leader. If an administrator has rebuilt the Raft group by force, the leader
-     * proposes the group's new generation number. No node uses the rebuilt group's state until that number is
-     * committed.
+     * Called when this node is the Raft leader. After most Raft voters were lost, an administrator can restart the
+     * group from one survivor; the generation number counts these recoveries. If the replicated state still has the old
+     * number, the leader proposes the new one. Until that is committed, nodes take the state for that of the abandoned
+     * group, and ignore it.
      */
     private void onLeads(AuthorityState durable, Consumer<? super EnrolmentEffect> out) {
         if (durable.isFounded() && durable.charter().generation() < generation) {

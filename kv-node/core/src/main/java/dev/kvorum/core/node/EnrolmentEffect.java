@@ -19,7 +19,10 @@ public sealed interface EnrolmentEffect {
     /** Switch to this ring and this state of the cluster's Raft group, in place of the former ones. */
     record Adopt(Ring ring, AuthorityState state) implements EnrolmentEffect {}
 
-    /** Pass this input to the {@link NodeMachine}. */
+    /**
+     * The server must pass this event on to the {@link NodeMachine}, which tracks whether the node may use its data.
+     * The event suspends that use, resumes it, or ends it for good.
+     */
     record ToNode(NodeInput input) implements EnrolmentEffect {}
 
     /**

@@ -12,7 +12,10 @@ import dev.kvorum.core.ring.Ring;
  */
 public sealed interface EnrolmentInput {
 
-    /** The cluster's Raft group has committed this ring and state, and they are durable on this node. */
+    /**
+     * The cluster's Raft group has committed this ring and this state of the cluster, which includes its nodes and
+     * buckets. Both are durable on this node.
+     */
     record Decided(Ring ring, AuthorityState state) implements EnrolmentInput {}
 
     /**
@@ -35,8 +38,9 @@ public sealed interface EnrolmentInput {
     record Forgotten(String what) implements EnrolmentInput {}
 
     /**
-     * This node has compared the handshake of another node with its own state. The verdict may be that this node has
-     * lost synced data, or that an administrator has replaced its Raft group by a rebuilt one.
+     * This node has checked the handshake of another node, which may reveal a problem with this node itself. The peer
+     * may remember a later disk write of this node than its disk now holds, so synced data were lost. Or the peer may
+     * belong to a newer Raft group, which an administrator created after most voters of this node's group were lost.
      */
     record WordOfOthers(GreetingVerdict verdict) implements EnrolmentInput {}
 

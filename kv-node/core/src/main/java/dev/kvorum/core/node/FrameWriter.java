@@ -26,7 +26,7 @@ public final class FrameWriter {
         return out.size() == HEAD_BYTES;
     }
 
-    /** The size of the frame so far, in bytes. */
+    /** The size in bytes of the batch of messages collected so far for the other node, including its header. */
     public int sizeBytes() {
         return out.size();
     }

@@ -29,7 +29,10 @@ public final class Frames {
     private int start;
     private int end;
 
-    /** Makes a whole frame around what {@code content} writes. The caller may keep the array. */
+    /**
+     * Builds one frame for a connection between nodes: a length and a checksum, followed by the bytes that {@code
+     * content} writes. Returns a new array, which the caller may keep.
+     */
     public static byte[] frame(Consumer<WireWriter> content) {
         WireWriter out = new WireWriter();
         out.putLong(0);

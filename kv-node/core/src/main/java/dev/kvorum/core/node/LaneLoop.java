@@ -127,8 +127,9 @@ public final class LaneLoop {
     }
 
     /**
-     * Whether the event loop is paused or has just resumed. In that state {@link #ask} subtracts the pause from
-     * timeouts, and may refuse even a new request. Can be called from any thread, which may see a slightly old value.
+     * Whether the event loop is stalled or has just resumed. Client requests may have waited in their sockets
+     * meanwhile, so the stall is subtracted from their timeouts. Even a request that was just sent may then fail as
+     * timed out. Can be called from any thread, which may see a slightly old value.
      */
     public boolean isCatchingUp(long now) {
         return backlog.mayHaveWaitedMs(now) > 0;

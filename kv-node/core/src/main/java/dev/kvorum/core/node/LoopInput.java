@@ -12,10 +12,18 @@ import dev.kvorum.core.request.ClientRequest;
  */
 public sealed interface LoopInput {
 
-    /** A request, message or storage result that concerns a shard which the receiving event loop serves. */
+    /**
+     * A request, message or storage result that arrived at one event loop, and is passed to the loop that serves its
+     * shard.
+     *
+     * @param handedMs when it was passed on, so that its time in the queue can be subtracted from its timeout
+     */
     record ForLane(ReplicationInput input, long handedMs) implements LoopInput {
 
-        /** The input, with the time that it spent queued between the two event loops subtracted from its timeout. */
+        /**
+         * The request or message that another event loop passed to this one, with its timeout reduced by the time that
+         * it waited in this loop's queue.
+         */
         public ReplicationInput aged(long nowMs) {
             long ageMs = nowMs - handedMs;
             if (ageMs > 0 && input instanceof Submit(long tag, ClientRequest request)) {

@@ -20,9 +20,10 @@ final class MemberSteps {
     private MemberSteps() {}
 
     /**
-     * The next change to the Raft group's members. First the future voters are added as learners, replicas whose node
-     * now has another disk are removed, and the future voters are promoted. Then unwanted nodes are removed, and after
-     * them the voters that should become learners. Last, the missing learners are added, including those former voters.
+     * The next change to the Raft group's members. First the future voters are added as learners. Then members whose
+     * node has a new disk are removed, because their Raft log is gone, and the future voters are promoted. Then
+     * unwanted nodes are removed, and after them the voters that should become learners. Last, the missing learners are
+     * added. A voter thus becomes a learner by leaving and joining again, because there is no change that demotes it.
      *
      * <p>Unwanted nodes may be dead. They are removed before live voters, because otherwise the remaining voters could
      * lose their majority.

@@ -27,8 +27,8 @@ public sealed interface NodeInput {
     record LaneMerged() implements NodeInput {}
 
     /**
-     * The disk now records that the node has recovered its unsynced writes from other replicas, so the next start need
-     * not repeat that.
+     * After a crash of its host, the node has merged in the data of other replicas, to get back any unsynced writes
+     * that it lost. The end of that merge is now recorded on the disk, so the next start need not repeat it.
      */
     record MergeKept() implements NodeInput {}
 

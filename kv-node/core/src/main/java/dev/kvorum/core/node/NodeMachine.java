@@ -49,8 +49,8 @@ public final class NodeMachine implements Machine<NodeInput, NodeEffect> {
     /**
      * Creates the state of a node that is starting.
      *
-     * @param lanes into how many groups the shards are divided. Each group reports separately when it has recovered its
-     *     data or switched to a new ring
+     * @param lanes into how many groups the shards are divided, so that several event loops can serve them. Each group
+     *     tells this object when it has recovered its data or switched to a new ring; the node is done when all have
      */
     public NodeMachine(int lanes) {
         settledEpochs = new long[lanes];

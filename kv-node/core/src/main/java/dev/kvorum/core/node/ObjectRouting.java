@@ -58,7 +58,8 @@ final class ObjectRouting implements LocalObjects.Listener {
         switch (look) {
             case Look.ForGather gather -> machine.coordinator.onLookFailed(gather);
             case Look.ForPeer peer -> machine.replica.onLookFailed(peer);
-            case Look.ForHint ignored -> {} // The hint stays on the disk, and its delivery is tried again later.
+            // The object for a hinted handoff could not be read. The hint stays on the disk, and is retried later.
+            case Look.ForHint ignored -> {}
             case Look.ForCondition condition -> machine.coordinator.onLookFailed(condition);
         }
     }

@@ -21,11 +21,11 @@ public sealed interface ScanMessage {
      * Selects the keys of one page: at most {@code limit} keys of the bucket that begin with {@code prefix} and follow
      * the position {@code after}.
      */
-    @SuppressWarnings("ArrayRecordComponent") // this record is never compared with equals()
+    @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
     record Wanted(int bucket, byte[] prefix, ScanPosition after, int limit) {
         /**
-         * The selection for the rest of the page, after {@code found} keys were listed up to the position {@code
-         * reached}.
+         * The query that continues a partly filled page of a key listing. It starts after the position {@code reached},
+         * and its limit is lower by the {@code found} keys that the page already has.
          */
         public Wanted rest(ScanPosition reached, int found) {
             return new Wanted(bucket, prefix, reached, limit - found);
@@ -51,8 +51,8 @@ public sealed interface ScanMessage {
     record Listed(long id, ScanPosition reached, List<Key> keys) implements ScanMessage {}
 
     /**
-     * Refuses an {@link Ask}: the replica's ring has another epoch for the shard, or the replica cannot answer reads
-     * now.
+     * A replica refuses a request for a page of a key listing. Either its ring has another epoch for the shard, or it
+     * cannot answer reads now.
      */
     record Declined(long id) implements ScanMessage {}
 

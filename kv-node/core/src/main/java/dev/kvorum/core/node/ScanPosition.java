@@ -12,7 +12,7 @@ import java.util.Arrays;
  * valid on every node and after ring changes. It points just after {@code key}, or to the start of the slot if {@code
  * key} is empty.
  */
-@SuppressWarnings("ArrayRecordComponent") // positions are compared with compareTo(), never with equals()
+@SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
 public record ScanPosition(int slot, byte[] key) implements Comparable<ScanPosition> {
     public static ScanPosition before(int slot) {
         return new ScanPosition(slot, new byte[0]);

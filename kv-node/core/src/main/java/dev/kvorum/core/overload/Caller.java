@@ -46,7 +46,10 @@ public final class Caller {
         resize(begunBytes + bytes, reservedBytes);
     }
 
-    /** Takes an answered request out of the queue; {@code bytes} is the size that was passed to {@link #begin}. */
+    /**
+     * Removes a request that was just answered from the event loop's total of unanswered requests; {@code bytes} is the
+     * size that was passed to {@link #begin}.
+     */
     public void answered(long nowMs, int bytes, ClientReply reply) {
         if (reply.failure() == null) {
             end(nowMs, bytes);
@@ -55,15 +58,18 @@ public final class Caller {
         }
     }
 
-    /** Takes a successful request out of the queue, and counts it towards the measured throughput. */
+    /**
+     * Removes a successful request from the event loop's total of unanswered requests, and counts it towards the
+     * measured throughput.
+     */
     void end(long nowMs, int bytes) {
         gate.onAnswered(nowMs, bytes);
         resize(begunBytes - bytes, reservedBytes);
     }
 
     /**
-     * Takes a failed request out of the queue. It does not count as throughput, or quick failures would raise the
-     * admission limit.
+     * Removes a failed request from the event loop's total of unanswered requests. It is not counted as throughput. The
+     * admission limit grows with throughput, so quick failures would otherwise let in even more load.
      */
     void fail(long nowMs, int bytes) {
         gate.onAnswered(nowMs, 0);

@@ -6,7 +6,10 @@ package dev.kvorum.core.overload;
  */
 final class Flow {
 
-    /** The lowest target latency under overload. A shorter queue would make the batches for the disk too small. */
+    /**
+     * The lowest request latency that load shedding aims for. It admits only as many requests as can be answered in
+     * that time. With fewer in flight, too few writes would share each sync of the disk, and throughput would fall.
+     */
     private static final long LEAST_TARGET_US = 20_000;
 
     private static final long MOST_TARGET_US = 250_000;
@@ -50,7 +53,10 @@ final class Flow {
         queuedByteMs = 0;
     }
 
-    /** Whether the queue needs more than this time to empty at the present rate. */
+    /**
+     * Whether answering all client requests now in flight would take longer than this, at the recently measured
+     * throughput.
+     */
     boolean takesLongerThan(long ms) {
         return queuedBytes > bytesPerSecond * ms / 1_000;
     }

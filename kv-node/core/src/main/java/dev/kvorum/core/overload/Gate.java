@@ -47,7 +47,10 @@ public final class Gate {
      */
     private static final int PATIENCE_WINDOWS = 30;
 
-    /** Shedding ends early if less than a tenth of the clients were refused in this many measuring windows. */
+    /**
+     * While load is shed, the refusals are reviewed after this many measuring windows of 100 ms. If less than a tenth
+     * of the requests were refused, shedding ends at once instead of lasting the full {@link #SHEDDING_MS}.
+     */
     private static final int REVIEW_WINDOWS = 10;
 
     private final GateConfig config;
@@ -69,7 +72,10 @@ public final class Gate {
         this.sheddingUntilMs = nowMs - WARY_MS;
     }
 
-    /** How many bytes of the queue a request takes until it is answered. */
+    /**
+     * The size that admission control charges for a request until it is answered: its key, its value and a fixed
+     * overhead. Load is measured in bytes because large values cost more memory and time than small ones.
+     */
     public static int bytesOf(byte[] key, Operation operation) {
         if (operation instanceof Operation.Put put) {
             return REQUEST_BYTES + key.length + put.value().length;
@@ -96,8 +102,9 @@ public final class Gate {
     }
 
     /**
-     * The size of all unanswered requests, in bytes, at which new clients may be refused; it is lower while load is
-     * shed.
+     * The current limit for the total size of unanswered requests, in bytes. Normally this is the large size at which
+     * load shedding may begin. Once it has begun, the limit is lower, to keep latency short. Above it, requests are
+     * refused unless their client already has one in flight.
      */
     public long limitBytes(long nowMs) {
         return isShedding(nowMs)
@@ -118,9 +125,14 @@ public final class Gate {
         return !refuses;
     }
 
-    /** Whether a client whose requests take this many bytes must wait for an answer before it adds another. */
+    /**
+     * Whether a pipelining client must wait for an answer before its next command is started.
+     *
+     * @param ownBytes the total size of that client's unanswered requests
+     */
     boolean holdsBack(long ownBytes) {
-        // Hold back only clients above their share, or one huge command would stop all others from pipelining.
+        // When the byte budget for pipelined requests is used up, delay only clients that use more than an equal share
+        // of it. Otherwise one huge command would stop all other clients from pipelining.
         boolean exceedsShare =
                 queuedBytes() >= config.pipelineBytes() && ownBytes >= config.pipelineBytes() / config.clients();
         return exceedsShare || isCrowded() || isAboveTightLimit();

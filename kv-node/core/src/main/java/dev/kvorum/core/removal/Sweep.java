@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Removes the deleted and expired keys of one shard; runs on the shard's first replica. It scans until it has a batch
- * of such keys, leads all replicas through the stages of {@link Steps} for that batch, and scans on.
+ * of such keys, leads all replicas through three stages ({@link Steps}) for that batch, and scans on. The replicas
+ * confirm that they hold the tombstones, then begin to refuse late writes of older values, and only then delete the
+ * tombstones. Without the first two stages, a deleted value could come back.
  */
 final class Sweep {
     private static final int BATCH_KEYS = 1_024;

@@ -47,8 +47,9 @@ final class AntiEntropy {
     private final TreeMap<Integer, List<NodeId>> urgent = new TreeMap<>();
 
     /**
-     * The replicas from which this node has yet to fetch the shard that it is now repairing out of turn, as listed in
-     * {@link #urgent}. Null during a regular round of anti-entropy.
+     * While this node urgently repairs one shard: the replicas from which it has yet to fetch that shard. Null during
+     * regular anti-entropy. A repair is urgent when hints for the shard were dropped, or before its tombstones are
+     * purged.
      */
     private @Nullable List<NodeId> hurried;
 

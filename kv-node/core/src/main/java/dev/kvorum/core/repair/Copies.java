@@ -55,7 +55,7 @@ final class Copies {
         @Nullable
         Key after;
 
-        /** The request for a page that the source replica has not answered yet. */
+        /** The unanswered request for the shard's next batch of objects, kept so that it can be resent. */
         @Nullable
         ReplicationMessage question;
 
@@ -254,7 +254,7 @@ final class Copies {
         here.send(stream.source, question);
     }
 
-    /** Handles a page of a shard copy in the older protocol without hashes, used until all nodes know anti-entropy. */
+    /** Handles objects copied from a replica in the older protocol, used while some node runs an older build. */
     void onPage(NodeId from, PageAnswer page) {
         Key through = new Scanned(page.id(), page.objects(), page.end()).cursor();
         onAnswer(from, new FetchAnswer(page.id(), page.objects(), through, 0));

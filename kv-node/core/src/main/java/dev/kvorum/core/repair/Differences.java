@@ -70,7 +70,11 @@ final class Differences {
                 bySlot.computeIfAbsent(slot, first -> new Difference(nowMs)).see(xor, nowMs));
     }
 
-    /** The Merkle tree leaves (hash slots) whose keys are to be fetched from the other replica now. */
+    /**
+     * The Merkle tree leaves (hash slots) whose keys should now be fetched from the replica with which this node
+     * compares itself. A leaf is due if it differed in the same way twice in a row, or has kept differing for its whole
+     * back-off time.
+     */
     BitSet due(long nowMs) {
         BitSet due = new BitSet();
         bySlot.forEach((slot, difference) -> due.set(slot, difference.isDue(nowMs)));

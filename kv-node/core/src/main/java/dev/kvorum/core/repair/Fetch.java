@@ -48,7 +48,10 @@ final class Fetch extends Exchange {
         this.work = work;
     }
 
-    /** Starts to compare the next page, unless one is in flight or the rate limit demands a pause. */
+    /**
+     * Starts to compare the next batch of this node's objects with those of the other replica, by reading it from the
+     * disk. Does nothing while a batch is in flight, or while the rate limit demands a pause.
+     */
     void goOn() {
         if (waits() || isDone() || !here.throttle.isOpen(here.nowMs())) {
             return;
@@ -62,8 +65,9 @@ final class Fetch extends Exchange {
     }
 
     /**
-     * If this fetch waits for a page of the given shard, discards the coming answer. The page is requested again at the
-     * next timer tick.
+     * If this node is waiting for objects of the given shard from the other replica, ignores the coming answer and asks
+     * again at the next timer tick. Called before tombstones are purged, because an answer sent earlier could bring a
+     * deleted value back.
      */
     void askAgain(int shard) {
         if (unmerged == 0 && here.ring().shardOf(range.first()) == shard) {

@@ -40,8 +40,9 @@ public final class MissingShards {
     private boolean merging;
 
     /**
-     * Whether this instance has copied back from other replicas the unsynced writes that its shards may have lost in a
-     * kernel restart. Keeps it from copying again while the node's other instances are still recovering their shards.
+     * Whether the shards that this object handles have got back, from other replicas, the unsynced writes that a kernel
+     * restart may have lost. A node has one such object for each group of shards, and stays in recovery until all are
+     * done. This flag keeps a finished group from copying again meanwhile.
      */
     private boolean merged;
 
@@ -65,7 +66,8 @@ public final class MissingShards {
             merging = false;
             copies.clear();
         }
-        // Copy missing shards even while recovering unsynced writes, or two recovering nodes could deadlock.
+        // Copy missing shards even while recovering unsynced writes. That recovery reads from full replicas, so two
+        // recovering nodes could otherwise each wait for ever for the other to copy a shard that it lacks.
         if (here.coordinates() && here.hasRing()) {
             here.table().lacking().forEach(this::expectRebuild);
         } else if (!merging) {
@@ -124,8 +126,9 @@ public final class MissingShards {
 
     /**
      * Called when the replicas of a shard have changed. Drops an unfinished copy of the shard, so that it starts again
-     * from the replicas that have all data now. A copy that only recovers unsynced writes after a kernel restart is
-     * restarted only if the ring still lists this node as holding the shard's data.
+     * from the replicas that have all data now. If the node is recovering unsynced writes after a kernel restart, that
+     * recovery is queued again here, provided the ring still lists its replica as complete. Otherwise the node has left
+     * the shard, or {@link #reconsider} copies it as a missing one.
      */
     void onEntryChanged(int shard) {
         if (copies.remove(shard) && merging) {

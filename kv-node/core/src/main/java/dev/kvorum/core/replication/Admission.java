@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class Admission {
 
     /**
-     * For this long after this node has started or paused, requests wait for unreachable replicas instead of failing.
-     * The connections to them usually open sooner.
+     * For this long after this node has started, or resumed from a stall such as a long garbage collection, requests
+     * wait for unreachable replicas instead of failing. The connections to those replicas are usually up well within
+     * this time.
      */
     static final int PATIENCE_MS = 2_000;
 

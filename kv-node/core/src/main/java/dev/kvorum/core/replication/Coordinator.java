@@ -117,9 +117,10 @@ public final class Coordinator implements Settling.Requests {
     }
 
     /**
-     * Called when one more replica, {@code backer}, has accepted this node as the shard's write coordinator. Resends to
-     * that replica the unfinished writes that depend on the present value, such as increments. Acknowledgements of such
-     * writes count only after the acceptance, so any earlier ones were ignored.
+     * Called when one more replica, {@code backer}, has promised to accept only this node as the shard's write
+     * coordinator. Resends to it the unfinished writes that depend on the present value, such as increments. Two
+     * coordinators could compute such writes from the same old value, so acknowledgements that the replica sent before
+     * its promise were ignored.
      */
     public void onBacked(Claim claim, NodeId backer) {
         for (ClientOperation operation : operations.inOrder()) {

@@ -45,8 +45,8 @@ final class ForwardOperation extends ClientOperation {
     }
 
     /**
-     * A copy of this forwarded request for another route. It gets a new id, so that a late duplicate of the answer to
-     * the previous attempt is not taken for the answer to this one.
+     * A copy of this forwarded request, to be sent to another target node or through a relay. It gets a new id, so that
+     * a late duplicate of the answer to the previous attempt is not taken for the answer to this one.
      */
     ForwardOperation redirected(long newId, Way newWay) {
         return new ForwardOperation(newId, origin, request, shard, deadlineMs, newWay);

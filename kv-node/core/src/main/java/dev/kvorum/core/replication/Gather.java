@@ -23,7 +23,7 @@ final class Gather {
     /** How many different replicas must answer. */
     final int need;
 
-    /** Whether this node's own replica may be among those that answer. */
+    /** Whether this node's own copy of the key may count as one of the replicas that this read needs. */
     final boolean withSelf;
 
     /** Replicas that were asked and have not answered yet. */

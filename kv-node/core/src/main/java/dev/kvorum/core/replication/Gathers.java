@@ -180,9 +180,9 @@ final class Gathers {
     }
 
     /**
-     * Whether a reachable replica remains that this node may read once it accepts this node as the shard's write
-     * coordinator. If so, a read that lacks answers waits instead of failing, and the timer for hedged requests checks
-     * again.
+     * Whether a reachable replica remains that was not asked yet. A new write coordinator skips replicas that have not
+     * accepted it, because they could still take writes from its predecessor after answering. While such a replica
+     * remains, a read that lacks answers waits instead of failing, and the timer for hedged requests checks again.
      */
     private boolean awaitsBackers(Gather gather) {
         return voters(gather.shard).stream().anyMatch(replica -> mayAsk(gather, replica));
@@ -190,11 +190,11 @@ final class Gathers {
 
     /**
      * Whether this node, as a new write coordinator, must not yet read the replica before a write such as an increment.
-     * A replica that has not accepted this node could answer the read, and afterwards acknowledge an increment of the
-     * old coordinator, which this node would miss.
+     * A replica that has not accepted this node as the coordinator could answer the read, and afterwards acknowledge an
+     * increment of the old coordinator. This node would miss that increment.
      *
-     * <p>Always false with three replicas: the only such replica can be the old coordinator itself, whose answer
-     * includes its own writes.
+     * <p>Always false with three replicas. This node and the replica that accepted it are two of them, so a rival
+     * coordinator can only be the third. That node's answer includes its own writes.
      */
     private boolean mayBackAnother(Gather gather, NodeId replica) {
         if (!(gather.owner instanceof WriteOperation write) || write.tenure == null) {
@@ -282,9 +282,10 @@ final class Gathers {
     }
 
     /**
-     * The best other replica to coordinate a read in place of this node; null if none can serve reads. Even a slow
-     * replica is chosen rather than coordinating outside the replica set. Tombstones are purged without waiting for
-     * reads coordinated there, so such a read could bring a deleted value back by read repair.
+     * The best other replica to which this node can forward a read that it cannot serve from its own data; null if none
+     * can serve reads. Even a slow replica is better than a coordinator that holds no replica of the shard. The purging
+     * of tombstones waits only for reads that replicas coordinate, so any other read could bring a deleted value back
+     * by read repair.
      */
     @Nullable
     NodeId bestReplica(int shard, List<NodeId> except) {

@@ -7,9 +7,9 @@ import dev.kvorum.core.ring.Key;
  * them since the last take-over, an event after which another node may have coordinated the shard's writes. The set is
  * bounded: a forgotten key costs one extra read, never a value.
  *
- * <p>Each key is kept as 64 bits of a keyed hash over bucket, key and number of the take-over, so that a new take-over
- * invalidates all entries at once. Two keys collide with probability 2⁻⁶⁴. The hash has a random key, so different keys
- * collide in each process.
+ * <p>Each key is kept as a 64-bit hash of bucket, key and number of the take-over, so that a new take-over invalidates
+ * all entries at once. A collision would skip a needed read, but has probability 2⁻⁶⁴ for a pair of keys. Each process
+ * seeds the hash at random, so an unlucky pair does not collide again elsewhere.
  */
 final class KeysReadSinceTakeOver {
 

@@ -96,8 +96,8 @@ final class Reads {
         } else if (isHeld(read, nodes)) {
             answer(read, object, nodes, Repair.NONE_NEEDED);
         } else if (object.isAbsent()) {
-            // A replica is moving, and only one of its two nodes was read. An absent key needs no copying to the other,
-            // so count that node too.
+            // While a replica moves, its old and its new node must both hold the result, but only one was read. The key
+            // does not exist, so read repair has nothing to send: count the other node towards R too.
             nodes.add(here.entry(read.shard).replicas().getLast());
             answer(read, object, nodes, Repair.NONE_NEEDED);
         } else {

@@ -104,8 +104,9 @@ final class Requests {
 
     /**
      * Whether a write that needs a majority must wait, because no majority has accepted this node as the write
-     * coordinator. The write could not be acknowledged, but would stay on this disk. Later it might win over the
-     * increments of the coordinator that the majority did accept.
+     * coordinator. The write could not be acknowledged, but would stay on this disk. When the replicas are merged
+     * later, its timestamp might beat acknowledged writes of the coordinator that the majority did accept, and so set a
+     * counter back.
      */
     private boolean lacksBackers(WriteOperation write, Claim tenure) {
 

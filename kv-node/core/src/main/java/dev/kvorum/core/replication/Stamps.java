@@ -9,19 +9,21 @@ import dev.kvorum.core.version.Sibling;
  * highest timestamp.
  *
  * <p>A write coordinator that is cut off may store increments that nobody acknowledges. If these counted as newer than
- * those of its successor, the counter would go back when the two nodes meet again. So a write that is derived from the
- * present value gets the lowest possible timestamp. The successor adds a margin that exceeds any run of such writes,
- * whatever its clock says.
+ * those of its successor, the counter would go back when the two nodes meet again. So an increment raises the value's
+ * timestamp only by one. The successor's first write raises it by more than all unacknowledged increments together can,
+ * and so wins whatever the clocks say.
  *
  * @param now for a write that replaces the value: the time of the cluster's clock
  * @param derived for an increment, an append or a new expiry: the timestamp after that of the present value. If the
- *     coordinator has just read other replicas, it is at least the time at which it asked them
+ *     coordinator first read other replicas, the timestamp is no earlier than the start of that read, so as to beat
+ *     older writes that it missed
  */
 record Stamps(long now, long derived) {
     /**
-     * The margin that a coordinator adds to the timestamp of a value that another process wrote. That process may have
-     * stored unacknowledged increments of the value, each raising the timestamp by one, and the new write must win over
-     * them. The margin exceeds the number of writes that can be in progress, and equals a quarter of a millisecond.
+     * The margin that a coordinator adds to the present value's timestamp to get that of a new write, if a former
+     * coordinator wrote the value. That coordinator may have stored further, unacknowledged increments, each raising
+     * the timestamp by one, and the new write must win over them. The margin exceeds the number of writes that can be
+     * in progress. Timestamps count 65,536 to the millisecond, so it adds only a quarter of a millisecond.
      */
     private static final int LEAP = 1 << 14;
 

@@ -50,15 +50,19 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     /** The object to which the write is applied: {@link #local}, merged with what other replicas returned. */
     KvObject base = KvObject.ABSENT;
 
-    /** The time at which the values of {@link #base} were judged live or expired. */
+    /**
+     * The time against which this write checked whether the key's previous values had expired. The reply carries it, so
+     * that the node which answers the client regards the same values as live.
+     */
     long judgedByMs;
 
     ClientReply.@Nullable Written reply;
     long takeOver;
 
     /**
-     * A timestamp taken just before this node reads the key from other replicas; an increment gets at least this
-     * timestamp. It is 0 if the node already knows the key's newest value.
+     * A timestamp taken just before this node reads the key from other replicas; 0 if it needs no such read. An
+     * increment gets at least this timestamp, so that it wins over unacknowledged writes of an earlier coordinator that
+     * the read missed.
      */
     long askedHlc;
 
@@ -76,8 +80,9 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     boolean hasTakenOver;
 
     /**
-     * Whether this write goes ahead under a sloppy quorum, although too few replicas could be read first. Values that
-     * it has not seen are not replaced, and stay as concurrent values.
+     * Whether this write goes ahead under a sloppy quorum without having seen all earlier writes of the key. A new
+     * coordinator normally reads them from other replicas first, but too few were reachable. Values that the write has
+     * not seen are not replaced, and stay as concurrent values.
      */
     boolean readsTooFew;
 

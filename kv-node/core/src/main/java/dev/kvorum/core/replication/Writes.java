@@ -110,7 +110,8 @@ final class Writes {
     void onGathered(WriteOperation write, Gather gather) {
         write.base = write.base.merge(gather.merged());
         if (write.takeOver != here.homes.takeOver(write.shard)) {
-            // Another node may have coordinated writes during the read, so the answers may be outdated. Read again.
+            // This node has just read the key's current value from other replicas, to apply the write to it. But
+            // another node may have coordinated writes meanwhile, so start over, which reads the key again.
             commitOnceTakenOver(write);
             return;
         }
@@ -236,7 +237,10 @@ final class Writes {
         }
     }
 
-    /** Answers a write whose condition failed, now that the key's object is durable and may be shown to the client. */
+    /**
+     * Answers a conditional write whose condition failed. The answer shows the key's existing value, so it had to wait
+     * until the earlier write of that value was durable. Otherwise a crash could take back what the client saw.
+     */
     void onConditionSeen(WriteOperation write, KvObject object) {
         if (!object.version().covers(write.local.version())) {
             onConditionUnseen(write);

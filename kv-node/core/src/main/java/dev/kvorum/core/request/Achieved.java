@@ -17,7 +17,10 @@ public record Achieved(int replicas, int zones, Durability durability, long epoc
      * answered.
      */
     public enum Repair {
-        /** The replicas that were counted hold the same state, either from the start or after read repair. */
+        /**
+         * No repair remains to be done. The replicas that made up the quorum hold the same state, either from the start
+         * or because read repair has finished.
+         */
         NONE_NEEDED,
         /**
          * Read repair did not reach enough replicas before the client was answered. A later read of the key repairs it.

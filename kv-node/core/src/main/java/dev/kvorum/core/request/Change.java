@@ -23,7 +23,7 @@ public sealed interface Change {
      *
      * @param shown what clients are told: the new number, or the new length in bytes
      */
-    @SuppressWarnings("ArrayRecordComponent") // nobody calls equals() on a result
+    @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
     record Made(Kind kind, String contentType, byte[] value, long shown) implements Change {}
 
     /** The key's value is neither bytes nor JSON, so an increment or an append cannot change it. */
@@ -91,7 +91,8 @@ public sealed interface Change {
         }
         byte[] after = Arrays.copyOf(before, sizeBytes);
         System.arraycopy(tail, 0, after, before.length, tail.length);
-        // A JSON document with something appended may no longer be valid JSON.
+        // Keep the old content type only for plain bytes. JSON with something appended may no longer be valid JSON, so
+        // it gets the default type.
         String contentType = newest != null && newest.kind() == Kind.BYTES ? newest.contentType() : CONTENT_TYPE;
         return new Made(Kind.BYTES, contentType, after, sizeBytes);
     }

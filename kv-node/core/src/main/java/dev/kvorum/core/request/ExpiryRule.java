@@ -12,9 +12,9 @@ public record ExpiryRule(Present present, Order order) {
     /** Whether the value must have an expiry already. */
     public enum Present {
         ANY,
-        /** The expiry may be set only for a value that has none. */
+        /** As {@code EXPIRE ... NX} in Redis: the new expiry is set only if the value has no expiry yet. */
         NX,
-        /** The expiry may be changed only for a value that has one. */
+        /** As {@code EXPIRE ... XX} in Redis: the new expiry is set only if the value already has an expiry. */
         XX
     }
 

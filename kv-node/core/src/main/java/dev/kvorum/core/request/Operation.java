@@ -17,7 +17,7 @@ public sealed interface Operation {
      * Writes this value in place of those that the client has seen, according to the causal context that it sent.
      * Without a context, it replaces all values that the write's coordinator has seen of the key.
      */
-    @SuppressWarnings("ArrayRecordComponent") // nobody calls equals(), and a copy would slow down each write
+    @SuppressWarnings("ArrayRecordComponent") // the array is shared for speed; its identity-based equals() is unused
     record Put(Kind kind, String contentType, byte[] value, Expiry expiry, Condition condition) implements Write {}
 
     /** Writes a tombstone, which replaces the same values as a {@link Put} would. */
@@ -25,7 +25,8 @@ public sealed interface Operation {
 
     /**
      * Writes the newest live value again with another expiry. If that time has passed already, the key is deleted. Does
-     * nothing if there is no value or the rule forbids the change.
+     * nothing if there is no value, or if {@code rule}, the Redis option NX, XX, GT or LT, forbids replacing the old
+     * expiry.
      */
     record Expire(Expiry expiry, Condition condition, ExpiryRule rule) implements Write {
 
@@ -36,8 +37,9 @@ public sealed interface Operation {
     }
 
     /**
-     * Computes a new value from the newest live one, and keeps its expiry. Where {@link Change} says that this is
-     * impossible, nothing is written, and the answer is {@link ClientReply.ConditionFailed}.
+     * An increment or an append: computes a new value from the newest live one, and keeps its expiry. That can fail,
+     * for example if the value is not a number or would grow too large ({@link Change}). Then nothing is written, and
+     * the answer is {@link ClientReply.ConditionFailed}.
      */
     sealed interface Modify extends Write {
 
@@ -55,6 +57,6 @@ public sealed interface Operation {
      *
      * @param tail the caller must not modify it afterwards
      */
-    @SuppressWarnings("ArrayRecordComponent") // nobody calls equals(), and a copy would slow down each write
+    @SuppressWarnings("ArrayRecordComponent") // the array is shared for speed; its identity-based equals() is unused
     record Append(byte[] tail) implements Modify {}
 }

@@ -42,8 +42,9 @@ final class Backing {
     private final TreeMap<Question, Asked> asked = new TreeMap<>();
 
     /**
-     * By shard: when the former write coordinator is sure to have stopped writing. Set when this replica stops
-     * accepting a coordinator that has not resigned, because that node needs time to notice.
+     * By shard: when the former write coordinator is sure to have stopped writing. Set when this replica gives up on a
+     * coordinator that has not resigned, for example an unreachable one, which needs time to notice. If this node
+     * succeeds it, it delays increments until then, so that they win over the former coordinator's.
      */
     private final TreeMap<Integer, Long> stoppedMs = new TreeMap<>();
 
@@ -163,11 +164,11 @@ final class Backing {
     }
 
     /**
-     * Accepts {@code home} as the shard's only write coordinator. Returns false, and changes nothing, while this
-     * replica must still wait for the previous coordinator to stop.
+     * Grants the request of the node {@code home} to be the shard's only write coordinator. Returns false, and changes
+     * nothing, while this replica must still wait for the previous coordinator to stop.
      *
-     * @param sinceMs when this replica first heard the node's request; the wait for the previous coordinator starts
-     *     then
+     * @param claim the id of that request, which this replica quotes if it later withdraws its acceptance
+     * @param sinceMs when this replica first heard that request; the wait for the previous coordinator starts then
      */
     boolean back(int shard, NodeId home, long claim, long sinceMs) {
         Backed former = backed.get(shard);

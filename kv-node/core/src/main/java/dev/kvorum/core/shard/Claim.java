@@ -68,8 +68,8 @@ public final class Claim {
         this.sinceMs = sinceMs;
         this.former = former;
         if (former != null && former.former != null) {
-            // When a replica stops accepting this node as write coordinator, only the two newest claims are updated. So
-            // clear the older claim's list of accepting replicas, which would go stale.
+            // Each attempt to become write coordinator lists the replicas that accept it. Withdrawals are recorded only
+            // in this attempt and the previous one, so clear the list of the attempt before those.
             former.former.backers.clear();
             former.former = null;
         }

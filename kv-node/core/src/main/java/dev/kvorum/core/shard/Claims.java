@@ -118,9 +118,9 @@ public final class Claims {
     }
 
     /**
-     * Makes this node read each key of the shard from other replicas again before overwriting it, once the previous
-     * write coordinator has had enough time to stop. An increment takes its timestamp from that read, so it wins over
-     * anything that the previous coordinator stored.
+     * Once the previous write coordinator has had enough time to stop, makes this node read each key from other
+     * replicas again before overwriting it. Its earlier reads may have missed that coordinator's last writes. A write
+     * such as an increment is stamped no earlier than the start of the new read, so it wins over all of them.
      */
     private void readAgainIfUndisputed(int shard) {
         if (here.nowMs() >= undisputedMs.getOrDefault(shard, 0L)) {
@@ -196,10 +196,11 @@ public final class Claims {
 
     /**
      * Handles a message by which another replica either accepts this node as a shard's write coordinator, or resigns
-     * from that role itself.
+     * from that role itself. A node begins to coordinate once a majority has accepted it, so the other acceptances
+     * arrive late.
      *
-     * @return this node's claim to the role, if the message is an acceptance that came after this node had begun to
-     *     coordinate; otherwise null
+     * @return for such a late acceptance, this node's current period as coordinator, whose unfinished increments and
+     *     similar writes the caller resends to the replica; otherwise null
      */
     public @Nullable Claim onYielded(NodeId from, Yielded message) {
         Claim claim = here.homes.claim(message.shard());
@@ -261,8 +262,9 @@ public final class Claims {
     }
 
     /**
-     * Resumes asking those replicas that do not accept this node as the shard's write coordinator. Does nothing if this
-     * node has given up this claim to the role.
+     * Makes this node ask the shard's replicas again to accept it as their write coordinator. The asking ends once all
+     * have accepted, but a replica may since have withdrawn, reconnected or joined. Does nothing if this node no longer
+     * seeks the role.
      */
     private void reopen(Claim claim) {
         if (claim.state != Claim.State.ENDED) {
@@ -285,8 +287,8 @@ public final class Claims {
     }
 
     /**
-     * Called after shards were split. A write coordinator must ask the replicas again for each half. Until it has,
-     * replicas keep accepting the parent shard's coordinator for both halves.
+     * Called after shards were split. The write coordinator of each half must ask the replicas anew to accept it in
+     * that role. Until it has, replicas keep accepting the parent shard's coordinator for both halves.
      */
     public void onSplit(int formerShards) {
         here.homes.endAllTenures();

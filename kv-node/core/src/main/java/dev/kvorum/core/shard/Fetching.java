@@ -1,8 +1,9 @@
 package dev.kvorum.core.shard;
 
 /**
- * The part of anti-entropy that the purging of tombstones uses. A replica must fetch the writes that it has missed
- * before it starts to refuse old values.
+ * The part of anti-entropy that the purging of tombstones uses. After a purge, a replica refuses unknown values older
+ * than the purged tombstones, because they may be deleted ones. So it must first fetch the writes that it has missed,
+ * or it would refuse those too.
  */
 public interface Fetching {
     /** Starts to fetch all writes to the shard that other replicas have and this node lacks. */

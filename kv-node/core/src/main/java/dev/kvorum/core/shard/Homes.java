@@ -32,8 +32,9 @@ public final class Homes {
             takeOvers = Arrays.copyOf(takeOvers, shards);
             claims = Arrays.copyOf(claims, shards);
             for (int shard = former; former > 0 && shard < shards; shard++) {
-                // A shard made by a split inherits its parent's count of coordinator changes. A cache of keys that are
-                // up to date is stamped with that count, so counting from 0 would revive outdated entries.
+                // A shard made by a split inherits its parent's count of coordinator changes. A key that this node read
+                // from other replicas at the current count is overwritten without another read. Counting from 0 again
+                // would make reads from long ago look current.
                 takeOvers[shard] = takeOvers[shard % former];
                 claims[shard] = claims[shard % former];
             }

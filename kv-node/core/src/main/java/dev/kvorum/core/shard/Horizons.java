@@ -16,8 +16,9 @@ import java.util.List;
 /**
  * Keeps each shard's horizon: the time before which deleted and expired keys may have been removed. Without its
  * tombstone, a replica cannot tell a deleted value from one that it has missed. So it refuses an unknown value from
- * before the horizon, unless it has just asked another replica for it. A horizon only rises, and is on the disk before
- * anything is removed.
+ * before the horizon, which may come from a late message or hint. A value that it has just fetched from another replica
+ * is safe: tombstones are purged only after all replicas have dropped the deleted values. A horizon only rises, and is
+ * on the disk before anything is removed.
  */
 public final class Horizons {
     private long[] horizonsMs = new long[0];

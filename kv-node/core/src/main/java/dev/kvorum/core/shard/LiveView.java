@@ -45,16 +45,17 @@ public record LiveView(
     }
 
     /**
-     * Whether the given node is connected and last reported that it can serve, even if it has left probes unanswered
-     * since.
+     * Whether the given node is connected and last reported that it can serve. Unlike {@link #isLive}, this includes a
+     * node that is late in answering health probes. Such a node is often merely slow, so requests still use it when the
+     * others do not suffice.
      */
     public boolean isOpen(NodeId node) {
         return open.contains(node);
     }
 
     /**
-     * Whether the given node is connected and its answers count towards a read quorum, even if it has left probes
-     * unanswered.
+     * Whether the given node is connected and may answer reads, which it may not while it recovers lost writes or shuts
+     * down. Unlike {@link #isVoting}, this includes a node that is late in answering health probes.
      */
     public boolean isOpenVoting(NodeId node) {
         return openVoting.contains(node);

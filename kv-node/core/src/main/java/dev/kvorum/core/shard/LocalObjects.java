@@ -66,8 +66,8 @@ public final class LocalObjects {
         record ForHint(NodeId replica, long id, Key key) implements Look {}
 
         /**
-         * A look-up after a conditional write failed. It delays the answer until the object that the client will be
-         * shown is durable.
+         * A look-up of the key's existing object, for the answer to a conditional write that failed. The client is
+         * shown that object, so the look-up waits until it is durable and a crash cannot take it back.
          */
         record ForCondition(long operationId, Key key) implements Look {}
     }
@@ -143,14 +143,17 @@ public final class LocalObjects {
         }
     }
 
-    /** The next entry in the queue of this key if it is a client write; null otherwise. */
+    /**
+     * The next task that waits to modify this key, if it is a client write. Null if no task waits, or if the next is of
+     * another kind, such as a merge from another replica.
+     */
     public @Nullable ClientWrite nextWrite(Key key) {
         return Objects.requireNonNull(turns.get(key)).peek() instanceof ClientWrite next ? next : null;
     }
 
     /**
-     * Removes the write that {@link #nextWrite} returned from the queue, because it is applied together with the
-     * modification in progress.
+     * Removes the client write that {@link #nextWrite} returned from the tasks that wait for this key. The caller
+     * applies it together with the key's current write, so that both are stored and replicated only once.
      */
     public void takeNextWrite(Key key) {
         Objects.requireNonNull(turns.get(key)).remove();
@@ -158,8 +161,8 @@ public final class LocalObjects {
 
     /**
      * Lets the next client write of this key start, although earlier ones have not reached this node's disk. Called
-     * when other replicas have already acknowledged the newest write, or it has failed. A slow local disk then does not
-     * delay further writes.
+     * when the client of the newest write has its answer: an error, or a success based on other replicas'
+     * acknowledgements. A slow local disk then does not delay further writes.
      */
     public void release(Key key) {
         Submitted newest = pending.get(key);
@@ -168,7 +171,10 @@ public final class LocalObjects {
         }
     }
 
-    /** Lets the key's next client write start without waiting any longer for this object to reach the disk. */
+    /**
+     * Starts the client write, if any, that was waiting for the disk write {@code store} of the same key. Called when
+     * that disk write has finished or failed, or when {@link #release} ends the wait early.
+     */
     private void end(Submitted store) {
         store.ended = true;
         store.former = null;
@@ -222,8 +228,9 @@ public final class LocalObjects {
     // ---- work begun before the replicas of a shard changed
 
     /**
-     * Lets {@code round} wait for the modifications that are now queued on its shards. Appends a marker to the task
-     * queue of each busy key there; once all markers are reached, those modifications have run.
+     * Queues a marker behind the pending modifications of each key in the shards that {@code round} watches. Once all
+     * markers are reached, those modifications have run. That is how a ring change or a purge of tombstones learns that
+     * earlier writes are over.
      */
     void mark(Settling.Round round) {
         turns.forEach((key, queue) -> {
@@ -269,8 +276,9 @@ public final class LocalObjects {
     }
 
     /**
-     * Continues with {@code after} once the present object of the key is as durable as asked. Writes the object again
-     * only if a crash could still remove it, because an earlier write to the disk was not synced or failed.
+     * Makes sure that the key's present object has the given durability, then runs the follow-up action {@code after},
+     * such as an acknowledgement. Used when a replica receives a write that it already has: its copy may not be synced
+     * yet. The object is written again only if an earlier write to the disk was not synced or failed.
      */
     public void whenDurable(Key key, KvObject object, Durability durability, AfterStore after) {
         if (durability == Durability.FSYNC && newestUnsynced != 0) {
@@ -310,7 +318,8 @@ public final class LocalObjects {
             uncover(entry.key);
         }
         end(entry);
-        // A failed write may be readable, yet a crash can remove it. Count it as unsynced until a later one is durable.
+        // The failed write may be readable, yet a crash can remove it. So objects are written again before they are
+        // acknowledged as synced, until a later synced write succeeds, which also syncs all earlier ones.
         newestUnsynced = here.nextId();
         here.renewActor();
         entry.afters.forEach(listener::onNotDurable);
@@ -344,8 +353,9 @@ public final class LocalObjects {
     }
 
     /**
-     * Reports an object that was read from the disk. If the key was modified meanwhile, the object may not be durable
-     * yet, so the read is repeated and waits until the newest object is.
+     * Passes an object that was loaded from the database to the read that asked for it. If a write of the key began
+     * meanwhile, the database may have returned data that are not synced yet. The read then waits until that write is
+     * durable, and gets its object instead.
      */
     private void showLoaded(Look look, KvObject object) {
         if (newest(look.key()) == null) {

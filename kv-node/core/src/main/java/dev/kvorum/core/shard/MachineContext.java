@@ -359,8 +359,9 @@ public final class MachineContext implements ShardOutlook {
     }
 
     /**
-     * The shard's write coordinator: the first reachable replica with a full copy, preferring those that have not
-     * recently started or paused. Null if there is none.
+     * The shard's write coordinator: the first reachable replica with a full copy, in the order in which the ring lists
+     * them. Replicas whose process has recently started or stalled are chosen only if there is no other. Null if there
+     * is none at all.
      */
     @Override
     public @Nullable NodeId home(int shard) {

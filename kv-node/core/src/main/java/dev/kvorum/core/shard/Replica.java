@@ -151,7 +151,13 @@ public final class Replica {
         refuse(ack.node(), ack.id(), Reason.STORE_FAILED);
     }
 
-    /** Whether a scan that began before a ring change is still running for one of the changed shards. */
+    /**
+     * Whether this node is still reading objects from its disk for another replica that copies a shard. A ring change
+     * is not reported as finished while such an earlier scan runs.
+     *
+     * @param round says which shards to consider
+     * @param lastId scans with a higher id began later, and are ignored
+     */
     boolean hasScans(Settling.Round round, long lastId) {
         return scans.anyUpTo(lastId, page -> round.concerns(page.shard()));
     }
@@ -221,9 +227,9 @@ public final class Replica {
     // ---- checks of epoch and completeness
 
     /**
-     * Whether this node is serving and has a full copy of the shard, so that it may show its data to another node.
-     * Sends a refusal if not. Callers check again after reading from the disk, because either condition may have
-     * changed meanwhile.
+     * Whether this node may answer a read, repair or copy request of the node {@code asker}: it must be serving and
+     * have a full copy of the shard. If not, this method sends {@code asker} a refusal of its request {@code id}.
+     * Callers check again after reading from the disk, because either condition may have changed meanwhile.
      */
     public boolean shows(NodeId asker, long id, int shard) {
         boolean complete = here.isComplete(shard);

@@ -7,12 +7,13 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Finds out when all work that this node began before a ring change has ended. The cluster's Raft group waits for that
- * report ({@link ReplicationEffect.Settled}) to know that no replica still acts on the old ring.
+ * Finds out when all requests and disk writes that this node began before a ring change have ended. The cluster's Raft
+ * group waits for that report ({@link ReplicationEffect.Settled}) to know that no replica still acts on the old ring.
  *
- * <p>Ids only grow, so earlier work is recognised by its lower id. A merge that waits in a key's queue has no id yet,
- * so a {@link Milestone} is queued behind it. This class first waits for all requests, look-ups and scans that could
- * still start a disk write, then for the disk writes started by then. Changes are reported in order, even when several
+ * <p>Requests and disk operations get rising ids, so those from before the change have lower ones. A write from another
+ * replica has no id while it waits behind other writes of its key. So a marker ({@link Milestone}) is queued behind it,
+ * which signals when the write has run. This class first waits for all requests, look-ups and scans that could still
+ * start a disk write, then for the disk writes started by then. Changes are reported in order, even when several
  * overlap.
  */
 public final class Settling {
@@ -30,7 +31,10 @@ public final class Settling {
         }
     }
 
-    /** One wait for the work that was in progress on some shards at a given moment, usually that of a ring change. */
+    /**
+     * Tracks the requests and disk writes that were in progress on some shards at a given moment, until all have ended.
+     * Only then does this node report a ring change as finished, or go on with purging tombstones.
+     */
     public static final class Round {
         final long epoch;
         private final BitSet shards = new BitSet();
@@ -44,8 +48,8 @@ public final class Settling {
         private int milestones;
 
         /**
-         * Disk writes with ids up to this one must finish before the shards' earlier work counts as ended. It is 0
-         * while earlier requests are still running, because they may start further disk writes.
+         * The id of the last disk write that this wait covers. It is 0 while requests from before the wait began,
+         * usually at a ring change, are still running, because they may start further disk writes.
          */
         private long lastStoreId;
 
@@ -68,8 +72,11 @@ public final class Settling {
     /** The client requests that this node is working on. */
     public interface Requests {
         /**
-         * Whether a client request with an id up to {@code lastId} is still in progress on one of the shards whose
-         * earlier work {@code round} waits for.
+         * Whether a client request that began before a ring change, or before a step of purging tombstones, is still in
+         * progress.
+         *
+         * @param round says which shards to consider
+         * @param lastId requests with a higher id began later, and are ignored
          */
         boolean hasAny(Round round, long lastId);
     }
@@ -87,7 +94,10 @@ public final class Settling {
         this.replica = replica;
     }
 
-    /** Called when a new ring has changed these shards. Starts to wait for the work that is in progress on them. */
+    /**
+     * Called when a new ring has changed these shards. Starts to wait for the requests and disk writes in progress on
+     * them. When those have ended, the node tells the cluster's Raft group that it no longer acts on the old ring.
+     */
     public void begin(List<Integer> changed) {
         Round round = new Round(here.ring().epoch(), changed, here.nextId());
         objects.mark(round);
@@ -96,8 +106,9 @@ public final class Settling {
     }
 
     /**
-     * Reports each ring change for which all work begun under the previous ring has ended. Called at each timer tick;
-     * cheap when there is nothing to wait for.
+     * Reports each ring change for which the requests and disk writes begun under the previous ring have ended. The
+     * cluster's Raft group waits for these reports to know that no replica still acts on the old ring. Called at each
+     * timer tick; cheap when there is nothing to wait for.
      */
     public void look() {
         for (Round round = rounds.peek(); round != null && isOver(round); round = rounds.peek()) {
@@ -107,8 +118,8 @@ public final class Settling {
     }
 
     /**
-     * Starts a wait for the work that is now in progress on this shard. The caller polls {@link #isOver} with the
-     * result.
+     * Starts a wait for the requests and disk writes now in progress on this shard. The purging of tombstones needs it,
+     * so that a slow read repair cannot restore a deleted value. The caller polls {@link #isOver} with the result.
      */
     public Round watch(int shard) {
         Round round = new Round(here.ring().epoch(), List.of(shard), here.nextId());

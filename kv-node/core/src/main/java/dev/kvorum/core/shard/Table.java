@@ -104,7 +104,10 @@ public final class Table {
         return lacking;
     }
 
-    /** Whether all replicas have finished the work that they began before the shard's last change in the ring. */
+    /**
+     * Whether all replicas have finished the requests and disk writes that they began before the shard's last change in
+     * the ring. A new replica must not copy the shard before then, or it could miss one of those writes.
+     */
     public boolean isSettled(int shard) {
         return !unsettled.contains(shard);
     }

@@ -16,15 +16,22 @@ public final class WarmUp {
     static final int LONGEST_MS = 8_000;
 
     /**
-     * After this node has paused for this long, another node may have replaced it as a write coordinator. A little less
-     * than the time that peers wait for the answer to a probe.
+     * After the process has stalled for this long, for example in garbage collection, another node may have replaced it
+     * as a write coordinator. It then gives up that role until the replicas accept it again. A little less than the
+     * time that peers wait for the answer to a health probe.
      */
     public static final int FALL_MS = Links.SILENT_MS - 100;
 
-    /** A pause this long during the warm-up makes the warm-up start again. */
+    /**
+     * A node that has just started or stalled is preferred as a write coordinator only after running smoothly for a
+     * while. Another stall of this length, such as a garbage collection, restarts that wait.
+     */
     static final int HITCH_MS = 200;
 
-    /** Repeated pauses of the node double its warm-up time, unless they are at least this far apart. */
+    /**
+     * Each long stall of the process doubles the time for which other replicas are preferred as write coordinators. A
+     * stall at least this long after the previous one resets that time instead.
+     */
     static final int FORGIVEN_AFTER_MS = 60_000;
 
     private boolean begun;
@@ -36,8 +43,8 @@ public final class WarmUp {
     /**
      * Measures the gap since the previous input to the replication state machine. Called before each input is handled.
      *
-     * @return whether this node paused for so long that another may have replaced it as a write coordinator; the caller
-     *     then calls {@link #fall}
+     * @return whether this process stalled for so long that another node may have replaced it as a write coordinator.
+     *     The caller must then give up that role, and restart the warm-up with {@link #fall}
      */
     boolean step(long nowMs) {
         long gapMs = nowMs - lastStepMs;
@@ -53,7 +60,10 @@ public final class WarmUp {
         return gapMs >= FALL_MS;
     }
 
-    /** Starts the warm-up from now. Time that the node has already run without pauses does not count towards it. */
+    /**
+     * Starts the warm-up: the period that this process must run without stalling before it is preferred as a write
+     * coordinator. Time that it has already run does not count.
+     */
     void begin(long nowMs) {
         begun = true;
         lastFallMs = nowMs;
@@ -61,8 +71,9 @@ public final class WarmUp {
     }
 
     /**
-     * Restarts the warm-up, because another node may have replaced this one as a write coordinator. If the previous
-     * warm-up began less than a minute ago, the new one takes twice as long, up to a limit.
+     * Called after a long stall, or when other nodes suspected this one of being dead. That may recur, so the warm-up
+     * restarts: a period in which other replicas are preferred as write coordinators. If the previous warm-up began
+     * less than a minute ago, the new one takes twice as long, up to a limit.
      */
     void fall(long nowMs) {
         boolean again = nowMs - lastFallMs < FORGIVEN_AFTER_MS;
@@ -70,7 +81,9 @@ public final class WarmUp {
         begin(nowMs);
     }
 
-    /** When the warm-up was last started. */
+    /**
+     * When this node last started, resumed from a long stall, or learned that other nodes suspected it of being dead.
+     */
     long lastFallMs() {
         return lastFallMs;
     }

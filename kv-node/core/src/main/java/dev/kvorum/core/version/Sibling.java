@@ -16,7 +16,7 @@ import java.util.Arrays;
  *     Limits#REQUEST_ID_MOST_BYTES}; not part of the {@link KvObject#digest}
  * @param value empty in a tombstone
  */
-@SuppressWarnings("ArrayRecordComponent") // equals() compares the content; a copy would slow down each read
+@SuppressWarnings("ArrayRecordComponent") // equals() is overridden for arrays; copying them would slow down reads
 public record Sibling(
         Dot dot, Kind kind, String contentType, long expiresAtMs, long hlc, byte[] requestId, byte[] value) {
 
