@@ -40,7 +40,8 @@ final class FenceChecker {
             long there = node.ring().entry(shard).epoch();
             Question question = new Question(node.index(), from, write.id());
             Asked former = asked.get(question);
-            // A write is resent in each new epoch of its shard. Remember an attempt that was not outdated, if any.
+            // A write is resent in each new epoch of its shard. The replica may acknowledge it if any attempt was at
+            // least as new as the replica's own epoch, so keep such an attempt for the check in onSent.
             if (former == null || (former.epoch < write.epoch() && former.epoch < former.epochThere)) {
                 asked.put(question, new Asked(shard, write.epoch(), there));
             }

@@ -28,7 +28,8 @@ final class MoveChecker {
 
     /**
      * Checks a node's report that it has copied or deleted a moving shard. A node that gave the shard up must hold none
-     * of its keys. After a copy, enough of the new replicas must hold each acknowledged write.
+     * of its keys. After a copy, at most N−W of the shard's N new replicas may lack a write that W replicas had
+     * acknowledged.
      *
      * @param row the shard's present replicas and move; the caller skips reports from an earlier epoch
      */

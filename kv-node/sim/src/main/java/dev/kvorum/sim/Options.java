@@ -21,7 +21,10 @@ record Options(Mode mode, Scenario scenario, long firstSeed, long seeds, int sec
         REPLAY,
         /** Plant each known bug and report how many seeds it takes to find it. */
         BUGS,
-        /** Explore every execution of a Raft group of three voters within limits, or of the move of a replica. */
+        /**
+         * Model-check a Raft group of three voters, with a limited number of terms, crashes and proposals. With the
+         * scenario {@code ring}, model-check the move of a shard's replica to another node instead.
+         */
         EXHAUSTIVE
     }
 

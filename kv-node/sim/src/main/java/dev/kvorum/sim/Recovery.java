@@ -323,7 +323,7 @@ final class Recovery {
     /**
      * Whether the replicas of the shards that clients use have recovered: each counts towards read quorums again, and
      * knows its shard's newest list of replicas. A shard's only usable replica need not know that list. Replicas learn
-     * the list from each other, so no node may have told it.
+     * the list from each other, and this one has no peer to learn it from.
      */
     private boolean areCurrent() {
         for (Key key : clients.keys()) {

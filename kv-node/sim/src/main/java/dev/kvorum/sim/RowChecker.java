@@ -27,11 +27,12 @@ import java.util.TreeMap;
 
 /**
  * Checks how nodes act after the replicas of a shard changed, for example because a node lost its disk. Each such
- * change raises the shard's epoch. The rules are:
+ * change raises the shard's epoch. A replica's acknowledgement of a write carries an epoch, and so does the answer to
+ * the client. The rules are:
  * <ul>
  *   <li>A replica that may lack data neither coordinates writes nor counts towards read quorums.
  *   <li>A shard that may have lost acknowledged writes serves nothing until an administrator accepts the loss.
- *   <li>An answered write has enough acknowledgements of the epoch that the answer names, or of a later one.
+ *   <li>The replicas that an answer counts have acknowledged the write in the answer's epoch or a later one.
  *   <li>Once a node has reported that all its work from before an epoch has ended, it acknowledges no write that was
  *     begun before that epoch.
  * </ul>

@@ -93,7 +93,7 @@ final class AuthorityChaos {
     }
 
     private void flood() {
-        faults.remove(AuthorityFault.FLOOD); // a run has at most one flood of commands
+        faults.remove(AuthorityFault.FLOOD); // inject the burst of 1,000+ admin commands only once per run
         if (faults.isEmpty()) {
             blows.end();
         }
@@ -173,15 +173,15 @@ final class AuthorityChaos {
         } else if (isSeen) {
             lose(node, () -> {
                 node.replace(copy);
-                node.start(); // start at once, while nodes that can tell that this disk is an old copy are up
+                node.start(); // start while peers that saw later writes of this disk are up, or the restore goes unseen
             });
         }
     }
 
     /**
-     * Rolls a node's disk back to an earlier copy, but keeps the disk's count of process starts. Normally the cluster
-     * recognises an old copy by its lower count. Here the only evidence is the number of synced writes, which is below
-     * the one that the node registered with the cluster's Raft group.
+     * Rolls a node's disk back to an earlier copy, to test that the cluster's Raft group notices. At each start, a node
+     * registers two counters of its disk with the group: process starts and synced writes. The copy is given the
+     * present count of starts, so the group can recognise it only by its lower count of writes.
      */
     private void rollBack() {
         List<AuthorityNode> others = new ArrayList<>(world.nodes());

@@ -142,7 +142,10 @@ final class AuthorityClients {
         });
     }
 
-    /** A command that the client sends to one node after another. */
+    /**
+     * An administrative command for the cluster's Raft group, such as declaring a bucket. A simulated client sends it
+     * to one node after another, until a node answers or the tries are used up.
+     */
     private final class Errand {
 
         private final long ticket = ++lastTicket;

@@ -232,7 +232,7 @@ final class AuthorityNode implements Victim {
         input(new AuthorityGroupInput.Submit(new AuthorityInput.Submit(ticket, session, command)));
     }
 
-    /** Called when a write is durable; {@code opId} is 0 if nothing waits for it. */
+    /** Called when a disk write of the node's Raft replica is synced. The replica awaits {@code opId}, unless 0. */
     void onStored(long opId) {
         if (opId > 0) {
             input(new AuthorityGroupInput.Stored(opId));
@@ -373,10 +373,10 @@ final class AuthorityNode implements Victim {
     }
 
     /**
-     * Builds the evidence that this node's disk has lost data, which the node sends when it asks the cluster to
-     * register a replacement disk. The evidence is the old disk's count of process starts, which is higher than any
-     * count that the cluster has registered. There is none unless the Raft log was lost. If the old disk was itself a
-     * replacement that was never registered, the evidence about the disk before it is used again.
+     * Builds the evidence with which this node asks the cluster to register a new disk for its damaged one. The node
+     * names the count of process starts on the damaged disk; a count above the registered one suggests that it holds
+     * that disk. It offers no evidence unless its Raft log was lost. If the damaged disk was itself an unregistered
+     * replacement, the evidence about the disk before it is used again.
      */
     private Proof proof() {
         if (!logLost) {

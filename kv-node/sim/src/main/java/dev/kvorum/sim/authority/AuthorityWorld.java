@@ -153,8 +153,9 @@ final class AuthorityWorld {
     }
 
     /**
-     * The highest count of synced writes that any running node has seen from this disk. The count only grows, so a disk
-     * that shows a lower one is an outdated copy.
+     * The highest count of synced writes that the node with this disk has told any node that runs now. Each Raft packet
+     * is delivered with the count of its sender's disk. The count only grows, so a disk that shows a lower one is an
+     * outdated copy.
      */
     long highestSeenOf(Volume volume) {
         long highest = 0;
@@ -177,7 +178,11 @@ final class AuthorityWorld {
         deliver(from.address(), to, () -> nodes.get(to).receive(ConsensusCodec.decode(bytes), sender, synced));
     }
 
-    /** Sends a message to the node or client with this id, and also to every impostor process that uses the same id. */
+    /**
+     * Sends a message to the node or client with this id. An impostor, a process from outside the cluster that tries to
+     * register under the same id, gets the message too. The run can then check what the cluster answers to the
+     * impostor.
+     */
     void send(AuthorityNode from, NodeId to, AuthorityMessage message) {
         byte[] bytes = AuthorityCodec.encode(message);
         trail.mix(bytes.length);

@@ -113,7 +113,8 @@ final class LogLaws {
                     || (hard.term() == packet.term() && packet.to().equals(hard.vote()));
             law(isKept, "I11: %s tells a vote that is not durable: %s", volume, packet);
         } else if (message instanceof Appended(long matchIndex)) {
-            // It is enough that the entry was durable in the packet's term: a later leader may have replaced it.
+            // The follower must have synced its log up to matchIndex in the packet's term. Its present log is not
+            // checked, because a later leader may have replaced those entries.
             boolean isKept = hard.term() >= packet.term() && reached(address, packet.term()) >= matchIndex;
             law(isKept, "I11: %s acknowledges what is not durable: %s", volume, packet);
         }

@@ -30,7 +30,7 @@ final class Spares {
             long left = known.voters().stream()
                     .filter(id -> !id.equals(own) && isHere(id))
                     .count();
-            boolean isNext = known.learners().contains(own); // a learner may become a voter at any moment
+            boolean isNext = known.learners().contains(own); // count a learner as a voter: it may be promoted
             int majority = isNext ? (known.voters().size() + 1) / 2 + 1 : known.majority();
             if ((isNext || known.isVoter(own)) && left < majority) {
                 return false;

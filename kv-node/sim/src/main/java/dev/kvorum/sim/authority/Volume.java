@@ -85,8 +85,8 @@ final class Volume {
     }
 
     /**
-     * A copy of this empty disk with another node id. A node that lost its id together with its data takes the id under
-     * which the cluster knows it.
+     * A copy of this empty disk with another node id, since the id is stored on the disk. A node whose disk was emptied
+     * starts with a fresh id. The cluster then tells the node its former id, and the node restarts with that one.
      */
     Volume of(NodeId known) {
         Volume same = new Volume(known, id, seat, Configuration.NONE);

@@ -192,9 +192,12 @@ final class VolumeLaws {
     }
 
     /**
-     * Counts a replica as holding all its data again after it has copied the shard, on three conditions. The shard's
-     * epoch has not changed since the copy. All replicas have finished their work under earlier epochs. And the shard
-     * is not waiting for an administrator to accept a possible data loss.
+     * Handles a node's report that it has copied a shard whose data it lacked. The checker takes the node off its own
+     * list of replicas that lack data, which it later compares with the cluster's list.
+     *
+     * <p>The report is ignored if the shard's replicas have changed since the copy, which raises the shard's epoch. It
+     * is also ignored while a replica may still serve requests from before the last change, or while an administrator
+     * has yet to accept a possible data loss.
      */
     private void complete(AuthorityState before, NodeId node, ShardEpoch copied) {
         Set<NodeId> without = incomplete.getOrDefault(copied.shard(), new TreeSet<>());
@@ -219,8 +222,8 @@ final class VolumeLaws {
     }
 
     /**
-     * Whether this command makes the cluster write off the node's data, by declaring its disk lost or registering a new
-     * one.
+     * Whether the committed command in {@code agreed} makes the cluster write off the node's data, by declaring its
+     * disk lost or registering a new one.
      */
     private boolean isGone(Agreed agreed, NodeId node) {
         NodeEntry was = agreed.before().node(node);

@@ -119,8 +119,8 @@ final class Wishes {
     }
 
     /**
-     * Draws a report that a replica has switched to the present epoch of its shard, sent from a disk that the node does
-     * not have. The cluster's Raft group must ignore it.
+     * Draws a report that a replica has switched to the present epoch of its shard. Such reports carry the id of the
+     * sender's disk, and this one names a former or unknown disk. The cluster's Raft group must ignore it.
      */
     private Command reportOfAnother(AuthorityState known) {
         ShardState shard = dice.pick(known.shards());

@@ -112,12 +112,12 @@ public final class DotChecker {
     }
 
     /**
-     * Called when a node stores an object. If several waiting writes of a key are carried out together, only the last
-     * object is stored, but this method is called for the result of each write.
+     * Checks an object that a node stores: no deleted value may come back, and a new write must replace older values.
+     * If a node applies several writes of a key and stores only the last result, this method still gets every result.
      *
-     * @param homeSinceUs the virtual time since which no other node can have coordinated the shard's writes. A write
-     *     that names no version to replace must replace everything that was acknowledged before this time
-     * @param homeWrite the bucket's W as the node knows it; the node may have missed a write that fewer replicas hold
+     * @param homeSinceUs the virtual time since which no other node can have coordinated the shard's writes. A plain
+     *     overwrite, sent without a version, must replace all values that were acknowledged before this time
+     * @param homeWrite the bucket's W as the node knows it; a value on fewer replicas may be missed and not replaced
      * @return whether the object has a write id (dot) that was never seen before, so this node coordinates the write
      */
     public boolean onStored(Key key, KvObject object, long homeSinceUs, int homeWrite) {
@@ -142,7 +142,7 @@ public final class DotChecker {
         ledger(key).removed.add(object, clocksMs);
     }
 
-    /** The object of this key that a node removed last; null if none was. */
+    /** The tombstone or expired object of this key that a node last purged from its disk; null if none was purged. */
     public @Nullable KvObject lastRemoved(Key key) {
         return ledger(key).removed.last;
     }
@@ -251,9 +251,9 @@ public final class DotChecker {
     }
 
     /**
-     * The writes that the store must not lose once it has acknowledged this request. If the request only changed an
-     * expiry, that is the one value whose expiry changed. Otherwise it is every write in the version vector that the
-     * client got back.
+     * The writes that later reads must reflect once this request is acknowledged. Normally these are all writes in the
+     * version vector that the client got back. A change of expiry rewrites only one of the key's concurrent values, so
+     * only that write is guaranteed.
      */
     private static Version promised(Attempt attempt, ClientReply.Written reply, Dot dot) {
         return attempt.request().operation() instanceof Operation.Expire ? Version.EMPTY.withDot(dot) : reply.context();
@@ -354,9 +354,8 @@ public final class DotChecker {
     }
 
     /**
-     * Checks the final object of a key, on which all replicas agree at the end of a run.
-     *
-     * @param replicas number of replicas that are left; a write may be gone if only others held it
+     * Checks that each acknowledged or read write is in the key's final object, or was replaced by a later write. It
+     * may be gone if so few nodes held it that none need be among the {@code replicas} that survived the run.
      */
     public void onEnd(Key key, KvObject object, int replicas) {
         KeyLedger ledger = ledger(key);
@@ -372,8 +371,8 @@ public final class DotChecker {
     }
 
     /**
-     * Whether the loss of an acknowledged or shown write is excused. It is if an administrator accepted a data loss, or
-     * if fewer than W replicas held the write and a disk was lost since.
+     * Whether the loss of a write is excused, although a client saw it acknowledged or got it from a read. It is if an
+     * administrator accepted a data loss, or if fewer than W replicas held the write and a disk was lost since.
      *
      * <p>It is also excused if the key was written with durability {@code os}, which does not wait for the sync, and
      * too many nodes lost unsynced data since. If one node did, another replica still has the write. If several did,

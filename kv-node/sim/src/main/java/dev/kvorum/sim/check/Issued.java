@@ -25,7 +25,8 @@ final class Issued {
      *
      * @param object the key's whole object as the coordinator stored it with this write
      * @param before a version that includes all earlier writes of the key
-     * @param attempt the client's request; null while it is unknown, as for a deletion that is not answered yet
+     * @param attempt the client's request, found by the request number that test values contain. Null if the stored
+     *     value does not identify it, as with a tombstone; the answer to the client reveals the request later
      */
     Issued(Sibling sibling, KvObject object, Version before, @Nullable Attempt attempt) {
         this.before = before;

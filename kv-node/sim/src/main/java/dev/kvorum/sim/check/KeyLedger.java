@@ -45,8 +45,9 @@ final class KeyLedger {
     }
 
     /**
-     * The acknowledged or shown writes, by write id. Each must stay until a write that has seen it replaces it. If
-     * clients were told of a write several times, the map has the answer that named the most replicas.
+     * The writes that a client saw acknowledged or got from a read, by write id. The store must keep each until a write
+     * that has seen it replaces it. Every answer to a client says how many replicas hold the write; the map keeps the
+     * answer with the highest count.
      */
     SortedMap<Dot, Promise> owed() {
         return owed;
@@ -161,8 +162,8 @@ final class KeyLedger {
     }
 
     /**
-     * Checks that the values which the object has at the same time come from concurrent writes: none was entitled to
-     * replace another one.
+     * Checks that the values which the object has at the same time come from concurrent writes. If one of these writes
+     * had seen another, it should have replaced that one.
      */
     private void requireConcurrent(KvObject object) {
         if (object.siblingCount() < 2) {
@@ -233,8 +234,9 @@ final class KeyLedger {
     }
 
     /**
-     * The client request that wrote this value. Null if the value was stored before under another write id (dot), which
-     * is legal only if a change of its expiry has stored it again.
+     * Records that the value of the client request with this number was stored under the write id {@code dot}, and
+     * returns that request. Returns null if the value was stored before under another id. Then this write must come
+     * from a different request, one that changed the value's expiry.
      */
     private @Nullable Attempt firstWith(long number, Dot dot) {
         Attempt attempt = attempts.get(number);

@@ -12,8 +12,9 @@ import dev.kvorum.core.version.Version;
 record Promise(Version version, int holders, long madeUs, long sinceUs) {
 
     /**
-     * Whether every read of {@code replicasRead} out of {@code factor} replicas must reach one that holds the promised
-     * version of the key.
+     * Whether every read of {@code replicasRead} out of {@code factor} replicas must see this version of the key. An
+     * earlier answer told a client that {@code holders} replicas have the version, so it must if the two sets always
+     * overlap.
      */
     boolean binds(int replicasRead, int factor) {
         return holders + replicasRead > factor;

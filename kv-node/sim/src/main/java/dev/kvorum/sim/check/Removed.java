@@ -37,8 +37,11 @@ final class Removed {
     }
 
     /**
-     * Fails if a node stores a deleted value again. A value that expired before the cut-off time of tombstone removal
-     * may come back, because it acts as a tombstone.
+     * Fails if a node stores a deleted value again after the key's tombstone was purged. An expired value may come
+     * back, because no read returns it.
+     *
+     * @param horizonMs nodes may purge keys that were deleted or expired before this time; a value that expired before
+     *     it counts as expired here
      */
     void requireStillGone(KvObject stored, LongSupplier horizonMs) {
         if (revives(stored)) {
@@ -62,10 +65,10 @@ final class Removed {
     }
 
     /**
-     * The writes that a read counts as having seen when it returns this object. These are the writes in the object's
-     * version, and those in the versions of the key's tombstones that nodes have removed from their disks. A tombstone
-     * is left out if the object still has a value that the tombstone deleted, because the read then happened before the
-     * removal.
+     * The writes that a read reflects when it returns this object, for the check that reads miss no acknowledged write.
+     * Besides the object's version, these include the versions of the key's purged tombstones: a read rightly finds no
+     * trace of those writes. A tombstone is left out if the object still has a value that it deleted, because the read
+     * then came before the purge.
      */
     Version shownBy(KvObject object) {
         return steps.reversed().stream()

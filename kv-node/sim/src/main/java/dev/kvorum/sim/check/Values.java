@@ -36,8 +36,8 @@ public final class Values {
     }
 
     /**
-     * The numbers of the put and of the appends that built this value, in order. Empty if the value is damaged or was
-     * not built from the output of {@link #of}.
+     * The numbers of the client requests, a put and then appends, that built this test value. Each request writes a
+     * piece that contains its own unique number. Empty if the value is damaged or does not consist of such pieces.
      */
     static List<Long> numbersOf(byte[] value) {
         List<Long> numbers = new ArrayList<>(1);
@@ -57,7 +57,10 @@ public final class Values {
         return from == value.length ? numbers : List.of();
     }
 
-    /** The value as it was before its last append or increment; empty if there was none. */
+    /**
+     * Undoes the append or increment that produced this test value. That is possible because test clients always append
+     * {@link #LEAST_BYTES} bytes and count up by 1. The result is empty if the change began from an absent key.
+     */
     static byte[] before(byte[] value) {
         if (isCount(value)) {
             long count = countOf(value);

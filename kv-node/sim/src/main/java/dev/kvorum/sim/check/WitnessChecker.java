@@ -78,9 +78,9 @@ public final class WitnessChecker {
     }
 
     /**
-     * Checks the whole history that was reported so far.
+     * Checks that all reads and writes that the test clients have reported so far are linearizable.
      *
-     * @throws Violation naming the first answer that does not fit
+     * @throws Violation naming the first request found whose result contradicts that
      */
     public void judge() {
         reads.forEach(this::placeShown);

@@ -36,7 +36,10 @@ public final class Blows {
         });
     }
 
-    /** Runs the action after the delay, unless {@link #end} was called before. */
+    /**
+     * Schedules a fault, or the repair of one, to run after the delay. It is dropped if fault injection has ended by
+     * then.
+     */
     public void after(long delayMs, Action action) {
         schedule.after(delayMs * 1_000, () -> {
             if (!over) {

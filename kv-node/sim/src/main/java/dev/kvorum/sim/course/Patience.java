@@ -6,7 +6,8 @@ import dev.kvorum.sim.world.Schedule;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets virtual time pass until a condition holds. Fails the run if the time limit for its recovery is over before that.
+ * Waits in virtual time for a simulated cluster to recover after fault injection has ended. Fails the run if an awaited
+ * condition does not hold within the time limit.
  */
 public final class Patience {
 

@@ -83,7 +83,10 @@ final class GroupChaos {
         }
     }
 
-    /** Ends all faults. Some nodes that no majority needs stay dead, and lost data stay lost. */
+    /**
+     * Stops injecting faults, heals the network and restarts the nodes. A few random nodes are shut down for good
+     * instead, to check that the Raft group recovers with a mere majority. Lost data stay lost.
+     */
     void stop() {
         blows.end();
         adversary.stop();

@@ -38,7 +38,7 @@ final class GroupNode implements Victim {
      * A copy of the applied state that is being sent to another replica, because that one is too far behind to get log
      * entries.
      */
-    @SuppressWarnings("ArrayRecordComponent") // these records are never compared
+    @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
     private record OpenState(Mark mark, byte[] bytes) {}
 
     private final GroupWorld world;
@@ -132,7 +132,7 @@ final class GroupNode implements Victim {
         machine = new Consensus(GroupWorld.GROUP, id, world.settings().config(), dice.splitSource());
         step(new Recovered(found.saved(), damage));
         if (damage instanceof Damage.TornTail) {
-            damage = new Damage.None(); // an incomplete last write is cut off at start-up, so report it only once
+            damage = new Damage.None(); // storage has cut the torn log entry off, so tell Raft only at this start
         }
         laterInThisLife(dice.between(0L, Consensus.TICK_MS * 1_000L), this::tick);
     }
@@ -188,7 +188,7 @@ final class GroupNode implements Victim {
 
     // ---- volumes
 
-    /** Copies the volume, to put the copy back later. */
+    /** Takes a backup of the node's disk. {@link #restoreCopy} later simulates an administrator who restores it. */
     void takeCopy() {
         copy = disk.durable().copy();
     }
@@ -197,7 +197,9 @@ final class GroupNode implements Victim {
         return copy != null;
     }
 
-    /** Ends the process and puts the earlier copy of the volume back. */
+    /**
+     * Ends the process and simulates a restore of the node's disk from the outdated backup that {@link #takeCopy} took.
+     */
     void restoreCopy() {
         losePower();
         DiskImage earlier = copy;
@@ -205,7 +207,7 @@ final class GroupNode implements Victim {
         if (earlier != null && world.has(GroupShellFlaw.OLD_COPY_UNNOTICED)) {
             disk.replace(earlier);
         } else {
-            becomeAnother(); // a real node would recognise the old copy and rejoin as a new, empty replica
+            becomeAnother(); // a real node would detect the outdated backup, so rejoin as a new, empty replica
         }
     }
 

@@ -55,7 +55,7 @@ final class Steward {
         });
     }
 
-    /** Draws which nodes should vote from now on. */
+    /** Picks at random which nodes should be the voters of the Raft group from now on. */
     void wantOthers() {
         wanted.clear();
         for (int index = 0; index < world.nodes().size(); index++) {

@@ -44,8 +44,9 @@ final class Decisions {
             .toList();
 
     /**
-     * One update about the shard that a node may know: the shard's replicas, and whether all of them have finished
-     * their work under earlier epochs.
+     * One version of the moving shard's replica set, as the cluster's Raft group sends it to the nodes.
+     *
+     * @param isSettled whether all replicas have finished the requests that they began before the set last changed
      */
     record View(Row row, boolean isSettled) {}
 
@@ -145,8 +146,9 @@ final class Decisions {
     }
 
     /**
-     * A copy of this state without the oldest published update of the shard. The search drops an update once all nodes
-     * have a newer one, so that states which differ only in the past are equal.
+     * A copy of this state without the oldest version of the shard's replica set that the Raft group has sent to the
+     * nodes. The model checker drops a version once all nodes have a newer one, so that states which differ only in the
+     * past are equal.
      */
     Decisions trimmed() {
         if (trimmed == null) {

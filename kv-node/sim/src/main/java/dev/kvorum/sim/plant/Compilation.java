@@ -38,7 +38,10 @@ final class Compilation extends ForwardingJavaFileManager<JavaFileManager> {
         super(COMPILER.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8));
     }
 
-    /** The class files of the changed sources, by the names of their classes. */
+    /**
+     * Applies the patches, which plant known bugs for the simulator to find, and compiles the patched sources in
+     * memory. Returns the class files by the names of their classes.
+     */
     static SortedMap<String, ByteArrayOutputStream> of(List<Patch> patches) {
         SortedMap<Path, String> sources = new TreeMap<>();
         patches.forEach(patch -> patch.applyTo(sources));

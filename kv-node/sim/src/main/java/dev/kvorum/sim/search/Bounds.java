@@ -28,8 +28,8 @@ public record Bounds(int mostTerm, int crashes, int proposals, int resends, long
     static final int NODES = 3;
 
     /**
-     * The election timeout of the simulated voters. It is far longer than all other times, so that elections begin only
-     * where the search decides.
+     * The election timeout of the simulated voters. It is far longer than all other times, so that an election begins
+     * only when the model checker advances a node's clock on purpose.
      */
     static final int ELECTION_MS = 60_000;
 

@@ -12,8 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One state of one Raft node in the exhaustive search. It is stored as a way to reach it: the disk content at the start
- * of the process, and the inputs since then. If several ways lead to states that behave the same, only one is kept.
+ * One state of one Raft node in the model checker, which explores all executions of a small Raft group. It is stored as
+ * a way to reach it: the disk content at the start of the process, and the inputs since then. If several ways lead to
+ * states that behave the same, only one is kept.
  */
 final class Local {
 
@@ -23,17 +24,20 @@ final class Local {
     final @Nullable ConsensusInput input;
     final long nowMs;
 
-    /** The role, term and log of the node in this state. A placeholder until the search first reaches the state. */
+    /**
+     * The role, term and log of the Raft node in this state. A placeholder until the model checker has computed them by
+     * replaying the node's inputs.
+     */
     View view = View.NONE;
 
     /**
-     * The parts of a node's state that the search looks at.
+     * The parts of a Raft node's state that the model checker needs to choose the next events and to check safety.
      *
      * @param durable what a process would find on disk after a crash
-     * @param pendingOp id of the first store that has not finished; 0 if there is none
+     * @param pendingOp id of the oldest disk write that has not finished; 0 if there is none
      * @param terms the term of each log entry, from index 1 on
      */
-    @SuppressWarnings("ArrayRecordComponent") // these records are never compared
+    @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
     record View(Role role, long term, Saved durable, long pendingOp, long commit, long[] terms) {
         static final View NONE = new View(
                 Role.FOLLOWER,
@@ -44,7 +48,7 @@ final class Local {
                 new long[0]);
     }
 
-    /** The state of a process that has just started with this content of its disk. */
+    /** The state of a Raft node that has just started with this content of its disk. */
     Local(int node, Saved origin) {
         this.node = node;
         this.origin = origin;
@@ -53,7 +57,10 @@ final class Local {
         nowMs = 0;
     }
 
-    /** The state that follows when the process gets this input. */
+    /**
+     * The state that a Raft node in state {@code before} reaches by handling one input, such as a packet or a clock
+     * tick.
+     */
     Local(Local before, long nowMs, ConsensusInput input) {
         node = before.node;
         origin = before.origin;
@@ -62,7 +69,10 @@ final class Local {
         this.input = input;
     }
 
-    /** All states since the start of the process, in order. Each holds one input and its time. */
+    /**
+     * The states that this Raft node went through since it last started, oldest first. Each holds the input that led to
+     * it, such as a packet or a clock tick, so replaying them rebuilds the node.
+     */
     Deque<Local> chain() {
         Deque<Local> chain = new ArrayDeque<>();
         for (Local at = this; at != null && at.input != null; at = at.before) {

@@ -184,12 +184,13 @@ final class Locals {
     }
 
     /**
-     * Whether a packet in flight can no longer have an effect that matters, not even after a crash, so that the search
-     * may drop it. That is so if the receiver has durably reached a later Raft term, or if the packet is a reply that
-     * the receiver has no use for. An outdated append still matters while its sender leads that old term, because the
-     * refusal makes the sender step down.
+     * Whether a packet in flight can no longer have an effect that matters, not even after a crash, so that the model
+     * checker may drop it. That is so if the receiver has durably reached a later Raft term, or if the packet is a
+     * reply that the receiver has no use for. An outdated append still matters while its sender leads that old term,
+     * because the refusal makes the sender step down.
      *
-     * @param state the state of the whole group; it begins with the states of the nodes
+     * @param state the state of the whole Raft group; element i is the index of node i's state in {@link #locals}
+     * @param number the index of the packet in {@link #packets}
      */
     boolean isIdle(int[] state, int number) {
         ConsensusPacket packet = packets.get(number);

@@ -29,8 +29,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A Raft node in one state of the exhaustive search, rebuilt by replaying the inputs that led there. It runs the real
- * Raft state machine. Its disk writes finish only when the search says so.
+ * A Raft node in one state that the model checker has reached, rebuilt by replaying the inputs that led there. It runs
+ * the real Raft state machine. Its disk writes finish only when the model checker says so.
  */
 final class Revived {
 
@@ -51,7 +51,7 @@ final class Revived {
     private long nowMs;
 
     Revived(Local local, ConsensusConfig config) {
-        // Raft needs random numbers only for timeouts, and the search itself tries those in every order.
+        // Raft needs random numbers only for timeouts, and the model checker itself tries those in every order.
         machine = new Consensus(GROUP, id(local.node), config, () -> 0);
         hardState = local.origin.hardState();
         mark = local.origin.applied();
@@ -134,8 +134,8 @@ final class Revived {
 
     /**
      * Sends a packet, and checks that a vote or an acknowledgement in it is durable by then. Pre-votes are dropped,
-     * because the search makes up their answers. Heartbeats are dropped, because packets with entries carry the commit
-     * index too.
+     * because the model checker hands every candidate a granted pre-vote without asking its peers. Heartbeats are
+     * dropped, because packets with entries carry the commit index too.
      */
     private void send(ConsensusPacket packet) {
         ConsensusMessage message = packet.message();
@@ -170,8 +170,8 @@ final class Revived {
     }
 
     /**
-     * Serializes everything that determines how the node behaves from now on. The search treats two states with equal
-     * bytes as one.
+     * Serializes everything that determines how this Raft node behaves from now on. The model checker treats two states
+     * with equal bytes as one, and explores it only once.
      */
     byte[] fingerprint() {
         WireWriter out = new WireWriter();

@@ -11,19 +11,19 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explores, depth first, all states of a Raft group of three voters that can be reached within the limits, and checks
- * Raft's safety properties at each step. It starts when node 0 has won the first term. By symmetry, another first
- * leader would give the same result.
+ * A model checker for Raft. It explores, depth first, all states of a group of three voters that can be reached within
+ * the limits, and checks Raft's safety properties at each step. It starts when node 0 has won the first term. By
+ * symmetry, another first leader would give the same result.
  */
 public final class Search {
 
     /**
-     * The result of a search.
+     * The result of model-checking a Raft group of three voters.
      *
-     * @param states number of different states of the group that were reached
+     * @param states number of different states of the whole group that were reached
      * @param steps number of transitions between them that were tried
      * @param nodeStates number of different states that single nodes had
-     * @param violation the steps that led to a violation, and the violation; null if there was none
+     * @param violation the Raft safety property that was broken, after the steps that led there; null if none was
      */
     public record Result(
             long states,
@@ -87,8 +87,8 @@ public final class Search {
     }
 
     /**
-     * The state at which the search begins: node 0 has won the first election with the vote of node 1. All other
-     * packets are still in flight.
+     * The state at which model checking begins: node 0 has won the first election with the vote of node 1. Only the
+     * request for that vote and its reply were delivered; all other packets sent so far are still in flight.
      */
     private int[] firstLeader() {
         int[] state = new int[PACKETS];
@@ -158,8 +158,9 @@ public final class Search {
     }
 
     /**
-     * Finishes all pending disk writes at once if no process may crash any more, which saves states. Without crashes, a
-     * slow write only delays the packets that wait for it, and the search delays packets anyway.
+     * Finishes all pending disk writes at once if no process may crash any more, so that the model checker has fewer
+     * states to explore. Without crashes, a slow write only delays the packets that wait for it, and every delay of a
+     * packet is explored anyway.
      */
     private int[] stored(int[] state) {
         int[] now = state;
@@ -224,10 +225,12 @@ public final class Search {
     }
 
     /**
-     * Adds the log entries that this node knows to be committed to the bit-packed record {@code committed}. Fails if
-     * another node has committed a different entry at the same index. For each entry the record has its term, and the
-     * term in which it was committed. The latter is the term of the first node to commit it, which is always the
-     * leader.
+     * Returns {@code committed} plus the log entries that {@code node} knows to be committed. Fails if another node has
+     * committed a different entry at the same index.
+     *
+     * @param committed four bits for each log index, 0 if no node has committed it. The lower two hold the entry's
+     *     term. The upper two hold the term in which it was committed: that of the first node to commit it, always the
+     *     leader
      */
     private static int commit(int committed, int node, Local.View view) {
         int all = committed;

@@ -95,7 +95,8 @@ public final class Chaos {
 
     public void begin() {
         if (settings.load().again() == LoadSettings.Again.NEVER) {
-            // Delay messages only once nodes are connected: a late handshake can break a connection and fail a request.
+            // Clients never retry in this run, and every request must succeed. So delay messages only once the nodes
+            // are connected: a late handshake can break a connection and fail a request.
             blows.after(2_000, world.network()::becomeBusy);
         }
         if (faults.contains(Fault.NEW_RING)) {

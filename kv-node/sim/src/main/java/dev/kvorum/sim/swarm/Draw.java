@@ -28,7 +28,7 @@ public final class Draw {
         WorldSettings world = world(scenario, flaws, dice);
         EnumSet<Fault> faults = faults(scenario, dice);
         if (world.write() < 2) {
-            faults.remove(Fault.WIPE); // with W = 1, the wiped disk may have held the only copy of a write
+            faults.remove(Fault.WIPE); // wipe no disks if W = 1: one disk may hold the only copy of a write
         }
         int strikeMostMs = dice.of(300, 1_000, 3_000, 6_000);
         return new RunSettings(world, load(dice), faults, strikeMostMs, dice.between(3_000, 14_000));
@@ -44,7 +44,8 @@ public final class Draw {
         var clocks = new WorldSettings.Clocks(0, 0);
         var world = new WorldSettings(4, 3, 3, 4 - write, write, 4, 1, 1, 1 << 10, SOUND, disk(dice), clocks, flaws);
         EnumSet<Fault> faults = faults(Scenario.TAKEOVER, dice);
-        // Clients follow changes of the quorums R and W only in runs with several buckets, so add an unused one.
+        // With a single bucket, the test clients keep using the initial quorums R and W. So add an unused bucket if the
+        // run changes R and W, to make the clients use the new values.
         int buckets = faults.contains(Fault.NEW_LEVELS) ? 2 : 1;
         int timeoutMs = dice.of(2_000, 4_000);
         var load = new LoadSettings(100, 1, 0, 5_000, timeoutMs, 0, 0, LoadSettings.Again.AT_ONCE, buckets, 0);
@@ -96,8 +97,9 @@ public final class Draw {
     }
 
     /**
-     * Draws a run in which replicas lack data, because nodes are away, lose their disks or are given new shards. R + W
-     * is always above N. Otherwise a read need not see an acknowledged write, and there is nothing to check.
+     * Picks random settings for a simulation in which replicas lack data, because nodes are away, lose their disks or
+     * are given new shards. R + W is always above N. Otherwise a read need not see an acknowledged write, and there is
+     * nothing to check.
      */
     private static RunSettings rows(Scenario scenario, WorldSettings.Flaws flaws, Dice dice) {
         int factor = scenario == Scenario.RING && dice.chance(50) ? 1 : dice.of(2, 3, 3, 3, 3, 3, 4, 5);

@@ -9,7 +9,8 @@ import java.util.List;
 
 /**
  * Checks each change of the cluster's state while shards move or split. A shard that is split off inherits its parent's
- * record of which replicas have all data. A node must not give up a moving shard too early.
+ * record of which replicas have all data. The source of a move may delete the shard only after the target has all data
+ * and no replica reads from the source any more.
  */
 final class MoveLaws {
 

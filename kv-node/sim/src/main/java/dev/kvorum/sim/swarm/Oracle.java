@@ -17,8 +17,8 @@ interface Oracle {
     void strike(Fault fault, Node node);
 
     /**
-     * Called when the faults end. Makes the decisions that the cluster still needs to recover, such as registering the
-     * new disks of nodes.
+     * Called when fault injection ends. Does what administrators and the cluster's Raft group would do so that the
+     * cluster can recover, such as registering the new disks of nodes and accepting data losses.
      */
     void finish();
 

@@ -33,9 +33,11 @@ import java.util.TreeSet;
 
 /**
  * Stands in for the cluster's Raft group in a simulation. It runs the group's real state machine without a log, so each
- * command takes effect at once. It registers new disks for lost ones, declares and changes buckets, accepts data
- * losses, and collects the reports of nodes that have finished a change. Nodes hear of a decision at different times,
- * some only from other nodes.
+ * command takes effect at once. Nodes hear of a decision at different times, some only from other nodes.
+ *
+ * <p>It registers new disks for lost ones, and declares and changes buckets. It lets shards that may have lost writes
+ * serve again, as an administrator would. It collects the reports of nodes that have switched to a shard's new replica
+ * set or have copied its data.
  */
 final class RowOracle implements Oracle {
 
@@ -53,9 +55,9 @@ final class RowOracle implements Oracle {
     private boolean finishing;
     private long volumeLostUs;
     /**
-     * Longest delay until a decision of the cluster's Raft group reaches a node. Until shards first move it has the
-     * special value 0, for no guarantee: a node may miss decisions and hear of them only from other nodes. Afterwards
-     * every node catches up, as if it followed the Raft log.
+     * Longest delay until a decision of the cluster's Raft group reaches a node, or 0 for no limit. Without a limit, a
+     * node may miss decisions and hear of them only from other nodes. A limit is set when shards first move, because a
+     * move proceeds only after the replicas have learned of each of its stages.
      */
     private long mostLagUs;
 

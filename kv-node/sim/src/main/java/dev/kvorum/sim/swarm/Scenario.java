@@ -71,9 +71,10 @@ public enum Scenario {
     }
 
     /**
-     * All faults up to {@code last}, except orderly stops and two faults that bypass the cluster's Raft group: wiping a
-     * disk and reordering replicas. The scenarios that use this method apply the group's real rules, which would not
-     * know of these changes.
+     * The constants of {@link Fault} in the order of their declaration, up to {@code last}, except orderly stops, disk
+     * wipes and reordering of replicas. The scenarios that use this method take the placement of shards from the real
+     * state machine of the cluster's Raft group. Wipes and reordering bypass that state machine, so its record of the
+     * replicas would become wrong.
      */
     private static EnumSet<Fault> allUpTo(Fault last) {
         EnumSet<Fault> faults = EnumSet.range(Fault.KILL, last);

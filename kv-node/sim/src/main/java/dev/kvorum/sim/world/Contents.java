@@ -30,8 +30,9 @@ public final class Contents {
     }
 
     /**
-     * How many writes came with an update of the Merkle tree that did not match the old and new object. Writes after a
-     * failed write are not counted.
+     * How many writes came with an update of the Merkle tree that did not match the old and new object. Counting stops
+     * for all keys once a write to this disk has failed. A later update may then rightly be based on an object that was
+     * never stored.
      */
     public int wrongChanges() {
         return wrongChanges;

@@ -16,7 +16,8 @@ import java.util.TreeSet;
  *
  * @param number grows with each decision of the group, also if the placement and its epoch stay the same
  * @param rows for each shard, by number, its replicas and which of them have all data
- * @param unsettled shards of which some replica may still be working under an earlier epoch
+ * @param unsettled shards whose replica set has changed, and where some replica may still be finishing writes under the
+ *     old set. A copy of such a shard could miss those writes
  */
 public record Decided(
         long number, Ring ring, List<BucketSettings> buckets, List<Row> rows, SortedSet<Integer> unsettled) {

@@ -12,8 +12,9 @@ import java.util.EnumSet;
  */
 public record Healing(EnumSet<Feature> features, RepairLimits limits, boolean sloppy) {
     /**
-     * The least repair that a cluster can have: only the coordinator of a write keeps hints for absent replicas. A
-     * cluster runs like this after an upgrade, until the newer protocols are switched on.
+     * The least repair that a cluster can have: the coordinator of a write keeps hints for absent replicas. No other
+     * node keeps hints, and there is no anti-entropy and no purging of tombstones. A cluster runs like this after an
+     * upgrade from an old build, until these features are switched on.
      */
     public static final Healing LEAST = new Healing(EnumSet.noneOf(Feature.class), RepairLimits.STANDARD, false);
 

@@ -18,7 +18,12 @@ public final class Life<I> {
     private boolean running;
     private boolean paused;
 
-    /** @param step handles an input of the running process */
+    /**
+     * Creates the life cycle of a simulated node's process, which is not started yet.
+     *
+     * @param step the node's handler for events such as arriving messages; called only while the process runs and is
+     *     not paused
+     */
     public Life(Schedule schedule, Consumer<? super I> step) {
         this.schedule = schedule;
         this.step = step;

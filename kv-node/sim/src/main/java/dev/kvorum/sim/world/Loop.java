@@ -129,8 +129,9 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     }
 
     /**
-     * Records that another node may have coordinated writes of this event loop's shards until now, for example while
-     * this node was paused. The checkers then require this node to read those writes before it overwrites a key.
+     * Records that another node may have been the write coordinator (home) of this event loop's shards until now, for
+     * example while this node was paused. From now on, the run fails if this node overwrites a key without replacing
+     * the values acknowledged so far. So the node has to read them from other replicas first.
      */
     void becomeHomeAnew() {
         Arrays.fill(homeSinceUs, world.schedule().nowUs());

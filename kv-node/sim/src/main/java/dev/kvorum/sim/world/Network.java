@@ -41,7 +41,9 @@ public final class Network {
         return isOpen(one, other) && isOpen(other, one);
     }
 
-    /** From now on no packet is lost, late or delivered twice. Cuts stay. */
+    /**
+     * From now on no packet is randomly lost, late or delivered twice. Network partitions stay until they are healed.
+     */
     public void becomeCalm() {
         calm = true;
     }

@@ -27,8 +27,8 @@ public final class Rows {
     }
 
     /**
-     * Called when a configuration from the cluster's Raft group reaches this node. The node ignores it if it has a
-     * newer one.
+     * Called when a placement of shards, with the settings of buckets, reaches this node from the cluster's Raft group.
+     * The node ignores it if it has a newer one.
      */
     public void adopt(Decided newer) {
         if (node.isServing()) {

@@ -70,7 +70,7 @@ public final class Schedule {
         while (at > 0) {
             int parent = (at - 1) >>> 1;
             if (times[parent] <= time) {
-                break; // also stop at an equal time: the parent was scheduled earlier, so it must run first
+                break; // sift-up ends at an equal time too: the heap's parent entry is older, so it runs first
             }
             place(at, times[parent], orders[parent], actions[parent]);
             at = parent;

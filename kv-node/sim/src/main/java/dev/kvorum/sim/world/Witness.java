@@ -12,11 +12,12 @@ import dev.kvorum.core.version.KvObject;
 public interface Witness {
 
     /**
-     * Called when a replication state machine stores an object. Also called for an object that a later write replaced
-     * before it was stored.
+     * Called with each new state of a key that a node hands to its disk. If the node applies several writes and stores
+     * only the last result, this is called for the results in between too.
      *
-     * @param homeSinceUs the virtual time since which no other node can have coordinated the shard's writes. A write
-     *     that names no version to replace must replace everything that was acknowledged before this time
+     * @param homeSinceUs the virtual time since which no other node can have coordinated the shard's writes. The node
+     *     had to catch up on older writes then, so a checker requires its plain overwrites to replace all values
+     *     acknowledged before that time
      */
     void onStore(Node node, Key key, KvObject object, long homeSinceUs);
 

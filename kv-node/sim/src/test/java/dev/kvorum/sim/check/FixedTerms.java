@@ -4,8 +4,10 @@ import dev.kvorum.core.ring.Key;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Describes a simple cluster to the checker under test: the write quorum W is always 2, no disk is lost, and no data
- * loss is accepted.
+ * Describes a simple cluster to the {@link DotChecker} under test. The write quorum W is always 2, no disk is replaced,
+ * and no administrator accepts a data loss.
+ *
+ * @param lost for a virtual time, how many nodes have lost unsynced writes since then, as in a power failure
  */
 record FixedTerms(LongUnaryOperator lost) implements DotChecker.Terms {
 
