@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Hands the decisions of the cluster's Raft group (the authority) to the code that serves reads and writes on this
  * node, and prepares this node's progress reports to that group.
  *
- * <p>There are two reports. {@link BarrierPassed} names changed shards for which the node has finished all work that it
- * began before the change. {@link Rebuilt} names shards whose data it has copied or deleted as required.
+ * <p>There are two reports. {@link BarrierPassed} names shards whose replica configuration has changed, and on which
+ * the node has finished all requests and disk writes from before the change. {@link Rebuilt} names shards whose data it
+ * has copied or deleted as required.
  */
 final class Adoption {
 
@@ -90,8 +91,9 @@ final class Adoption {
     }
 
     /**
-     * The command that confirms, for each changed shard that still waits for this node, that the node has finished all
-     * work from before the change. Null if there is nothing to confirm.
+     * The Raft command that confirms that this node has finished all requests and disk writes that it began under the
+     * former replica configuration of some shards. Copying or moving such a shard waits until all its replicas have
+     * confirmed that. Null if no confirmation is due.
      */
     @Nullable
     BarrierPassed report(AuthorityState durable, NodeId self, VolumeId volume) {

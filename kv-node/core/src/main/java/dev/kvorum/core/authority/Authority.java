@@ -44,10 +44,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One node's part of the authority, the Raft group that decides about nodes, shards and buckets. Forwards commands to
- * the leader, applies the committed ones, stores the resulting state, and then lets reads and writes use it. On the
- * leader it also initialises the cluster, chooses Raft voters and verifies nodes that return with an empty disk.
+ * the leader, applies the committed ones, stores the resulting state, and hands it to the code for reads and writes. On
+ * the leader it also initialises the cluster, chooses Raft voters, and checks that a node which returns with an empty
+ * disk is not still running on its old one.
  *
- * <p>Only the control thread calls this class. Data requests never wait for it: they need only the ring.
+ * <p>Only the control thread calls this class. Reads and writes never wait for it: they use the last state handed over.
  */
 public final class Authority implements Machine<AuthorityInput, AuthorityEffect> {
 
@@ -371,8 +372,8 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
     }
 
     /**
-     * Tells the leader which shards this node has copied or deleted, and for which changed shards it has finished all
-     * work from before the change.
+     * Tells the leader which shards this node has copied or deleted, and on which it has finished all requests and disk
+     * writes begun under a former replica configuration.
      */
     private void report() {
         AuthorityState known = keeper.durable().state();

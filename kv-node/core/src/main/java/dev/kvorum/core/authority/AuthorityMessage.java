@@ -12,7 +12,10 @@ public sealed interface AuthorityMessage {
     /** Asks the receiver to append this command to the log if it is the leader. */
     record Forward(Submission submission) implements AuthorityMessage {}
 
-    /** The answer to a forwarded command, and the index of its log entry. */
+    /**
+     * The Raft leader's answer to the node that sent it a command with {@link Forward}: the command's result, and the
+     * index of its log entry.
+     */
     record Reply(CommandId id, long index, Answer answer) implements AuthorityMessage {}
 
     /**

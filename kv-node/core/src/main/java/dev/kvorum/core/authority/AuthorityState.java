@@ -22,13 +22,16 @@ import org.jspecify.annotations.Nullable;
  * The replicated state of the cluster's Raft group: nodes, shards, buckets and settings. Immutable. Equal logs give
  * equal states in every process.
  *
- * @param nodes all nodes, including those that have left the cluster; these are forgotten only when the map is full
+ * @param nodes all nodes, including those that have left the cluster. One that has left is forgotten only to make room
+ *     for a new node, at the limit of 1,024
  * @param shards in order of their numbers; empty before the cluster is initialised
  * @param epoch the version of the ring: grows with each change of a shard's replicas, of the set of nodes, or of a
  *     node's address
- * @param voters the nodes that should be Raft voters; empty only when the last of them has just lost its disk
+ * @param voters the nodes that should be Raft voters. A voter that loses its disk is removed, so the list can be empty
+ *     for a moment
  * @param buckets by number; a bucket is never removed, since keys on disk carry its number
- * @param weakestWrite the smallest write quorum W that any bucket ever had
+ * @param weakestWrite the smallest write quorum W that any bucket ever had. An acknowledged write may lie on only so
+ *     many replicas, so losing that many disks of a shard can lose data
  */
 public record AuthorityState(
         Charter charter,
@@ -157,8 +160,8 @@ public record AuthorityState(
     }
 
     /**
-     * The shards whose last change some replica has not confirmed yet. Such a replica may still be working on requests
-     * under the shard's former configuration.
+     * The shards for which some replica has not yet confirmed to the Raft group that it uses the latest replica
+     * configuration. Such a replica may still be working on requests under the former one.
      */
     public SortedSet<Integer> unsettled() {
         TreeSet<Integer> unsettled = new TreeSet<>();
@@ -188,8 +191,9 @@ public record AuthorityState(
     }
 
     /**
-     * Builds the {@link Ring} by which nodes route reads and writes. Computing its hash is expensive, so call this only
-     * once for each version of the ring.
+     * Builds the {@link Ring}, the table of shards and replicas by which nodes route reads and writes. Call this only
+     * once for each version of the ring: the constructor hashes the whole table with SHA-256, so that nodes can compare
+     * their rings.
      */
     public Ring ring() {
         List<RingNode> places = nodes.values().stream()

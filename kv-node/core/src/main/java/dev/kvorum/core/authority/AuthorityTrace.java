@@ -24,8 +24,10 @@ public sealed interface AuthorityTrace {
 
     /**
      * A process with an empty disk claims to be {@code node}, and the Raft leader has asked who listens at that node's
-     * registered address. This event reports the answer. The proof is {@link Proof.None} unless the claiming process
-     * itself answered.
+     * registered address. This event reports the answer.
+     *
+     * @param proof the evidence that the node's former process is gone: {@link Proof.Place} if the claiming process
+     *     itself answered, otherwise {@link Proof.None}
      */
     record PlaceAnswered(NodeId node, Proof proof) implements AuthorityTrace {}
 }

@@ -13,7 +13,10 @@ final class FeatureLevels {
     /** The highest feature level (version of the cluster's protocols) that this build supports. */
     static final int KNOWN = 5;
 
-    /** The first feature level at which nodes know {@link Command.Rebuilt}. */
+    /**
+     * The first version of the cluster's protocols in which a node can report that it has finished copying or deleting
+     * a shard's data ({@link Command.Rebuilt}).
+     */
     static final int REBUILDS = 2;
 
     static final int WAY_BACK_MS = 3_600_000;

@@ -14,8 +14,10 @@ import java.util.TreeMap;
  * replicas if it can. The steps depend only on the replicated state, so a rebalance goes on after any crash, under any
  * leader.
  *
- * <p>Each stage of a shard's move gets a new epoch (version number). The next stage waits until all replicas have
- * confirmed that epoch and finished their earlier work. So no two replicas are ever more than one stage apart.
+ * <p>A replica moves in three stages: the new node copies the shard, reads switch to that node, and the old node
+ * deletes its copy. Each stage gives the shard's replica list a new epoch (version number). The next stage waits until
+ * all replicas use that epoch and have finished the requests and disk writes that they began before it. So no two
+ * replicas are ever more than one stage apart.
  */
 final class Moves {
 

@@ -30,9 +30,9 @@ final class PlaceProofs {
     }
 
     /**
-     * Whether the leader must hold this command back until it knows which process listens at a node's registered
-     * address. That is so when a process with an empty disk claims to be that node. Sends the question, unless it is
-     * already open.
+     * Whether the Raft leader must hold this command back for an identity check, because in it a process with an empty
+     * disk claims to be an existing node. If so, sends {@link WhoAreYou} to that node's registered address, unless a
+     * reply for this command is awaited already.
      */
     boolean asks(long nowMs, AuthorityState state, Submission submission, Consumer<? super AuthorityEffect> out) {
         if (open.containsKey(submission.id())) {
@@ -52,8 +52,10 @@ final class PlaceProofs {
     }
 
     /**
-     * The node whose registered data directory this command would replace with an empty one, without evidence that the
-     * old one is out of use. Null for any other command.
+     * The node whose identity must be checked before this command is proposed; null if no check is needed. It is needed
+     * when a process with an empty disk asks to join as an existing node ({@link NewVolume}), while that node's former
+     * process may still run. It is skipped if the command carries a valid {@link Proof} that the former process is
+     * gone.
      */
     private static @Nullable NodeEntry doubted(AuthorityState state, Command command) {
         if (!(command instanceof NewVolume(Start start, Proof proof)) || proof instanceof Proof.Place) {
@@ -67,9 +69,10 @@ final class PlaceProofs {
     }
 
     /**
-     * Whether a node that registers an empty data directory has shown that its former directory is out of use. The
-     * proof must name that former directory, with a higher count of process starts than the cluster has recorded for
-     * it. The start count of any other directory proves nothing.
+     * Whether a process that joins with an empty disk has shown that the node's former process has stopped. Each start
+     * of a process increments a counter in its data directory. So {@code proof} must name the former directory, with a
+     * higher count than the cluster has recorded: then that directory was opened again since. The count of any other
+     * directory proves nothing.
      */
     private static boolean counts(Proof proof, VolumeStart last) {
         return proof instanceof Proof.Counter(VolumeId former, long boot)
@@ -78,9 +81,12 @@ final class PlaceProofs {
     }
 
     /**
-     * Handles the reply from a node's registered address, and returns the held-back registration command for the leader
-     * to propose. The command carries a proof if the registering process itself replied. Null if no question awaits
-     * this reply.
+     * Completes the identity check of a process with an empty disk that asked to join as an existing node. The Raft
+     * leader has held that command back, and asked who listens at the node's registered address; {@code answer} is the
+     * reply.
+     *
+     * <p>Returns the command, to be proposed now. If the joining process itself replied, the command now carries proof
+     * that the node's former process is gone. Null if the reply is late or a duplicate.
      */
     @Nullable
     Submission onAnswer(IAm answer, Consumer<? super AuthorityEffect> out) {
@@ -94,8 +100,9 @@ final class PlaceProofs {
     }
 
     /**
-     * Removes and returns the held-back registration commands for which nobody replied in time at the node's address.
-     * The leader proposes them without proof of identity, so they are refused.
+     * Removes and returns the commands whose identity check has timed out. In each, a process with an empty disk asks
+     * to join as an existing node, but nobody answered the leader at that node's address. The leader proposes them
+     * without proof of identity, so that the sender gets a refusal and can try again.
      */
     List<Submission> expired(long nowMs) {
         List<Submission> late = new ArrayList<>();

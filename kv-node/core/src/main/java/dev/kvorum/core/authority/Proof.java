@@ -7,14 +7,15 @@ package dev.kvorum.core.authority;
 public sealed interface Proof {
 
     /**
-     * No evidence. A node may then register an empty data directory only if its former one was declared lost, or if it
-     * never registered one.
+     * No evidence that the node's former process has stopped. The node may then join with an empty data directory only
+     * if its former one was declared lost, or if it never registered one.
      */
     record None() implements Proof {}
 
     /**
-     * The process names the node's former, damaged data directory with a higher start count than the registered one,
-     * which suggests that it holds that directory. Real nodes never offer this proof, because somebody with a copy of a
+     * Evidence that a node's former process has stopped: its successor names the node's former, damaged data directory
+     * with a higher count of process starts than the cluster has recorded. That suggests that the successor has opened
+     * the directory. Only tests and the simulator send this to the Raft group, because somebody with a copy of a
      * running node's directory could do the same.
      */
     record Counter(VolumeId former, long boot) implements Proof {}

@@ -12,8 +12,8 @@ public enum RefusalCode {
     /** The Raft log does not contain the cluster's initial configuration yet; ask again. */
     NOT_FOUNDED,
     /**
-     * This cluster was initialised from a different configuration, or the two nodes hold different rings of the same
-     * version.
+     * A command tries to initialise the cluster, which was already initialised with another configuration. Also used to
+     * reject a peer's handshake when its shard table has the same version as this node's, but other content.
      */
     CLUSTER_CONFLICT,
     /** The node belongs to another cluster. */
@@ -39,7 +39,7 @@ public enum RefusalCode {
     PLACE_DIFFERS,
     /** The command names a data directory other than the one that the node has registered. */
     VOLUME_UNKNOWN,
-    /** The data directory belongs to another node. */
+    /** A node tries to register with the cluster, but its data directory is already registered for another node. */
     VOLUME_TAKEN,
     /** The node's data directory was declared lost or has been replaced, so its content is no longer accepted. */
     VOLUME_LOST,

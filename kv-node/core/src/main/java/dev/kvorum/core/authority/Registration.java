@@ -20,7 +20,10 @@ final class Registration {
     private long nextMs;
     private int pauseMs;
 
-    /** How far the registration has got. */
+    /**
+     * Whether the cluster's Raft group has yet to admit this process as a node, has admitted it, or has refused it for
+     * good.
+     */
     enum Phase {
         ASKING,
         IN,

@@ -15,11 +15,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The record that the cluster's Raft group keeps about one shard: its replicas, which of them have all its data, and
- * which have yet to confirm its last change.
+ * The record that the cluster's Raft group keeps about one shard: its replicas, and which of them have all its data.
+ * Each replica must confirm a change of this replica configuration.
  *
- * @param awaited the replicas that have not reported yet that they use the shard's new version and have finished their
- *     earlier work. Copying the shard, or the next stage of moving it, waits until there are none
+ * @param awaited the replicas that have yet to confirm that they use the latest configuration, and have finished the
+ *     requests and disk writes begun under the former one. Copying the shard, or the next stage of moving it, waits
+ *     until there are none
  */
 public record ShardState(Row row, SortedSet<NodeId> awaited) {
 
@@ -69,8 +70,8 @@ public record ShardState(Row row, SortedSet<NodeId> awaited) {
     }
 
     /**
-     * Whether all replicas, except those declared lost, have confirmed the shard's last change and finished the work
-     * that they began before it.
+     * Whether all replicas, except those declared lost, have confirmed the shard's latest replica configuration, and
+     * finished the requests and disk writes that they began before it.
      */
     public boolean isSettled() {
         return awaited.isEmpty();

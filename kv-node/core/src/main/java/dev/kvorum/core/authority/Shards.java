@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * Updates the records of shards when a node loses its disk, reports progress or leaves the cluster, and when a person
  * accepts a loss of data.
  *
- * <p>A node that has lost its disk is marked as lacking data in each of its shards, and these get a new epoch (version
- * number). Before the node copies a shard back, every replica that is not lost must confirm that epoch and finish its
- * earlier work. A silent node holds up only its own shards, until it answers or is declared lost.
+ * <p>A node that has lost its disk is marked as lacking data in each of its shards, whose replica lists get a new epoch
+ * (version number). Before the node copies a shard back, every replica that is not lost must confirm that epoch and
+ * finish the requests and disk writes begun before it. A silent node holds up only its own shards, until it answers or
+ * is declared lost.
  */
 final class Shards {
 
@@ -87,9 +88,9 @@ final class Shards {
     }
 
     /**
-     * Gives every shard a new version that all its replicas must confirm, after finishing their earlier work. This is
-     * needed when the Raft group was rebuilt, because nobody knows what the nodes had begun under decisions of the lost
-     * group.
+     * Gives the replica list of every shard a new version number. Each replica must confirm it, after finishing the
+     * requests and disk writes that it has begun. This is needed when the Raft group was rebuilt after losing most
+     * voters: nodes may still act on replica lists that the new group does not know.
      */
     void renewAll(Draft draft) {
         for (ShardState shard : List.copyOf(draft.shards)) {

@@ -17,7 +17,9 @@ public record StoreBatch(long index, long term, SortedMap<Integer, byte[]> secti
         sections = Collections.unmodifiableSortedMap(new TreeMap<>(sections));
     }
 
-    /** The batch as one value with a checksum, for a store that keeps batches whole. */
+    /**
+     * Encodes this update of the Raft state, its log position and all changed parts, as one byte array with a checksum.
+     */
     public byte[] encode() {
         return StateForm.encode(index, term, sections);
     }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  */
 public record StoredState(long index, long term, SortedMap<Integer, byte[]> sections) {
 
-    /** The state in a store to which no batch was written yet. */
+    /** The Raft group's replicated state on a new node, which has not stored any applied log entry yet. */
     public static final StoredState EMPTY = new StoredState(0, 0, StateForm.sections(AuthorityState.EMPTY));
 
     public StoredState {

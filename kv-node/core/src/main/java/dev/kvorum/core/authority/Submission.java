@@ -57,7 +57,10 @@ public record Submission(CommandId id, long basis, long session, Command command
         }
     }
 
-    /** A 64-bit hash of the command and its session, the same for each retry. */
+    /**
+     * A 64-bit hash of the command and its sender's fencing token, {@code session}. When a command id appears in the
+     * Raft log again, this hash tells a retry from a different command that reuses the id.
+     */
     long digest() {
         WireWriter out = new WireWriter();
         out.putVar(session);

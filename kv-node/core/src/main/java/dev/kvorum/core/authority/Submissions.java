@@ -73,8 +73,9 @@ final class Submissions {
     }
 
     /**
-     * Passes an answer on to the client or other node that sent the command, and returns null. If this node issued the
-     * command itself, returns the command's purpose instead, so that the caller can act on the answer.
+     * Passes the result of a Raft command on to the client or other node that sent the command, and returns null. This
+     * node also issues commands itself, such as its registration and progress reports. For those, returns which kind of
+     * command was answered, so that the caller can act on the result.
      */
     @Nullable
     Purpose answer(CommandId id, long index, Answer answer) {
@@ -108,9 +109,9 @@ final class Submissions {
     }
 
     /**
-     * Called when a node that was sent a command does not lead. If it named the leader, returns the command, which
-     * should be sent there now. Returns null if the command should wait for its next try, because no leader was named
-     * or too many nodes have been tried.
+     * Called when this node has forwarded a command for the Raft log to {@code from}, which answers that it is not the
+     * leader. If it named the leader, returns the command, which should be sent there now. Returns null if the command
+     * should wait for its next try, because no leader was named or too many nodes have been tried.
      */
     @Nullable
     Waiting onNotLeader(NodeId from, NotLeader answer) {

@@ -33,8 +33,8 @@ public record VolumeStart(VolumeId volume, long boot, long nonce, long syncedCom
     }
 
     /**
-     * Whether both records describe the same run of one process. The count of synced writes is ignored, because it
-     * grows while the process runs.
+     * Whether this and {@code other} describe the same start of a node's process on the same data directory. The count
+     * of synced writes is ignored, because it grows while the process runs.
      */
     public boolean isSameProcess(VolumeStart other) {
         return volume.equals(other.volume) && boot == other.boot && nonce == other.nonce;

@@ -40,7 +40,7 @@ public sealed interface ConsensusEffect {
      * Buffer a piece of a snapshot that arrives from the leader, without changing the applied state yet. Offset 0
      * begins a new snapshot. The piece need not be durable, and no answer is expected.
      */
-    @SuppressWarnings("ArrayRecordComponent") // this record is never compared with equals()
+    @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
     record StoreChunk(Mark mark, long offset, byte[] bytes) implements ConsensusEffect {}
 
     /**

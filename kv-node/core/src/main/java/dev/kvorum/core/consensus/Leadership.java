@@ -283,7 +283,7 @@ final class Leadership {
         confirmReads();
         if (reads.begin()) {
             beat(out);
-            confirmReads(); // a leader that is the only voter needs no answers
+            confirmReads(); // a leader that is the only voter is a majority without any heartbeat replies
         }
         reads.release(appliedIndex, out);
     }

@@ -62,7 +62,7 @@ final class Reads {
             return false;
         }
         if (!own.hasCommittedInTerm()) {
-            return false; // an earlier leader may have committed more entries than this one knows of
+            return false; // reads wait: until it commits in its own term, a leader's commit index may be stale
         }
         round++;
         index = own.commit();

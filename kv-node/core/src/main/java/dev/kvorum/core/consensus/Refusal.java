@@ -24,7 +24,10 @@ public sealed interface Refusal {
      */
     record ChangeNotYet(String why) implements Refusal {}
 
-    /** The change or handover does not fit the configuration, such as the removal of a replica that is not a member. */
+    /**
+     * A change of membership or a handover of leadership does not fit the Raft group's present members. An example is
+     * the removal of a replica that is not a member.
+     */
     record Senseless(String why) implements Refusal {}
 
     /** This replica may have lost data and takes no part in its group any more, see {@link Role#LOST}. */

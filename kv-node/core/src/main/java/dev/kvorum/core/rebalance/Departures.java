@@ -64,8 +64,9 @@ public final class Departures {
                 departures.put(shard, new Departure(row.epoch(), settling.watch(shard)));
             }
             if (forgotten.get(here.ring().firstSlot(shard)) && row.entry().isReplica(here.self)) {
-                // A shard that this node deleted is back, perhaps without some of the node's own writes. A new write
-                // under the old version-vector id would claim to include those, so switch to a new id.
+                // This node deleted the shard when it moved away, and is now made its replica again. The data that it
+                // copies from others may lack some of its own earlier writes. A new write under the old version-vector
+                // id would claim to include those, so switch to a new id.
                 here.renewActor();
                 forgotten.clear();
             }

@@ -36,9 +36,10 @@ final class Apportionment {
     private final List<Warning> warnings = new ArrayList<>();
 
     /**
-     * For each node: {@link #OPEN} while it can take more replicas, {@link #FULL} once it holds every shard, or its
-     * zone's number + 1 once that zone is at its limit. Nodes with the same value form a group, which divides one
-     * amount of replicas by weight.
+     * For each node: {@link #OPEN} while it can take more replicas, or {@link #FULL} once it holds every shard. It is
+     * the zone's number + 1 once the node's zone holds as many replicas of every shard as a zone may. The nodes of such
+     * a full zone divide the zone's replicas by weight. The open nodes divide by weight all replicas that are not in
+     * full nodes or zones.
      */
     private final int[] group;
 
@@ -76,9 +77,10 @@ final class Apportionment {
     }
 
     /**
-     * One step of handing out replicas in proportion to weight: finds the node or zone that reaches its limit first,
-     * and fixes its share at that limit. Returns false when the remaining replicas can be handed out without reaching
-     * another limit.
+     * One step of handing out replicas to all nodes at rates proportional to their weights. A node is full when it
+     * holds every shard, and a zone when it holds {@code perZone} replicas of every shard. Finds the node or zone that
+     * would be full first, and fixes its share at that limit. Returns false if none would be full before the replicas
+     * run out.
      */
     private boolean closeEarliest() {
         long amount = groupAmount[OPEN];
@@ -136,10 +138,11 @@ final class Apportionment {
     /**
      * Hands out the replicas that are left after each node's share was rounded down. Larger remainders come first, but
      * no zone gets more than it has room for. Nodes with equal remainders form a pool; this method decides only how
-     * many nodes of each pool get one more, not which.
+     * many nodes of each pool get one more, not which. That count does not depend on the order of the nodes within the
+     * pool.
      *
-     * <p>The greedy choice is optimal because the limits are nested (a laminar matroid). Each pool gets the same number
-     * whichever of its nodes are tried first.
+     * <p>The greedy choice is optimal because the limits are nested (a laminar matroid): one more replica per node, the
+     * room of each zone, and the total that is left.
      */
     private Quotas.Pools extras(int[] floor) {
         long[] rest = groupAmount.clone();
@@ -213,8 +216,9 @@ final class Apportionment {
     }
 
     /**
-     * The numerator of the node's exact share of replicas, which is a fraction. The denominator is the total weight of
-     * the nodes that divide the same amount of replicas among themselves. Keeping the two apart avoids rounding errors.
+     * The numerator of the node's exact share of replicas, kept apart from the denominator to avoid rounding errors.
+     * The share is the replicas of the node's group, times the node's weight, divided by the group's weight. A group is
+     * either the nodes of one zone that can take no more replicas, or all nodes that still can.
      */
     private long claim(int node) {
         return groupAmount[group[node]] * weight(node);

@@ -8,7 +8,10 @@ package dev.kvorum.core.ring;
  */
 public record Level(Kind kind, int number) {
 
-    /** How the number of replicas is given. */
+    /**
+     * How a consistency level states the number of replicas that a request waits for: by one of three words, or as a
+     * number.
+     */
     public enum Kind {
         ONE,
         QUORUM,
@@ -50,8 +53,8 @@ public record Level(Kind kind, int number) {
     }
 
     /**
-     * How many replicas this level means when each shard has {@code factor} replicas. A number above the factor stays
-     * as it is.
+     * How many replicas a request at this consistency level waits for, when each shard has {@code factor} replicas. A
+     * level given as an explicit count is returned unchanged, even if it exceeds {@code factor}.
      */
     public int of(int factor) {
         return switch (kind) {

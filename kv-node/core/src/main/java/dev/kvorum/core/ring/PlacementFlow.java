@@ -38,8 +38,9 @@ final class PlacementFlow {
     }
 
     /**
-     * Fills {@code network} with a flow of least cost that gives every shard all its nodes. Returns a proven lower
-     * bound of that cost.
+     * Gives every shard its nodes (its replicas, or its write coordinator), by filling {@code network} with a flow of
+     * least cost. The cost is the number of assignments that differ from the present ones. Returns a lower bound of
+     * that cost, computed independently from the dual problem: if the two are equal, the result is proven optimal.
      */
     static int fill(PlacementNetwork network) {
         PlacementFlow flow = new PlacementFlow(network);
@@ -144,9 +145,10 @@ final class PlacementFlow {
     }
 
     /**
-     * The arc by which one more unit of flow can get from a storage node's vertex to the sink, using only arcs of zero
-     * reduced cost; -1 if there is none. It leads there directly, or through the pool vertex that grants a replica
-     * beyond the node's rounded-down share.
+     * The arc by which one more unit of flow, that is one more replica, can get from a storage node's vertex to the
+     * sink; -1 if there is none. Only arcs of zero reduced cost are used. The direct arc carries the node's fair share
+     * of replicas, rounded down. One more can pass through a vertex that several nodes share, which limits how many of
+     * them round up.
      */
     private int wayOut(int vertex) {
         for (int arc = tightArc(vertex, 0); arc >= 0 && arc < PlacementNetwork.EXITS; arc = tightArc(vertex, arc + 1)) {

@@ -16,8 +16,9 @@ import java.util.List;
 final class PlacementNetwork {
 
     /**
-     * How many arcs of a storage node's vertex lead towards the sink: arc 0 directly, and arc 1 through a pool vertex,
-     * whose own arc 0 ends at the sink. The node's other arcs take flow back.
+     * How many arcs of a storage node's vertex lead towards the sink; its other arcs take flow back. Arc 0 leads there
+     * directly and carries the node's fair share of replicas, rounded down. Arc 1 carries one more replica to a pool
+     * vertex, which several nodes share. The pool's own arc 0 ends at the sink, and limits how many of them round up.
      */
     static final int EXITS = 2;
 
@@ -77,7 +78,7 @@ final class PlacementNetwork {
         return sink + 1;
     }
 
-    /** The nodes that hold {@code shard} in this flow. */
+    /** The nodes to which the placement computed so far assigns a replica of {@code shard}. */
     BitSet nodesOf(int shard) {
         return nodesOfShard[shard];
     }
@@ -138,7 +139,11 @@ final class PlacementNetwork {
         return arc == TO_SINK ? sink : firstNode + arc - TO_NODES;
     }
 
-    /** What one unit of flow along the arc costs: 1, 0, or -1 if it takes back a unit that cost 1. */
+    /**
+     * The cost of sending one unit of flow, which stands for one replica, along the arc. It is 1 if the arc assigns a
+     * shard to a node that does not hold it yet, so that data must move. It is -1 if the arc undoes such an assignment,
+     * and otherwise 0.
+     */
     int cost(int vertex, int arc) {
         if (vertex >= firstCell && vertex < firstNode) {
             int cell = vertex - firstCell;

@@ -7,11 +7,12 @@ import java.util.List;
  *
  * @param table for each shard its replicas. The first one, called its home, is preferred as the write coordinator
  * @param moves how many (shard, node) pairs of the table were not there before
- * @param lowerBound the fewest moves that any table under the same rules needs. Computed from the dual of the flow
- *     problem, not from the table
+ * @param lowerBound the fewest moves that any table under the same rules needs. Placement is solved as a minimum-cost
+ *     flow, and this bound comes from the dual problem, not from the table
  * @param homeMoves how many shards get another first replica than before
  * @param homeLowerBound the fewest such changes that any equally balanced ordering of these replica sets needs
- * @param warnings where zones or nodes are too few or too unequal for shares by weight
+ * @param warnings where zones or nodes are too few or too unequal to spread replicas evenly over the zones and in
+ *     proportion to each node's configured weight
  */
 public record PlacementPlan(
         List<List<NodeId>> table,
@@ -29,7 +30,9 @@ public record PlacementPlan(
     /** Something that the plan could not achieve, with a message for people. */
     public sealed interface Warning {
 
-        /** What is not possible, and what would make it possible. */
+        /**
+         * Says in words which goal the placement of replicas misses, and how to change the nodes or zones to meet it.
+         */
         String message();
     }
 

@@ -80,8 +80,9 @@ final class Quotas {
     }
 
     /**
-     * Whether these numbers of shards per node meet the quotas. Each node must have its rounded-down share or one more,
-     * and in each pool of tied nodes exactly the planned number must have one more.
+     * Whether these numbers of shards per node meet the quotas. Each node must have its fair share rounded down, or one
+     * more. Nodes with an equal claim to one more form a pool, and exactly {@code poolSize} nodes of each pool must
+     * have it.
      */
     boolean allow(int[] loads) {
         int[] used = new int[poolSize.length];
@@ -97,8 +98,9 @@ final class Quotas {
     }
 
     /**
-     * Collects the pools while the quotas are computed. A pool is a set of nodes with an equal right to round their
-     * share up, of which only a given number may do so.
+     * Records which nodes compete for the replicas that are left over after each node's fair share was rounded down.
+     * Nodes with an equal claim, such as those with equal remainders, form a pool. The pool's size says how many of
+     * them get one more replica.
      */
     static final class Pools {
 
@@ -113,8 +115,9 @@ final class Quotas {
         }
 
         /**
-         * Starts a new, empty pool of nodes that compete for leftover replicas. {@link #join} and {@link #grow} act on
-         * it.
+         * Starts a new, empty pool: a set of nodes with an equal claim to the replicas left over after each node's fair
+         * share was rounded down. {@link #join} adds a node to this pool, and {@link #grow} gives the pool one more of
+         * those replicas.
          */
         void open() {
             count++;

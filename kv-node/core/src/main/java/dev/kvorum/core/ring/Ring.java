@@ -156,8 +156,9 @@ public final class Ring {
     }
 
     /**
-     * The next version of this ring, in which {@code replicas} hold {@code shard}. That shard gets the new version
-     * number, too.
+     * The next version of this ring, in which {@code replicas} hold {@code shard}. Each shard records the ring version
+     * of its last change, so that replicas can refuse requests routed by an older replica list. For this shard, that
+     * becomes the new version.
      */
     public Ring withReplicas(int shard, List<NodeId> replicas) {
         return withEntry(new ShardEntry(shard, epoch + 1, replicas));

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>N is the replication factor, and W the write quorum of the bucket in question.
  *
+ * @param entry the shard's number, its list of replicas, and the version number of that list
  * @param complete the replicas that have all the shard's data, in order of preference as coordinator. Only they
  *     coordinate writes and count towards read quorums; the others merely store new writes. Whenever this list changes,
  *     {@code entry} gets a new version number
@@ -75,8 +76,8 @@ public record Row(
     // ---- which replicas are enough
 
     /**
-     * The replicas whose answers count towards a read quorum: those that reads go to and that have all the shard's
-     * data.
+     * The replicas whose answers count towards a read quorum: those that have all the shard's data. Of a moving
+     * replica, only the old node can count until the copy is done and reads switch; then only the new one can.
      */
     public List<NodeId> voters() {
         return hasTwoSets() ? complete.stream().filter(readSet()::contains).toList() : complete;
@@ -127,14 +128,18 @@ public record Row(
     }
 
     /**
-     * How much to subtract from the size of {@code nodes} to get the number that counts towards a quorum. The two ends
-     * of a replica move count only together, and then as one. So this is 1 if either is among the nodes, else 0.
+     * How much to subtract from the size of {@code nodes} to get the number that counts towards a quorum. While a
+     * replica is moving, its old and its new node count as one if both are among the nodes, and as none if only one is.
+     * That is one less in both cases, so the result is 1 if either is among the nodes, else 0.
      */
     public int surplus(List<NodeId> nodes) {
         return move != null && hasTwoSets() && nodes.stream().anyMatch(move::involves) ? 1 : 0;
     }
 
-    /** How many of the chosen replicas count towards a quorum. */
+    /**
+     * How many of the shard's replicas satisfy the predicate, for comparison with a quorum. A replica that is moving
+     * counts once, and only if both its old and its new node satisfy it.
+     */
     public int count(Predicate<NodeId> chosen) {
         int count = 0;
         for (NodeId replica : readSet()) {
@@ -144,8 +149,8 @@ public record Row(
     }
 
     /**
-     * Whether this replica counts towards a quorum of the {@code chosen} nodes. If it is moving, both its old and its
-     * new node must be chosen, so that the quorum holds before and after the move.
+     * Whether this replica satisfies the predicate, and so counts towards a quorum. If it is moving, both its old and
+     * its new node must satisfy it, so that the quorum holds before and after the move.
      */
     private boolean counts(NodeId replica, Predicate<NodeId> chosen) {
         if (move != null && hasTwoSets() && move.involves(replica)) {
@@ -163,18 +168,23 @@ public record Row(
     }
 
     /**
-     * Whether the consent of the chosen replicas lets a node become the shard's write coordinator. They must be a
-     * majority, so that no rival can have one too. While a replica is moving, they must be a majority of both the old
-     * and the new replica set.
+     * Whether enough replicas have accepted a node as the shard's new write coordinator. They must be a majority, so
+     * that no other node can win one too. While a replica is moving, they must be a majority of both the old and the
+     * new replica set.
+     *
+     * @param chosen tells whether a replica has accepted the node
      */
     public boolean isEnoughToTakeOver(Predicate<NodeId> chosen) {
         return 2 * count(chosen) > factor();
     }
 
     /**
-     * Whether the consent of the chosen replicas lets the shard's present write coordinator go on. A majority of the
-     * replicas that reads go to is enough to keep rivals out. If a move's new node had to consent too, the coordinator
-     * could be stopped at the start of the move with writes still in progress.
+     * Whether enough replicas still accept the shard's present write coordinator for it to go on. They must be a
+     * majority, so that no other node can become coordinator. Of a moving replica's old and new node, only the one that
+     * serves reads is counted. If both had to accept, the coordinator could be stopped at the start of the move with
+     * writes still in progress.
+     *
+     * @param chosen tells whether a replica accepts the coordinator
      */
     public boolean isEnoughToStayHome(Predicate<NodeId> chosen) {
         return 2 * readSet().stream().filter(chosen).count() > factor();
@@ -208,9 +218,10 @@ public record Row(
     }
 
     /**
-     * Whether later reads and write coordinators are sure to find a write that this write quorum holds. Normally any
-     * quorum will do. After a person has accepted a loss of data, only replicas with intact data are read, so the
-     * quorum must include one.
+     * Whether later reads and write coordinators are sure to find a write that is stored on {@code holders}, a write
+     * quorum. Normally so many replicas have all the shard's data that every quorum includes one. If too many have lost
+     * their disks, a person can accept the loss and let the shard serve from the remaining ones. Only those are read
+     * then, so {@code holders} must include one.
      */
     public boolean isFoundOn(List<NodeId> holders) {
         return loss != Loss.ACCEPTED || hasVoterAmong(holders);
@@ -298,8 +309,9 @@ public record Row(
     }
 
     /**
-     * A copy with the shard's replicas in the wanted order, whose first node is preferred as the write coordinator. The
-     * order stays unchanged as long as that node does not serve the shard's reads.
+     * A copy with the shard's replicas in the order of {@code wanted}, whose first node is preferred as the write
+     * coordinator. The present order is kept while reads do not go to that node, because the shard has not moved to it
+     * yet.
      */
     public Row orderedBy(List<NodeId> wanted) {
         List<NodeId> ordered = new ArrayList<>(replicas());

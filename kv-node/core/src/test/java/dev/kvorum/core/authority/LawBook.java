@@ -250,9 +250,9 @@ final class LawBook {
     }
 
     /**
-     * Called when another replica of the shard has lost its data. If too few intact replicas remain, records that the
-     * shard must report that acknowledged writes may be lost. That holds even if an administrator has accepted an
-     * earlier data loss of this shard.
+     * Called whenever a replica of the shard loses its data. If the intact replicas are now too few to include one of
+     * every write quorum, acknowledged writes may be lost. The checker then expects the replicated state to mark the
+     * shard {@link Loss#POSSIBLE}, even if an administrator has accepted an earlier loss.
      */
     private void doubt(ShardState shard, Set<NodeId> without) {
         if (!isEnough(shard, without)) {
@@ -262,8 +262,9 @@ final class LawBook {
     }
 
     /**
-     * Handles a node's report that it has copied a shard. The replica counts as holding all writes again only if it
-     * copied the shard's current epoch, and no node was still working under an older one.
+     * Handles the report of a node that lost its disk and has copied a shard back from other replicas. The node counts
+     * as having all the data again only if the shard's replica configuration has not changed since the copy began.
+     * Also, no replica may still be working under an older configuration.
      */
     private void complete(AuthorityState before, NodeId node, ShardEpoch copied) {
         Set<NodeId> without = incomplete.getOrDefault(copied.shard(), new TreeSet<>());

@@ -32,7 +32,10 @@ final class Checks {
      */
     boolean lenient;
 
-    /** Selects, by node number, the nodes that the counters of suspicions and of wrongly declared deaths cover. */
+    /**
+     * Selects, by number, the nodes for which being suspected or wrongly declared dead is counted. A test that slows
+     * some nodes down on purpose counts only the accusations against the healthy ones.
+     */
     IntPredicate victims = number -> true;
 
     long suspicions;

@@ -185,7 +185,7 @@ final class Swarm {
             case PARTITION -> {
                 cut(side, true);
                 if (plan.nextInt(3) == 0) {
-                    world.runUntil(world.nowMs + 40_000); // lets both sides of the partition declare each other dead
+                    world.runUntil(world.nowMs + 40_000); // in 40 s, the two sides declare each other dead
                 }
             }
             case ONE_WAY -> cut(side, false);

@@ -34,8 +34,8 @@ class ClaimsTest {
     private final OneOfThree node = new OneOfThree();
 
     /**
-     * Tells node 0 that it was paused, so that it must ask the other replicas again to accept it as the shard's write
-     * coordinator. They do not answer until the test makes them.
+     * Tells node 0 that it was paused. Another node may have become the shard's write coordinator meanwhile, so node 0
+     * must ask the other replicas to accept it again. They do not answer until the test makes them.
      */
     private void becomeHomeAnew() {
         node.yielding = false;

@@ -40,8 +40,9 @@ class GroupsTest {
     private final OneOfThree home = new OneOfThree();
 
     /**
-     * Leaves two disk writes of the key unfinished, so that the test's writes queue up behind them. Before that, the
-     * node reads the key from the other replicas, as a new write coordinator must do once.
+     * Leaves two disk writes of the key unfinished, the most that a node runs at once. The test's writes then queue up,
+     * and are batched when one of the two finishes. Before that, the node reads the key from the other replicas, as a
+     * new write coordinator must do once.
      */
     @BeforeEach
     void keepStoresWaiting() {

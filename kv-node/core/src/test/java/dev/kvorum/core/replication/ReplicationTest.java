@@ -230,8 +230,8 @@ class ReplicationTest {
         fresh.answerReads(KvObject.ABSENT);
         assertThat(fresh.replyTo(get)).isInstanceOf(ClientReply.Value.class);
 
-        // The put reads the key from the peers a second time. One peer connected later than the other, and may have
-        // coordinated writes of the key until then.
+        // A new coordinator reads a key from its peers before overwriting it. The put does so twice: the second peer
+        // connected during the first read, and while cut off it may have acted as coordinator itself.
         fresh.answerReads(KvObject.ABSENT);
         fresh.acknowledgeWrites();
         assertThat(fresh.replyTo(put)).isInstanceOf(ClientReply.Written.class);

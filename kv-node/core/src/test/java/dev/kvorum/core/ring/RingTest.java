@@ -50,8 +50,9 @@ class RingTest {
 
     @Test
     void fallbacksAreMetClockwiseAndPreferTheZoneTheyStandInFor() {
-        // Shard 0 is on nodes 0 to 2. Its fallbacks come from the next shards, which add node 4 and then node 5. Node 3
-        // holds no shard, so it is found last, but it is in the zone of node 0 and so is picked first.
+        // Fallbacks store writes for replicas that are down. Shard 0 is on nodes 0 to 2, and walking the next shards
+        // finds node 4, then node 5. Node 3 holds no shard, so it is found last. It still comes first, because node 0
+        // picks first, and each replica prefers a fallback in its own zone.
         assertThat(RING.preferenceList(0)).isEqualTo(ids(0, 1, 2, 3, 4, 5));
         assertThat(RING.fallbacksFor(0, Fleet.id(2))).isEqualTo(ids(5, 4, 3));
         assertThat(RING.fallbacksFor(0, Fleet.id(1))).isEqualTo(ids(4, 5, 3));

@@ -27,8 +27,8 @@ final class TriedPlans {
 
     /**
      * The fewest replica moves that lead to a best-balanced placement. There, each node's number of replicas is as
-     * close as possible to its fractional fair share. A zone whose fair share reaches the limit per zone must be filled
-     * to that limit.
+     * close as possible to its fractional fair share. A zone may hold only so many replicas of each shard; if its fair
+     * share reaches that limit, it must be filled to it.
      */
     int fewestMoves() {
         Map<List<Integer>, Integer> outcomes = new HashMap<>();

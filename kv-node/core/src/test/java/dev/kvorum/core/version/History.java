@@ -45,8 +45,9 @@ final class History {
     }
 
     /**
-     * Plays the history of this seed. Returns the first violated invariant with the steps that led to it, or null if
-     * there is none.
+     * Plays the random reads, writes, merges and crashes that this seed gives. Checks that no durable write disappears
+     * without being replaced, and that no replaced write stays visible. Returns the first violation with the steps that
+     * led to it, or null if there is none.
      */
     static @Nullable String violation(HistoryRules rules, long seed) {
         History history = new History(rules, seed);

@@ -15,13 +15,14 @@ class HistoryRules {
     enum Restart {
         NEW_ACTOR,
         /**
-         * The replica keeps its id, and continues after the highest number on its disk. So it may reuse the number of a
-         * lost write.
+         * A deliberate bug: after a crash, the replica keeps its writer id, and numbers new writes from the highest
+         * sequence number on its disk. So it may reuse the number of a write that the crash lost.
          */
         ACTOR_AS_ON_DISK,
         /**
-         * The replica keeps its id, and continues above every number that it ever used, as if it had stored an upper
-         * bound.
+         * A deliberate bug: after a crash, the replica keeps its writer id, and numbers new writes above every sequence
+         * number that it ever used. Their versions then claim to include the writes that the crash lost, which other
+         * replicas may still hold.
          */
         ACTOR_ABOVE_A_CEILING
     }
