@@ -8,7 +8,7 @@ import java.util.function.ToIntFunction;
  * The number of nodes at each time step of a simulation: how many the scaler asked for, how many served clients, and
  * how many cost money. The three differ while nodes join or leave.
  */
-@SuppressWarnings("ArrayRecordComponent") // these records are never compared
+@SuppressWarnings("ArrayRecordComponent") // equals() would compare the arrays by identity, but is never called
 record Course(int[] ordered, int[] serving, int[] paid) {
 
     static Course of(Trace trace, ToIntFunction<Sample> scaler) {

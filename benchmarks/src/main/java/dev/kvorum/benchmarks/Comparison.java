@@ -10,7 +10,7 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Compares two builds of Kvorum, each running as a cluster of its own. The load goes to one cluster at a time. A shared
- * machine changes its speed within minutes, so only two measurements that follow each other are divided.
+ * machine changes its speed within minutes, so each ratio between the builds comes from two consecutive measurements.
  */
 record Comparison(Meter own, Meter other, int pairs, int warmUpSeconds) {
 
@@ -23,7 +23,11 @@ record Comparison(Meter own, Meter other, int pairs, int warmUpSeconds) {
     /** One workload, measured on this build and on the other one right after each other. */
     record Pair(Row own, Row other) {}
 
-    /** Warms both clusters up, measures the pairs and reports each row. Returns a line with the ratios. */
+    /**
+     * Measures a workload on this build and on the other one in turn, after warming both up. Each measurement goes to
+     * {@code report}. Returns a line with the ratios of this build to the other in throughput, p99 latency and CPU
+     * time.
+     */
     String run(String operation, Workload workload, Consumer<Row> report)
             throws InterruptedException, ExecutionException {
         other.measure(operation, workload, warmUpSeconds);

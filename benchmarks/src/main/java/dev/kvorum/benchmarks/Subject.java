@@ -156,7 +156,10 @@ final class Subject {
         return against != null;
     }
 
-    /** Starts the cluster of {@code --against}. Returns null without that option. */
+    /**
+     * Starts a second cluster for comparison, from the server jar that the option {@code --against} names. Returns null
+     * without that option.
+     */
     @Nullable
     Servers startOtherBuild() {
         int size = Objects.requireNonNullElse(nodes, LEAST_NODES);

@@ -166,7 +166,10 @@ class RolesIT {
         return "%s-%s".formatted(grant.verb(), grant.resource().replace('/', '-'));
     }
 
-    /** The operator's messages: from the cluster's status, the readiness probe and the log. */
+    /**
+     * Collects the messages in which the operator could complain that it lacks the RBAC permission {@code about}. They
+     * come from the KVCluster's status, the operator's readiness probe and its log.
+     */
     private static List<String> said(Grant about, StandCluster cluster, StandOperator operator, LogLines log) {
         List<String> said = new ArrayList<>(cluster.messages());
         said.add(operator.lease().getData().toString());

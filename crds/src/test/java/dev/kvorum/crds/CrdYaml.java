@@ -146,7 +146,7 @@ final class CrdYaml {
 
         @Override
         public void close() {
-            // The output is a buffer in memory, so there is nothing to close.
+            // The generator writes the CRD to a ByteArrayOutputStream, which need not be closed.
         }
     }
 }

@@ -132,7 +132,10 @@ final class CommandLoad implements AutoCloseable {
         }
     }
 
-    /** For each acknowledged request to open a session: the session number it got, keyed by its Raft log index. */
+    /**
+     * The session numbers that the cluster handed out to the test clients, keyed by the Raft log index of the request.
+     * A session number is the fencing token that a Kubernetes operator gets before it changes a cluster.
+     */
     synchronized SortedMap<Long, Long> sessions() {
         return new TreeMap<>(sessionsByIndex);
     }

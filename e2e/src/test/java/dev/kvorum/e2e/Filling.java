@@ -27,13 +27,21 @@ record Filling(int keys, int valueBytes) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration BACK_OFF = Duration.ofMillis(500);
 
-    /** Writes all keys, and returns when each is acknowledged. */
+    /**
+     * Writes the test data, {@code filled-0}, {@code filled-1} and so on, and returns when every write is acknowledged.
+     *
+     * @param doors the addresses of the nodes to which the commands are sent
+     */
     void write(List<String> doors) throws Exception {
         assertThat(run(doors, new Talk(key -> new String[] {"SET", "filled-" + key, value(key)}, key -> "OK")))
                 .isZero();
     }
 
-    /** Reads all keys, and counts those with a missing or wrong value. */
+    /**
+     * Reads the test data back, and counts the keys with a missing or wrong value.
+     *
+     * @param doors the addresses of the nodes to which the commands are sent
+     */
     int missing(List<String> doors) throws Exception {
         return run(doors, new Talk(key -> new String[] {"GET", "filled-" + key}, this::value));
     }

@@ -29,9 +29,9 @@ class RepairE2E {
     private static final int CLIENTS = 8;
 
     /**
-     * How many hash tree comparisons anti-entropy needs to check all of a node's data twice: 8 groups of shards, times
-     * 2 peers, times 2. The test waits for that many before it believes that the replicas are equal, because a
-     * difference is reported only when seen twice.
+     * How many hash tree comparisons anti-entropy needs to check all of a node's data twice against both peers. One
+     * comparison covers an eighth of the shards with one peer. The test waits for that many, because {@code
+     * /admin/v1/repair} shows a difference only after two comparisons in a row have found it.
      */
     private static final int TWO_ROUNDS = 32;
 

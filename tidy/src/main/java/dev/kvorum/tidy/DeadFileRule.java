@@ -116,8 +116,9 @@ final class DeadFileRule {
     private static SortedMap<String, Integer> filesByWord(Tree tree) {
         SortedMap<String, Integer> count = new TreeMap<>();
         for (TreeFile file : tree.files()) {
+            // Skip the list of tolerated unused types, or being listed there would make a type look used.
             if (file.path().equals(Ratchet.PATH)) {
-                continue; // this file lists the known unused types, which must not count as a use
+                continue;
             }
             WORD.matcher(file.text())
                     .results()

@@ -17,7 +17,10 @@ final class Filler implements Replies.Listener {
 
     private static final int MOST_BATCH = 64;
 
-    /** Batches of large values have fewer keys, so that all connections together stay below a few megabytes. */
+    /**
+     * The most bytes of values in one pipelined batch of {@code SET} commands. It keeps the data in flight on all
+     * connections below a few megabytes, since newly started nodes let large batches time out.
+     */
     private static final int MOST_BATCH_BYTES = 64 << 10;
 
     /** How many batches may fail in a row. */

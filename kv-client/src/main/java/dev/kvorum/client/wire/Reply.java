@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** How one attempt has ended: with the answer of a node, or with a failure. */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares these records
+@SuppressWarnings("ArrayRecordComponent") // equals() would compare the arrays by identity, but is never called
 public sealed interface Reply {
 
     /** A simple or a bulk string of RESP. */

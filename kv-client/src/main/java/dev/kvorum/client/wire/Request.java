@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** A request as it is sent to a node. */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares these records
+@SuppressWarnings("ArrayRecordComponent") // equals() would compare the arrays by identity, but is never called
 public sealed interface Request {
 
     /**

@@ -13,7 +13,8 @@ class EndingsTest {
         var endings = new Endings();
 
         assertThat(endings.hopeless(pod(41, "terminated: {exitCode: 143}"))).isEmpty();
-        // The count rose from 41 to 42 because "./kvorum up" started the stopped container; that is not a crash.
+        // The restart count rose from 41 to 42 because "./kvorum up" started the stopped container; that is not a
+        // crash.
         assertThat(endings.hopeless(pod(42, "running: {}"))).isEmpty();
         assertThat(endings.hopeless(pod(46, "running: {}"))).isEmpty();
         assertThat(endings.hopeless(pod(47, "running: {}"))).isPresent();

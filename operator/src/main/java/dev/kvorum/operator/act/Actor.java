@@ -248,8 +248,9 @@ public class Actor {
     }
 
     /**
-     * The reason that the Kubernetes Event for this action shows. Opening a session gets no event: it concerns no user,
-     * and there would be one at each restart of the operator.
+     * The reason that the Kubernetes Event for this action shows. There is no event for {@code OpenSession}, by which
+     * each new operator process gets its fencing token from the cluster. That concerns no user, and would show up at
+     * each restart of the operator.
      */
     private static Optional<Reason> reason(Action action) {
         return switch (action) {

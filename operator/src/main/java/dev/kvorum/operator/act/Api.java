@@ -30,8 +30,9 @@ public interface Api {
      * Merge patch that replaces every list of the live object as a whole and sets the other fields. The server refuses
      * it unless the live object has the uid that this object names.
      *
-     * <p>Used where the server refuses an apply. If somebody changed the key of a list item, such as the number of a
-     * port, an apply would add our port beside the changed one, and the server refuses two ports of the same name.
+     * <p>Used where the server refuses an apply. Somebody may have changed the key of a list item, such as the number
+     * of a port. An apply would then add our port beside the changed one, and the server refuses two ports of the same
+     * name.
      */
     void overwrite(HasMetadata object);
 
@@ -42,8 +43,8 @@ public interface Api {
     void remove(HasMetadata object, Preconditions preconditions);
 
     /**
-     * Evicts the pod. The server refuses with 429 while a disruption budget forbids the eviction, and otherwise as for
-     * {@link #remove}.
+     * Evicts the pod. The server refuses with 429 while a disruption budget forbids the eviction. It refuses with 409
+     * if the live pod has another uid, and with 404 if the pod does not exist.
      */
     void evict(Pod pod);
 

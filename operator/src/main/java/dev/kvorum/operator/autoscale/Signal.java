@@ -4,7 +4,7 @@ package dev.kvorum.operator.autoscale;
 enum Signal {
     /** Requests per second. */
     OPS(Cause.OPS_HIGH),
-    /** The number of CPU cores that serve client requests, without background work. */
+    /** The CPU that all nodes together use for client requests, measured in cores. Background work is left out. */
     CPU(Cause.CPU_HIGH),
     /**
      * The amount of live data, measured in volumes: 1.5 means that it would fill one and a half of the nodes' volumes.

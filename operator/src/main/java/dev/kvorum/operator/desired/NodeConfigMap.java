@@ -15,8 +15,8 @@ import java.util.TreeMap;
 public final class NodeConfigMap {
 
     /**
-     * Name of the node's settings file inside a pod. Pods that were made by the first release of the operator also find
-     * the file under this key in the ConfigMap.
+     * Name of the node's settings file inside a pod. In the ConfigMap, the file's key normally includes a hash of the
+     * settings. Only pods made by the operator's first release use this plain name as the key.
      */
     public static final String SETTINGS = "kv-node.yaml";
     /**
@@ -25,8 +25,8 @@ public final class NodeConfigMap {
      */
     public static final String DOCUMENT = "bootstrap.json";
     /**
-     * ConfigMap key of the settings from which pods were made ({@link ZoneSettings}). They apply to every zone that has
-     * no key of its own.
+     * ConfigMap key of the image, resources and other pod settings that the StatefulSets have now, which may lag behind
+     * the spec. During a rolling update, a zone whose settings differ from the first zone's has a key of its own.
      */
     public static final String ZONE_SETTINGS = "settled.json";
     /** Key of the last valid spec. The operator follows it while the present spec breaks a rule. */

@@ -28,7 +28,10 @@ public final class Stamp {
 
     private Stamp() {}
 
-    /** Adds the annotation with the hash of this object. */
+    /**
+     * Puts a hash of this desired object into its annotation {@code kvorum.dev/desired-hash}. A live object with
+     * another hash is later recognized as outdated.
+     */
     static <T extends HasMetadata> T on(T object) {
         Map<String, String> annotations = new LinkedHashMap<>(
                 Objects.requireNonNullElse(object.getMetadata().getAnnotations(), Map.of()));

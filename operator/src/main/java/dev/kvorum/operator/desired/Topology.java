@@ -39,8 +39,8 @@ public record Topology(List<ZoneSize> zones) {
     }
 
     /**
-     * The smallest number of nodes per zone that includes all these pairs of zone and pod ordinal. Ordinals of a
-     * StatefulSet have no gaps, so a zone with the ordinals 0 and 2 has three nodes.
+     * Computes for each zone how many nodes it needs so that all the given pods exist: its highest ordinal plus one.
+     * Ordinals of a StatefulSet have no gaps, so a zone with the ordinals 0 and 2 has three nodes.
      */
     public static Topology ofPlaces(Stream<Place> places) {
         return new Topology(places

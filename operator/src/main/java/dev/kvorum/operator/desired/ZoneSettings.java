@@ -47,7 +47,10 @@ public record ZoneSettings(
         @Nullable Integer claims,
         @Nullable Boolean imageNamed) {
 
-    /** Annotation of a StatefulSet that holds the settings as JSON, for the case that the ConfigMap is lost. */
+    /**
+     * Annotation in which a StatefulSet carries its zone's pod settings, such as image and resources, as JSON. It is a
+     * second copy, in case the KVCluster's ConfigMap is lost.
+     */
     public static final String KEY = "kvorum.dev/settled";
 
     /**

@@ -10,7 +10,10 @@ public sealed interface Session {
     /** This operator has not opened a session yet. */
     record None() implements Session {}
 
-    /** The session is open. The operator sends {@code number} with each change. */
+    /**
+     * The cluster's Raft group has given this operator {@code number} as a fencing token. The operator sends it with
+     * each request that changes the cluster, and the group refuses the request if it has since issued a newer one.
+     */
     record Open(long number) implements Session {}
 
     /**

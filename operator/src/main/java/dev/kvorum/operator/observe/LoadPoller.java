@@ -43,10 +43,13 @@ public class LoadPoller {
     private volatile long tickedAtMs;
 
     /**
-     * What the last reconciliation of a cluster has handed over for sampling its load.
+     * The input that each reconciliation leaves for the background thread that samples a cluster's load.
      *
+     * @param situation the cluster's size, scaling policy and running operations, which the autoscaler needs besides
+     *     the load
      * @param doors the admin API address of each node, by pod
-     * @param told the autoscaler's decision that this reconciliation has followed and written to the status
+     * @param told the autoscaler's decision that the reconciliation has followed and written to the status. Sampling
+     *     pauses until this is the latest decision, so that an outdated cluster size cannot undo it
      */
     record Task(Situation situation, Map<String, Door> doors, Optional<Decision> told) {}
 
@@ -74,7 +77,12 @@ public class LoadPoller {
         threads.shutdownNow();
     }
 
-    /** Takes the samples that are due. Each runs on the executor, so a silent node delays no other cluster. */
+    /**
+     * For each cluster that is due, fetches the load of its nodes and passes it to its autoscaler. Each cluster is a
+     * task of its own on the executor, so a silent node delays no other cluster.
+     *
+     * @param wake triggers a reconciliation of a cluster whose autoscaler has made a new decision
+     */
     public void tick(long nowMs, Executor executor, Consumer<ClusterRef> wake) {
         tickedAtMs = nowMs;
         watched.values().removeIf(cluster -> nowMs - cluster.watchedAtMs > FORGOTTEN_AFTER_MS);

@@ -164,9 +164,9 @@ public class NodePoller implements NodeWatch {
 
     /**
      * Asks a node that belongs to a cluster for its members, its shard table and the progress of moving shards. While
-     * shards move, the table changes at every poll, which would trigger a reconciliation each time. So if only the
-     * moves have progressed, the node's previous answer is returned. Only the Raft leader's answer is then refreshed,
-     * every five seconds.
+     * shards move, every poll brings a different answer, which would trigger a reconciliation each time. So an answer
+     * that differs only in that progress is replaced by the node's previous one. As an exception, the Raft leader's new
+     * answer is passed on every five seconds, to keep the status current.
      */
     private Answered askMember(Door door, Asked node, NodeReport report) {
         var answer = new Answered(

@@ -103,8 +103,8 @@ public record Observed(
     }
 
     /**
-     * The newest report of any node on which nodes are to hold the shards, and on running moves. Empty if no node
-     * answers, or all are too old to move shards.
+     * The newest report from the nodes about shard placement: which nodes are to hold shards, and which moves are
+     * running. Empty if no node answers, or if all run a release that cannot move shards.
      */
     public Optional<TransitionReport> transitions() {
         return answers()

@@ -177,8 +177,9 @@ public class Observer {
     }
 
     /**
-     * This operator's session with the cluster, found by the cluster id that the nodes, the volume claims or the status
-     * name. If they name different ids, the first is used; the operator then changes nothing anyway.
+     * This operator's session with the cluster's Raft group, which holds its fencing token for changes. It is looked up
+     * by the cluster id found on the nodes, on the volume claims or in the KVCluster's status. If these ids differ, the
+     * first is used; the operator then changes nothing anyway.
      */
     private Session session(@Nullable KVClusterStatus status, List<PodSeen> pods, List<ClaimSeen> claims) {
         Stream<@Nullable String> named = Stream.of(

@@ -50,7 +50,7 @@ public record PodSeen(
 
     /** State of the container in which the store runs. */
     public enum Life {
-        /** The container has not run yet, and nothing is known to prevent it. */
+        /** The store's container has not run yet, but neither the scheduler nor the kubelet reports an obstacle. */
         AWAITED,
         /** The container never ran, and the scheduler or the kubelet says that it cannot. */
         STUCK,

@@ -64,8 +64,8 @@ public sealed interface Action {
     record OpenSession(String pod, String address, String clusterId) implements Action {}
 
     /**
-     * Creates a bucket (a named key space), or changes the quorum settings of an existing one. The request carries the
-     * number of the operator's session, which is looked up when the action runs.
+     * Creates a bucket (a named key space), or changes the quorum settings of an existing one. The request carries this
+     * operator's fencing token, looked up when the action runs, so that the cluster can refuse a superseded operator.
      *
      * @param isKnown whether the cluster already has a bucket of this name
      */
@@ -83,7 +83,7 @@ public sealed interface Action {
 
     /**
      * Sends a request about shards or members, such as to move shards, to the leader of the cluster's Raft group. The
-     * request carries the number of this operator's session.
+     * request carries this operator's fencing token, so that the cluster can refuse a superseded operator.
      */
     record Order(RingOrder order, String description) implements Action {}
 }

@@ -76,8 +76,8 @@ record Design(
     }
 
     /**
-     * Whether the pods of this zone are still made from the old template, because another zone takes the changed one
-     * first.
+     * Whether this zone is still waiting for its turn in a rolling update. A changed pod template goes to one zone at a
+     * time, and the later zones keep the old one meanwhile.
      */
     boolean isWaiting(String zone) {
         ZoneSettings zoneSettings = blueprint.zoneSettings(zone);
@@ -148,7 +148,8 @@ record Design(
     /** How many nodes are to run in each zone now. */
     private static Topology running(Observed seen, Identity identity, Roster roster) {
         return switch (identity) {
-            // A node may have accepted the stored bootstrap document, so run its nodes until all report being empty.
+            // A node listed in the stored bootstrap document may already have founded the cluster. So keep all listed
+            // nodes running, and follow the spec's size only once each has reported that it is empty.
             case Identity.Fresh _ ->
                 seen.document()
                         .map(document -> Roster.topology(document.nodes()))

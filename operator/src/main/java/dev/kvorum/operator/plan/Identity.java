@@ -7,7 +7,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The cluster whose data the volumes hold, according to the cluster ids that nodes, volume claims and the status name.
+ * Tells whether a KVCluster's volumes are empty, hold the data of one cluster, or mix data of several. Volumes can
+ * outlive a KVCluster, so they may come from an earlier one of the same name. The evidence is the cluster ids found on
+ * nodes, on volume claims and in the KVCluster's status.
  */
 public sealed interface Identity {
 
@@ -21,8 +23,10 @@ public sealed interface Identity {
     record Known(String clusterId) implements Identity {}
 
     /**
-     * The volumes hold data of different clusters. {@code witnesses} maps each pod, volume claim or status to the
-     * cluster id that it names.
+     * The volumes hold data of different clusters.
+     *
+     * @param witnesses each cluster id that was found, keyed by where: the name of a pod or volume claim, or the text
+     *     "the status" for the KVCluster's own status
      */
     record Mixture(Map<String, String> witnesses) implements Identity {
 

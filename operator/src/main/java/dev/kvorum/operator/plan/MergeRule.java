@@ -37,7 +37,7 @@ enum MergeRule {
             "volumeMounts", List.of("/mountPath"),
             "volumes", List.of("/name"));
 
-    /** How the server merges the value of the field with this name. */
+    /** How the Kubernetes API server merges this field's value into the live object in a server-side apply. */
     static MergeRule of(String name, JsonNode value) {
         if (value.isArray()) {
             return ITEM_KEYS.containsKey(name) ? ITEMS : WHOLE;

@@ -361,8 +361,8 @@ public final class Planner {
     }
 
     /**
-     * The id of the cluster whose data the KVCluster holds: from the nodes, else from the volume claims, else from the
-     * status.
+     * The id that the nodes of this KVCluster were given when they formed their cluster; empty before that. It is taken
+     * from the nodes' reports, else from the volume claims, else from the KVCluster's status.
      */
     private static Optional<String> accepted(Observed seen) {
         return Stream.concat(

@@ -34,8 +34,8 @@ record Rebuilds(Observed seen, Design design) {
     }
 
     /**
-     * Whether every node that should serve but does not is copying its data from other replicas. If so, no node is
-     * reported as down.
+     * Whether every needed node is either ready or busy copying its data from other replicas. If so, the KVCluster's
+     * condition Degraded does not report any node as down.
      */
     boolean explainAllMissing() {
         return design.running().pods(seen.cluster()).stream()

@@ -93,7 +93,10 @@ final class Restarts {
         return pods.stream().map(PodSeen::name).sorted().collect(Collectors.joining(", "));
     }
 
-    /** How many nodes run from the changed template, as text for the status; empty if no change is under way. */
+    /**
+     * The progress of a rolling update, as text for the KVCluster's status: how many nodes already serve from the new
+     * pod template. Empty if no update is under way.
+     */
     static Optional<String> progress(Observed seen, Design design) {
         List<String> changes = design.rolling();
         List<String> pods = design.running().pods(seen.cluster());

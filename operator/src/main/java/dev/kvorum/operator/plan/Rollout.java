@@ -61,11 +61,14 @@ final class Rollout {
         return zoneSettings;
     }
 
-    /** Whether no node of the zone ever ran from the template that the zone has now. */
+    /**
+     * Whether no node of the zone ever ran from the pod template that the zone's StatefulSet has now. A rolling update
+     * treats such a zone as down, and takes a corrected template there first.
+     */
     static boolean neverRan(Observed seen, String zone) {
         List<PodSeen> pods = pods(seen, zone).toList();
-        // Volume claims record the pod settings with which a node last ran. If a claim lacks that record, the only
-        // proof that the zone's template never ran is that none of its pods could even start.
+        // Each volume claim records the pod settings with which its node last started. Without that record, a node may
+        // have run unnoticed from the present pod template, unless all of the zone's pods are unable to start.
         return hasNotRun(seen, zone)
                 && (hasMarks(seen, zone)
                         || (!pods.isEmpty() && pods.stream().allMatch(pod -> pod.life() == Life.STUCK)));
@@ -131,8 +134,8 @@ final class Rollout {
     }
 
     /**
-     * Whether this zone may take the changed template: all nodes in the other zones run from the template of their zone
-     * and are healthy.
+     * Whether a rolling update may now give this zone's StatefulSet the new pod template. All nodes in the other zones
+     * must be healthy, and run from the template that their own StatefulSet has now, whether old or new.
      */
     private boolean mayGo(String zone) {
         List<Place> elsewhere = running.places().stream()

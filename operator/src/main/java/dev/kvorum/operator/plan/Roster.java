@@ -88,8 +88,8 @@ final class Roster {
     }
 
     /**
-     * Whether the node holds no shards and is leaving: the operator has made it unready, or the cluster has already
-     * removed it.
+     * Whether the node holds no shards and is leaving the cluster. Either the operator has drained it before a
+     * scale-down, so that Services send it no new clients, or the cluster has already removed it.
      */
     boolean isOnItsWayOut(PodSeen pod) {
         return !isNeeded(pod.name()) && is(pod, NodeReport.State.DRAINING);
@@ -155,14 +155,14 @@ final class Roster {
     }
 
     /**
-     * How many pods are to run in each zone of a cluster that holds data. Normally these are the cluster's members plus
-     * the wanted nodes. While no Raft leader answers, the list of members may be outdated, so no StatefulSet shrinks
-     * and no scale-up begins.
+     * How many pods are to run in each zone, once the cluster has been formed. Normally this is the union of its
+     * present members and the nodes that the spec or the autoscaler asks for. While no Raft leader answers, the list of
+     * members may be outdated, so no StatefulSet shrinks and no scale-up begins.
      */
     Topology running() {
         Topology members = topology(members());
         if (seen.leader().isPresent()) {
-            // Also keep every node that serves: one that has just joined may be missing from the observed members.
+            // Keep the pod of every serving node, even one that has just joined and is not in the member list yet.
             Topology serving = Topology.ofPlaces(
                     seen.pods().stream().filter(Roster::serves).map(PodSeen::place));
             return members.and(serving).and(refusal().isEmpty() ? wanted : NONE);

@@ -50,9 +50,10 @@ final class Sizing {
     }
 
     /**
-     * The cluster's size and activity for the autoscaler; empty if autoscaling is off or the size is unknown. If a
-     * resize is held up, for example by a quota, the autoscaler is given the present size and not the target. It then
-     * keeps deciding, and can withdraw the resize when the load changes.
+     * Tells the autoscaler the cluster's size, and whether a resize or repair is running; empty if autoscaling is off
+     * or the size is unknown. During a resize the autoscaler is given the target size, which it can then only raise. If
+     * the resize is held up, for example by a quota, it is given the present size instead. It then decides freely, and
+     * can withdraw the resize when the load changes.
      */
     static Optional<Situation> situation(Observed seen, List<Finding> findings) {
         boolean knowsSize =

@@ -121,7 +121,8 @@ class AuthorityStepsTest {
     @Test
     void aBucketThatTheAuthorityRefusesIsTold() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        // The next write stores the new spec in the ConfigMap. Fail the one after it, which creates the bucket.
+        // Of the operator's next two calls, the first stores the new spec in the ConfigMap. Make the second fail, which
+        // asks a node to create the bucket.
         ground.plan(new Trouble(
                 ground.calls().count() + 1,
                 Moment.BEFORE,

@@ -184,8 +184,11 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
     }
 
     /**
-     * Builds the JSON answer to a request for a ring change. The answer holds the id of the latest change whose target
-     * is {@code nodes}, even if an earlier request started it. If there is no such change, the id is {@code otherwise}.
+     * Builds the JSON answer to a request to redistribute the shards among {@code nodes}, or to cancel a
+     * redistribution. The answer holds the id of the latest redistribution to those nodes, even if an earlier request
+     * started it.
+     *
+     * @param otherwise the id to answer with if there is none: that of the computed plan, or of the cancelled change
      */
     private static byte[] changed(AuthorityView now, Weights nodes, String otherwise) {
         String id = now.state().history().changes().reversed().stream()

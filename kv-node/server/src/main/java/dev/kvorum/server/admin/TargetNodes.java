@@ -25,8 +25,9 @@ import java.util.stream.Stream;
 record TargetNodes(AuthorityState state, Weights weights, Set<NodeId> imagined) {
 
     /**
-     * Looks up each node of the request by its id or name. An unknown node that is given with name and zone gets a
-     * placeholder.
+     * Looks up, by id or name, each node that an administrator wants to hold shards. For an unknown node given with
+     * name and zone, a placeholder is added to a copy of the cluster state. A dry run can thus plan with nodes that
+     * have not joined yet.
      *
      * @throws IllegalArgumentException if any other node is unknown, or if a node is named twice, or has a wrong zone
      *     or a weight out of range

@@ -60,13 +60,21 @@ public interface ClusterControl {
     /** A node's answer to the bootstrap document, which describes a new cluster and its first nodes. */
     sealed interface Founding {
 
-        /** The document is accepted now, or equals the one that was accepted before. */
+        /**
+         * The node has accepted the bootstrap document, now or earlier, and belongs to the cluster that it describes.
+         */
         record Accepted(Ring ring) implements Founding {}
 
-        /** Another document was accepted before; the detail names what differs. */
+        /**
+         * The node refuses this bootstrap document, because it has already accepted a different one and so belongs to
+         * that cluster. The detail names what differs.
+         */
         record Conflict(String detail) implements Founding {}
 
-        /** The document names this node neither by its id nor by its name and zone. */
+        /**
+         * The node refuses to found a cluster from this bootstrap document, which lists it neither by its id nor by its
+         * name and zone.
+         */
         record ForeignNode(String detail) implements Founding {}
 
         /** The node cannot accept a bootstrap document in its present state. */

@@ -13,7 +13,7 @@ public interface ClusterKeys {
 
     Future<Listing> page(ScanMessage.Wanted wanted);
 
-    /** The result of asking for a page. */
+    /** The result of one step in listing the cluster's keys: the next page of keys, or a failure. */
     sealed interface Listing {}
 
     /**

@@ -17,7 +17,10 @@ public interface HomeKeys {
      */
     long START = 0;
 
-    /** The highest cursor that a page may carry. */
+    /**
+     * The highest valid cursor of {@code SCAN}. A cursor has 14 bits for the hash slot and 34 for the position within
+     * it.
+     */
     long CURSOR_MOST = (1L << 48) - 1;
 
     /**
@@ -33,26 +36,29 @@ public interface HomeKeys {
     /** Counts the keys of the slots {@code first} to {@code last}. */
     Future<Answer> count(int bucket, int first, int last);
 
-    /** Decides whether a page contains a key. Called on the thread that reads the keys, with the newest live value. */
+    /**
+     * A filter that selects the keys which a scan returns, such as those that match a pattern. Called on the thread
+     * that reads the store, with the key's newest live value.
+     */
     @FunctionalInterface
     interface Wanted {
         boolean test(byte[] key, Sibling newest);
     }
 
-    /** The result of reading keys. */
+    /** The result of listing or counting keys in this node's store: a page of keys, a count, or a refusal. */
     sealed interface Answer {
 
-        /** Keys in no particular order, and the cursor of the next page. */
+        /** The keys that one {@code SCAN} call returns, in no particular order, and the cursor for the next call. */
         record Page(List<byte[]> keys, long cursor) implements Answer {}
 
         /**
-         * How many keys there are.
+         * The number of live keys in the requested bucket and hash slots, as far as this node coordinates their writes.
          *
          * @param expiring how many of them have an expiry
          */
         record Counted(long keys, long expiring) implements Answer {}
 
-        /** The keys were not read, because too many scans wait or the store cannot be read. */
+        /** The node could not list or count its keys, because too many scans wait or its store cannot be read. */
         record Refused(Failed failed) implements Answer {}
     }
 }

@@ -22,7 +22,8 @@ final class AnyTag implements ReplySink {
     private final ReplySink answer;
 
     /**
-     * Prepares the retries of a write that the caller submits for the first time.
+     * Creates the reply handler for a write whose {@code If-Match} header lists several ETags. The caller submits the
+     * write with the first ETag. The handler submits it again if the key turns out to have another of the listed ones.
      *
      * @param operation the write, with the first of the ETags in {@code tags} as its condition
      */

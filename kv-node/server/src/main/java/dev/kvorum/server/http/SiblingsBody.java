@@ -9,7 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 
 /** The body of an answer with several concurrent values, the newest first. */
-@SuppressWarnings("ArrayRecordComponent") // these records are never compared
+@SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
 record SiblingsBody(String contentType, byte[] bytes) {
 
     private static final Comparator<Sibling> NEWEST_FIRST =

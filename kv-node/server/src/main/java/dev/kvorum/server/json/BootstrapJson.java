@@ -20,7 +20,7 @@ public final class BootstrapJson {
     private BootstrapJson() {}
 
     /**
-     * Reads the document.
+     * Parses a bootstrap document, which gives the first nodes of a new cluster its members, shards and buckets.
      *
      * @throws InvalidJson naming the field that is unknown, missing, of the wrong type or out of range
      */
@@ -88,7 +88,7 @@ public final class BootstrapJson {
                 fields.bool("sloppy"));
     }
 
-    /** Writes the document in the form that {@link #read} takes. */
+    /** Writes a bootstrap document as the JSON that {@link #read} parses. */
     public static byte[] write(Bootstrap document) {
         JsonText json = new JsonText().beginObject();
         json.field("clusterId", document.clusterId());

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Recent {
 
-    /** How often {@link #look} must be called. */
+    /** How often {@link #look} must be called to take a snapshot of the request counters, for computing rates. */
     public static final int LOOK_MS = 1_000;
 
     private static final int LOOKS = 61;
@@ -27,7 +27,7 @@ public final class Recent {
     /** A shard and its rate of requests. */
     public record ShardRate(int shard, long tenthsPerSecond) {}
 
-    @SuppressWarnings("ArrayRecordComponent") // these records are never compared
+    @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
     private record ShardTotals(long atNs, ShardLayout layout, long[] requests) {}
 
     private final Metrics metrics;
@@ -47,10 +47,10 @@ public final class Recent {
      */
     public void look(long nowNs, @Nullable ShardLayout shards) {
         if (shards != null && shardLooks.removeIf(look -> !look.layout().equals(shards))) {
-            // A shard split has made the per-shard request counts outdated. Take a new snapshot of them below.
+            // A shard split has voided the per-shard snapshots for request rates. At 0, this call takes a new one.
             looked = 0;
         } else if (shards != null && shardLooks.isEmpty()) {
-            // The node has just joined a cluster, so the baseline is zero requests for every shard.
+            // The node has just joined a cluster. Compute the first per-shard request rates from counts of zero.
             shardLooks.add(new ShardTotals(looks.getLast().atNs(), shards, new long[shards.shards()]));
         }
         looks.add(metrics.totals(nowNs));
@@ -114,8 +114,8 @@ public final class Recent {
     private Totals before(int seconds, long nowNs) {
         Totals before = looks.getFirst();
         for (Totals look : looks) {
-            // Accept a snapshot that is up to half a second too young, because the timer that takes them is always a
-            // little late.
+            // A rate over n seconds needs a snapshot n seconds old. Accept half a second less, because the timer that
+            // takes the snapshots is always a little late.
             if (nowNs - look.atNs() < (seconds * 2L - 1) * SECOND_NS / 2) {
                 return before;
             }

@@ -68,7 +68,8 @@ final class KeptInEpoll implements IoHandler {
 
         /**
          * Replaces an empty set of epoll events by the edge-triggered flag alone, so that Netty does not remove the
-         * socket from epoll. With that flag, epoll reports only a broken connection, and only once.
+         * socket from epoll. Netty would never add it again, and would close the connection once an answer has to wait
+         * for buffer space. With that flag, epoll reports only a broken connection, and only once.
          */
         @Override
         public long submit(IoOps ops) {

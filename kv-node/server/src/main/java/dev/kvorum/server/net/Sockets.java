@@ -19,8 +19,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transport of all event loops: epoll with {@link KeptInEpoll}, or Java NIO where there is no epoll. A transport is
- * the one public place where Vert.x shows Netty's objects, so {@link NewConnections} is installed here, too.
+ * The Vert.x network transport of all event loops: epoll, or Java NIO where there is no epoll. With epoll it adds
+ * {@link KeptInEpoll}, which stops Netty from cutting off answers to clients that have closed their sending side.
+ *
+ * <p>It also installs {@link NewConnections}, which reports each connection as soon as it is accepted. That needs
+ * Netty's server bootstrap, which Vert.x exposes only to a transport.
  */
 public final class Sockets implements Transport, io.vertx.core.transport.Transport {
 
@@ -30,7 +33,10 @@ public final class Sockets implements Transport, io.vertx.core.transport.Transpo
 
     private Sockets() {}
 
-    /** The transport to build one Vert.x instance with. */
+    /**
+     * Creates a network transport to pass to the Vert.x builder. Each Vert.x instance needs its own, because the
+     * transport records that instance's event loops to report their backlog.
+     */
     public static Sockets transport() {
         return new Sockets();
     }

@@ -108,8 +108,9 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
 
     /**
      * The registration that this process sends to the cluster's Raft group, which says whether the node still has its
-     * data. A node that has lost its data offers no proof of its identity, because any copy of the lost directory could
-     * offer the same. The Raft leader verifies it instead by calling back at the node's registered address.
+     * data. A node that has discarded its data could identify itself by the id and start count of its former data
+     * directory. It does not, because any copy of that directory could do the same. The Raft leader verifies the node
+     * instead by calling back at its registered address.
      */
     Arrival arrival() {
         VolumeStarted started = store.start();

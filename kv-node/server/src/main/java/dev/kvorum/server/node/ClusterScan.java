@@ -139,7 +139,7 @@ final class ClusterScan implements ClusterKeys {
                         ErrorCode.STARTING, "a scan needs all nodes to have started with a build that has it");
     }
 
-    /** The page for one request, which may span several shards. */
+    /** Collects the keys for one reply to a client that lists the cluster's keys. It may read several shards. */
     private final class Page {
         final Promise<Listing> done = Promise.promise();
         private final Wanted wanted;

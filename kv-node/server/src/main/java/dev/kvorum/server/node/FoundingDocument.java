@@ -129,11 +129,12 @@ final class FoundingDocument {
         try {
             if (kept == null) {
                 Kept invited = new Kept(invitation.document(), false, invitation);
-                // Mark the store as new first. Otherwise, after a crash, the node could take the empty store for one
-                // that holds its shards.
+                // A joining node has no data yet. Record that before its membership, or after a crash in between it
+                // could take its empty store for a full copy of its shards.
                 storage.arriveAnew();
                 storage.putMeta(INVITATION, BootstrapJson.writeInvitation(invitation));
-                // Store the document by itself too, for a rollback to a release that cannot read invitations.
+                // The invitation embeds the bootstrap document. Store that separately too, for a rollback to a release
+                // that reads only the bootstrap document.
                 storage.putMeta(NAME, write(invited));
                 kept = invited;
             }
@@ -155,8 +156,9 @@ final class FoundingDocument {
     }
 
     /**
-     * Raises the format number of the stored bootstrap document, so that the first release refuses to start on this
-     * data directory. That release would mistake newer Raft state for damage.
+     * Prevents a downgrade to Kvorum's first release, by raising the format number of the stored bootstrap document.
+     * Called before the node stores Raft state that supports moving shards. That release would mistake such state for
+     * damage; now it refuses to start instead.
      */
     void raiseForm() throws IOException {
         byte[] bytes = stored(NAME);

@@ -67,8 +67,8 @@ final class Greetings implements PeerLinks.Self {
     }
 
     /**
-     * Remembers node addresses from an invitation or a peer. They let this node reach nodes that its own copy of the
-     * cluster state does not list yet.
+     * Remembers node addresses that a peer has sent, or that came with the admin request to join the cluster. They let
+     * this node reach nodes that its own copy of the cluster state does not list yet.
      */
     void meet(List<RingNode> nodes) {
         neighbours = nodes;
@@ -88,8 +88,8 @@ final class Greetings implements PeerLinks.Self {
         if (isRetired(other.node())) {
             return new ControlMessage.Retired(other.node());
         }
-        // Send node addresses only after the first ring change. Before it, all nodes know the leader's address, and
-        // some may still run a release that cannot parse this message.
+        // A lagging peer needs addresses to find the Raft leader only once the ring's nodes have been changed. Such a
+        // change requires all nodes to be upgraded; before it, the peer might be unable to parse this message.
         boolean hasChanged = !now.state().history().changes().isEmpty();
         return hasChanged && other.epoch() < now.ring().epoch()
                 ? new ControlMessage.Neighbours(now.ring().nodes())
@@ -178,9 +178,9 @@ final class Greetings implements PeerLinks.Self {
     }
 
     /**
-     * The address of another node, from the cluster state or else from an invitation or the bootstrap document. Null if
-     * the node is unknown or was removed. Also null if it is registered at this node's own address, because this node
-     * would connect to itself.
+     * The address of another node, from the cluster state. Failing that, it is taken from the addresses that this node
+     * was given when it founded or joined the cluster, or later by a peer. Null if the node is unknown or was removed.
+     * Also null if it is registered at this node's own address, because this node would connect to itself.
      */
     @Nullable
     RingNode place(NodeId node) {

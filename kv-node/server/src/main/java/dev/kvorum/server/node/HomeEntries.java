@@ -66,7 +66,7 @@ final class HomeEntries {
         }
     }
 
-    /** Reads the next page of entries; false when there is none left. */
+    /** Reads the next chunk of objects from the local store; false when all slots to be scanned have been read. */
     private boolean fill() throws IOException {
         if (cursor == null && !nextRange()) {
             return false;

@@ -156,8 +156,8 @@ final class HomeScan implements HomeKeys {
     }
 
     /**
-     * Reads all objects of a slot, and adds the keys that match to {@code keys}. Returns how many objects the slot
-     * holds.
+     * Reads all objects of a hash slot, and offers {@code keys} the key of each one that {@code choice} accepts.
+     * Returns how many objects the slot holds.
      */
     private int readSlot(HomeEntries entries, int slot, SlotKeys keys, Choice choice) throws IOException {
         long nowMs = Clock.wallMs();

@@ -287,7 +287,8 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
     public void perform(ReplicationEffect effect) {
         switch (effect) {
             case ReplicationEffect.Send(NodeId to, ReplicationMessage message) -> outbox.send(to, message);
-            case ReplicationEffect.Reply ignored -> {} // LaneLoop delivers replies through answer()
+            // Nothing to do: LaneLoop delivers a client's reply separately, by calling answer().
+            case ReplicationEffect.Reply ignored -> {}
             case ReplicationEffect.Store write -> store().submit(write);
             case ReplicationEffect.Overwritten ignored -> {}
             case ReplicationEffect.Load(long loadId, Key key) -> store().load(loadId, key);

@@ -28,7 +28,10 @@ record OtherReplicas(NodeView node, NodeId self, String volumeId) {
                         .allMatch(self::equals);
     }
 
-    /** Whether the other replicas hold all data and are alive, so that this node would be the only one missing. */
+    /**
+     * Whether this node can discard its damaged data now without an outage or a loss. All other replicas of its shards
+     * must be alive, and must hold every acknowledged write between them.
+     */
     boolean canStandIn() {
         Founded founded = node.founded();
         return founded != null
@@ -39,8 +42,9 @@ record OtherReplicas(NodeView node, NodeId self, String volumeId) {
     }
 
     /**
-     * Whether this node's copy of the cluster state is recent enough to list its present data directory. An older copy
-     * may not show that other replicas have lost data too.
+     * Whether this node's copy of the cluster state is recent enough to list its present data directory. Only then may
+     * the node rely on that copy when it decides to discard its data. An older one may not show that the other replicas
+     * have lost theirs.
      */
     private boolean knowsVolume(Founded founded) {
         NodeEntry entry = founded.state().node(self);

@@ -24,9 +24,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ties this node to its cluster, and gives the admin API access to the cluster's Raft group. A node belongs to a
- * cluster for good once it has accepted that cluster's bootstrap document or an invitation. Methods may be called on
- * any thread, unless their comments say otherwise.
+ * Ties this node to its cluster, and gives the admin API access to the cluster's Raft group. An administrator or the
+ * operator sends an empty node either a bootstrap document, to found a new cluster, or an invitation, to join a running
+ * one. Once the node has accepted either, it belongs to that cluster for good. Methods may be called on any thread,
+ * unless their comments say otherwise.
  */
 final class OwnCluster implements AuthorityControl {
 
@@ -49,7 +50,7 @@ final class OwnCluster implements AuthorityControl {
     private volatile @Nullable EnrolmentShell enrolment;
 
     /**
-     * Creates the object for a node whose store is not open yet.
+     * Prepares to track which cluster this node belongs to. That stays unknown until {@link #load} has read the store.
      *
      * @param context the event loop on which this node's Raft member is to run
      */
@@ -76,7 +77,8 @@ final class OwnCluster implements AuthorityControl {
         FoundingDocument kept = new FoundingDocument(opened);
         store = opened;
         return vertx.<FoundingDocument.@Nullable Kept>executeBlocking(kept::load, false)
-                // Accept invitations only after loading, or one could overwrite the stored bootstrap document.
+                // This lets the node accept admin requests to join a cluster. Before the store was read, such a request
+                // could overwrite the record of the cluster to which the node already belongs.
                 .onSuccess(loaded -> document = kept)
                 .compose(accepted -> accepted == null
                         ? Future.succeededFuture(false)

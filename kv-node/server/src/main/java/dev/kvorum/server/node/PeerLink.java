@@ -96,7 +96,10 @@ final class PeerLink {
         return true;
     }
 
-    /** Sends a complete frame. Its bytes count as waiting until the socket has taken them. */
+    /**
+     * Sends a complete frame to the peer. Until the socket has taken its bytes, they count towards this connection's
+     * limit for unsent bytes.
+     */
     void write(byte[] frame) {
         waitingBytes.addAndGet(frame.length);
         socket.write(Buffer.buffer(frame)).onComplete(written -> waitingBytes.addAndGet(-frame.length));

@@ -79,7 +79,7 @@ final class ShardSizes {
                 .filter(entry -> entry.slot() < end)
                 .mapToLong(entry -> (long) entry.key().length + entry.value().length)
                 .sum();
-        // If the sample did not even cover one hash slot, fall back on the sizes of the store's files.
+        // Extrapolate the shard's size from the hash slots that were read in full. If there is none, use file sizes.
         return bytes == 0 && page.cursor() != null
                 ? opened.upkeep().sizeBytes(slots)
                 : bytes * slots.size() / (end - slots.first());

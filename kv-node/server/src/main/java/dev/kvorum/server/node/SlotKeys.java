@@ -13,7 +13,7 @@ import java.util.PriorityQueue;
  */
 final class SlotKeys {
 
-    /** One more than the highest hash of a key. */
+    /** The exclusive upper bound of the 34-bit key hash by which a scan divides a large slot into pages. */
     static final long NUMBERS = 1L << 34;
 
     private static final long FNV_PRIME = 0x100000001b3L;
@@ -26,14 +26,15 @@ final class SlotKeys {
             new PriorityQueue<>(Comparator.comparingLong(Numbered::number).reversed());
     private long bound = NUMBERS;
 
-    @SuppressWarnings("ArrayRecordComponent") // these records are never compared
+    @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
     private record Numbered(byte[] key, long number) {}
 
     /**
      * Creates an empty selection of keys for one page of a scan.
      *
      * @param from the lowest key hash that the page includes
-     * @param most how many keys the page may hold, besides those whose hash equals {@code from}
+     * @param most how many keys with a hash above {@code from} the page may hold. Keys with exactly that hash are all
+     *     included, so that the scan advances even if many keys share a hash
      */
     SlotKeys(long from, int most) {
         this.from = from;
@@ -61,7 +62,10 @@ final class SlotKeys {
         }
     }
 
-    /** The key hash at which the next page of this slot begins; {@link #NUMBERS} if the slot is finished. */
+    /**
+     * Where the next {@code SCAN} call goes on within this slot: the lowest key hash that did not fit into this reply.
+     * If all keys did fit, this is {@link #NUMBERS}, which is above every hash.
+     */
     long bound() {
         return bound;
     }

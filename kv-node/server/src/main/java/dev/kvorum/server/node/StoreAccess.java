@@ -237,7 +237,7 @@ final class StoreAccess {
         return storage.full();
     }
 
-    /** Whether this loop or another has found damaged data in the store, or met a failure of the disk. */
+    /** Whether any thread of this node has found damaged data in the store, or met a failure of the disk. */
     boolean isBroken() {
         return storage.damage().isPresent() || storage.broken().isPresent();
     }

@@ -13,7 +13,7 @@ record CpuTime(String system, String user) {
     /** The unit of the times in {@code /proc/self/stat}: hundredths of a second, whatever the kernel's timer rate. */
     private static final double TICKS_PER_SECOND = 100;
 
-    /** Reads the processor time. Both numbers are zero if the system does not provide it. */
+    /** Reads the system and user CPU time of this process. Both are zero where {@code /proc} does not provide them. */
     static CpuTime now() {
         try {
             String stat = Files.readString(STAT);

@@ -19,7 +19,10 @@ final class KeyOrder {
     /** How the previous command on a key ended. The next command on that key gets this value when it begins. */
     enum Former {
         ANSWERED,
-        /** The previous command got no answer in time, so the commands behind it may have waited too long already. */
+        /**
+         * The previous command on the key timed out. The connection's next command on that key then fails without being
+         * run, if it has itself been queued for longer than the request timeout.
+         */
         TIMED_OUT
     }
 
@@ -44,7 +47,8 @@ final class KeyOrder {
     private boolean beginning;
 
     /**
-     * Reserves a key for a command. Returns false if another command has it; the caller must then {@link #await} it.
+     * Reserves a key for a command, so that later commands of the same connection on that key wait for it. Returns
+     * false if an earlier command holds the key; the caller must then {@link #await} it.
      */
     boolean take(Key key) {
         int cell = cellOf(key);

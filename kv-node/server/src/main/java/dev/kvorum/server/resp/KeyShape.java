@@ -17,14 +17,18 @@ interface KeyShape {
     }
 
     /**
-     * Writes one reply.
+     * Encodes the RESP reply to a command on one key.
      *
-     * @param object the object that was read, or the one before the write
+     * @param object the key's stored state; for a command that changes the key, the state before the change
      * @param nowMs the time that decides whether values have expired
+     * @param met whether the command's condition, such as {@code NX}, held
      */
     void write(KvObject object, long nowMs, Met met, RespWriter out);
 
-    /** The value, or null. */
+    /**
+     * The reply of {@code GET} and similar commands: the key's value, or null if it has none. A value that is not a
+     * string, such as a list, gives a {@code WRONGTYPE} error.
+     */
     KeyShape VALUE = (object, nowMs, met, out) -> {
         Sibling newest = object.newest(nowMs);
         if (newest == null) {
@@ -78,7 +82,7 @@ interface KeyShape {
     /** Milliseconds until the value expires; -1 if it never does, -2 if there is none. */
     KeyShape TTL_MS = (object, nowMs, met, out) -> out.number(ttlMs(object, nowMs));
 
-    /** Whether string commands can read the value. */
+    /** Whether Redis string commands such as {@code GET} can read the value: true only for plain bytes and JSON. */
     static boolean isText(Sibling sibling) {
         return switch (sibling.kind()) {
             case BYTES, JSON -> true;

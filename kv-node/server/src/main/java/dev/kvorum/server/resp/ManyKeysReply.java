@@ -19,11 +19,11 @@ final class ManyKeysReply extends PendingReply {
 
     /** How the answers for the keys are combined into one reply. */
     enum Total {
-        /** A list of values. */
+        /** The reply of {@code MGET}: a list with the value of each key. */
         VALUES,
-        /** The number of keys that have a value, or had one before this command deleted it. */
+        /** The reply of {@code EXISTS} and {@code DEL}: how many of the keys have a value, or had one until deleted. */
         LIVE,
-        /** OK when all values were written. */
+        /** The reply of {@code MSET}: OK once the values of all keys are written. */
         OK
     }
 
@@ -80,7 +80,8 @@ final class ManyKeysReply extends PendingReply {
      */
     boolean begin() {
         if (!beginning) {
-            // Guards against recursion: a request may be answered at once, and its answer calls this method again.
+            // Guards against recursion: the store may answer for a key at once, and every answer calls this method to
+            // submit further keys.
             beginning = true;
             while (begun < keys.length
                     && connection.pipeline().mayBegin(begun - ended, keys.length, total == Total.VALUES)) {
@@ -119,9 +120,9 @@ final class ManyKeysReply extends PendingReply {
     }
 
     /**
-     * Whether the reply, or a part of it, can be written to the client. Normally all keys must have been answered.
-     * {@code MGET} can write its list in parts, each as soon as all requests submitted so far are answered. Its
-     * remaining keys are submitted when the client has read that part.
+     * Whether the reply to this multi-key command, or a part of it, can be written to the client. Each key is a
+     * separate request to the store, and normally all must have been answered. A large {@code MGET} fetches its keys in
+     * portions. Each portion is written once it is complete, and the next is fetched when the client has read it.
      */
     @Override
     boolean isDone() {

@@ -108,7 +108,13 @@ final class Pipeline {
         connection.advance();
     }
 
-    /** Whether a command on several keys may begin the request for its next key. */
+    /**
+     * Whether a multi-key command may submit the request for its next key. It must wait while the connection has too
+     * many requests in flight, or while admission control holds it back.
+     *
+     * @param forValue whether the reply will contain the key's value, which then needs room in the client's output
+     *     limit
+     */
     boolean mayBegin(int keysInFlight, int keys, boolean forValue) {
         return open < door.config().respPipelineDepth()
                 && !caller.holdsNextKey(keysInFlight, keys)
@@ -122,8 +128,8 @@ final class Pipeline {
         if (unfinished.begin()) {
             unfinished = null;
         }
-        // Reserve room in the event loop's request queue for the keys not yet submitted, but only while requests are in
-        // flight. Otherwise the command is waiting for its client to read, which may never happen.
+        // Reserve room in the event loop's request queue for the remaining keys of a multi-key command. With no request
+        // in flight, reserve none: the command then waits for its client to read replies, which may never happen.
         caller.reserve(unfinished == null || open == 0 ? 0 : unfinished.unbegunBytes());
     }
 

@@ -60,7 +60,10 @@ final class RespOutput {
         return writtenBytes() > mostBytes;
     }
 
-    /** Whether the output limit leaves room for the value of one more request. */
+    /**
+     * Whether one more command such as {@code GET} may begin: its value, at the size estimated from recent ones, must
+     * fit into the client's limit for unread replies.
+     */
     boolean hasRoom() {
         return writtenBytes() + keptBytes + (asked + 1L) * expectedBytes <= mostBytes;
     }
@@ -74,8 +77,8 @@ final class RespOutput {
     }
 
     /**
-     * Replaces the room that was reserved for a requested value by its real size, now that it has arrived. Also updates
-     * the size estimate for further values.
+     * Counts a value that has arrived from the store against the client's limit for unread replies. Its real size
+     * replaces the estimate that was counted during the read. Also updates the estimate for further values.
      */
     void keep(int bytes) {
         asked--;
@@ -84,7 +87,10 @@ final class RespOutput {
         expectedBytes = Math.min(largest, mostBytes / 2);
     }
 
-    /** Frees the room of a value that was written or is not needed any more. */
+    /**
+     * Stops counting a fetched value against the client's limit for unread replies. Called when the value has been
+     * encoded into a reply, which counts instead, or is not needed any more.
+     */
     void drop(int bytes) {
         keptBytes -= bytes;
     }

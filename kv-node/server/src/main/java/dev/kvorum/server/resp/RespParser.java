@@ -12,7 +12,7 @@ import java.util.Arrays;
  */
 final class RespParser {
 
-    /** The result of {@link #next}. */
+    /** The outcome of trying to parse the next command from the bytes that a client has sent so far. */
     enum Step {
         /** The command is not complete yet. */
         NEED_MORE,
@@ -95,7 +95,7 @@ final class RespParser {
         return consumed;
     }
 
-    /** The number of arguments, the name included; 0 for an empty line. */
+    /** The number of words in the parsed command: its name plus its arguments; 0 for an empty line. */
     int count() {
         return count;
     }

@@ -30,7 +30,7 @@ final class WebPeer extends ChannelDuplexHandler {
 
     /** Whether the server had room for the connection when it opened. */
     enum Place {
-        /** The connection is served. */
+        /** The connection was within the server's connection limit, so its requests are served. */
         HELD,
         /** There are too many connections: the first request is refused. */
         REFUSED

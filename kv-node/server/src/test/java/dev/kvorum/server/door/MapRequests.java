@@ -52,7 +52,10 @@ public final class MapRequests implements Requests {
         holding = true;
     }
 
-    /** Answers all held requests, the newest first. */
+    /**
+     * Answers the requests that have arrived since {@link #hold}, the newest first, so that a test sees replies out of
+     * order. Further requests are answered at once again.
+     */
     public void release() {
         holding = false;
         while (!heldBack.isEmpty()) {
@@ -166,7 +169,7 @@ public final class MapRequests implements Requests {
                         dot, newest.kind(), newest.contentType(), expiresAtMs, lastHlc, NO_ID, newest.value());
             }
             case Operation.Modify modify -> {
-                // The key's length (0 here) matters only for the size limit, which was checked before.
+                // The key length 0 only affects the value's size limit, which holds() checked with the real length.
                 var made = (Change.Made) Change.of(modify, 0, newest);
                 long expiresAtMs = newest == null ? 0 : newest.expiresAtMs();
                 yield new Sibling(dot, made.kind(), made.contentType(), expiresAtMs, lastHlc, NO_ID, made.value());

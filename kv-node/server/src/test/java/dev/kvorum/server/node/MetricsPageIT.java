@@ -72,7 +72,10 @@ class MetricsPageIT {
         return metrics;
     }
 
-    /** Renders the page. The garbage collector's metrics are left out, because they appear only after its first run. */
+    /**
+     * Renders the Markdown of {@code docs/reference/metrics.md}. The garbage collector's metrics are left out, because
+     * they appear only after its first run.
+     */
     private static String page(SortedMap<String, Metric> metrics) {
         metrics.keySet().removeIf(name -> name.startsWith("jvm_gc_"));
         StringBuilder page = new StringBuilder("""

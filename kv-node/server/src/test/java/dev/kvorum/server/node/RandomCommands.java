@@ -66,8 +66,9 @@ final class RandomCommands {
     }
 
     /**
-     * A random expiry time, sometimes an invalid or extreme one. The ordinary times are multiples of 1,000 s apart, so
-     * that the time the test takes cannot change which of two expiries is later.
+     * A random expiry time, sometimes an invalid or extreme one. {@code EXPIRE} with {@code GT} or {@code LT} compares
+     * the new expiry with the key's present one. Ordinary times are multiples of 1,000 s apart, so that the time the
+     * test takes cannot change which is later.
      */
     private String time(long fromS, String zeros) {
         return luck.nextInt(6) == 0 ? one(ODD_TIMES) : fromS + 1_000L * luck.nextInt(1, 1_000_000) + zeros;

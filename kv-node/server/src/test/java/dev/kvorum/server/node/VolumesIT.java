@@ -166,7 +166,8 @@ class VolumesIT {
     }
 
     /**
-     * Checks the keys with this prefix while node 0 is stopped, so that every read quorum includes the rebuilt node 2.
+     * Asserts that the 60 keys with this prefix still have their values after node 2 has lost its volume and copied its
+     * data back. Node 0 is stopped meanwhile, so that every read quorum includes node 2.
      */
     private static void assertItHas(LoopbackNodes nodes, String prefix) throws Exception {
         nodes.stop(0);
