@@ -47,7 +47,7 @@ final class KeyExchange implements ReplySink {
      *
      * @param key 1 to 1,024 bytes
      */
-    @SuppressWarnings("ArrayRecordComponent") // these records are never compared
+    @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
     record Target(Founded.Bucket bucket, byte[] key) {}
 
     KeyExchange(
