@@ -132,7 +132,9 @@ final class GroupNode implements Victim {
         machine = new Consensus(GroupWorld.GROUP, id, world.settings().config(), dice.splitSource());
         step(new Recovered(found.saved(), damage));
         if (damage instanceof Damage.TornTail) {
-            damage = new Damage.None(); // storage has cut the torn log entry off, so tell Raft only at this start
+            // Raft has just been told that its last log entry was torn. Storage cuts such an entry off, so the next
+            // start finds no damage.
+            damage = new Damage.None();
         }
         laterInThisLife(dice.between(0L, Consensus.TICK_MS * 1_000L), this::tick);
     }
