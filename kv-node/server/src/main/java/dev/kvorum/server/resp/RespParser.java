@@ -116,7 +116,10 @@ final class RespParser {
         return problem;
     }
 
-    /** The name of the command that was skipped; empty if the name itself was too long. */
+    /**
+     * The parser skips a command that exceeds a size limit, and reports {@link Step#REFUSED}. This is that command's
+     * name; empty if the name itself was too long.
+     */
     String skippedName() {
         return skippedName;
     }
