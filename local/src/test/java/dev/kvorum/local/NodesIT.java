@@ -163,7 +163,7 @@ final class NodesIT {
         cluster.kubectl("scale", "sts", "demo-zone-b", "--replicas=2");
         Awaitility.await().until(() -> cluster.children().running().size() == 2);
         awaitReady(2);
-        // The PodDisruptionBudget allows one eviction. A dry run does not use it up, so its drain passes for both pods.
+        // The PodDisruptionBudget allows one eviction. Dry runs do not count, so a dry drain passes for both pods.
         Awaitility.await()
                 .until(() -> cluster.kubectl("get", "pdb", "-o", "jsonpath={..disruptionsAllowed}")
                         .equals("1"));
