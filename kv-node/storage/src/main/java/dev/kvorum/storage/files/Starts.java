@@ -8,9 +8,12 @@ public record Starts(Identity owner, long boot, Trust trust) {
      * flag it could miss corruption that an earlier run has found.
      */
     public enum Trust {
-        /** No damage was recorded. */
+        /** No damage to the node's data was recorded. */
         BELIEVED,
-        /** Damage was found here or reported by other nodes. The file {@code damage} describes it. */
+        /**
+         * The node's data are damaged, as it found itself or as other nodes reported; the file {@code damage} says how.
+         * The next start gives these data up and begins with an empty store.
+         */
         FORSAKEN
     }
 
