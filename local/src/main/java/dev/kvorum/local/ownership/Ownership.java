@@ -50,7 +50,7 @@ public final class Ownership {
     private final Schema schema;
 
     /**
-     * Handles the objects of one kind.
+     * Tracks which client has set which field, for server-side apply, in the objects of one Kubernetes kind.
      *
      * @param schema of the kind
      * @param metadata schema of the metadata, which is the same for all kinds
