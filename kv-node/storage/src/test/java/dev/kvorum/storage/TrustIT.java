@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests how the storage keeps facts that it learns from other nodes. These are the id by which the cluster knows this
- * node, reports that this node has lost data, and the numbers of the other nodes' last synced batches.
+ * node, and reports that this node has lost data. It also keeps how far each other node has written its own disk, to
+ * recognise one that returns on an old backup.
  */
 class TrustIT {
 

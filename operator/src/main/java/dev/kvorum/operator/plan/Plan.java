@@ -11,7 +11,8 @@ import java.util.stream.Stream;
  *
  * @param steps in order, up to and including the first that waits or is blocked
  * @param remarks problems and ongoing changes to report in the status, besides those of the steps
- * @param running how many nodes run, or are to run, in each zone
+ * @param running how many pods the operator wants in each zone now. During a resize, it counts both the joining nodes
+ *     and those that have yet to leave
  * @param clusterId id of the cluster, once some node holds its data
  * @param lookAgain time until the next reconciliation, unless an event triggers one earlier
  */
