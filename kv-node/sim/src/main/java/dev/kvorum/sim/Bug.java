@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * one at a time to prove that its checkers find them (mutation testing). A bug in the store's protocol code is a {@link
  * Patch} of the sources. A bug in the simulated disks and restarts is a switch in the simulator.
  *
+ * @param name also names the patch file, if the bug is one
+ * @param flaws the switch for a bug in a simulated store node, and the part of the store that runs should stress
+ * @param group the switch for a bug in the disks or restarts of a simulated Raft group; null for all other bugs
  * @param scenarios the sets of faults to try; successive seeds use them in turn
  */
 record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenario> scenarios) {
