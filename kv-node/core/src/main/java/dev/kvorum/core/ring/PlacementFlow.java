@@ -64,9 +64,10 @@ final class PlacementFlow {
     }
 
     /**
-     * A greedy first pass: gives shards the nodes that they can get without undoing an earlier assignment. Among
-     * equally cheap nodes it takes the one that has used the smallest part of its quota. Ties go to the node that
-     * shares the fewest shards with the shard's other replicas, so that a failed node's load falls on many others.
+     * A greedy first pass: gives each shard nodes that move the least data, as far as that undoes no earlier
+     * assignment. Among several such nodes it takes the one that has used the smallest part of its quota of shards.
+     * Ties go to the node that shares the fewest shards with the shard's other replicas, so that a failed node's load
+     * falls on many others.
      */
     private void deal() {
         countTogether();
