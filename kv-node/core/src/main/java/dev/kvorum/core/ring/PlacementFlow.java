@@ -64,10 +64,10 @@ final class PlacementFlow {
     }
 
     /**
-     * A greedy first pass: gives each shard nodes that move the least data, as far as that undoes no earlier
-     * assignment. Among several such nodes it takes the one that has used the smallest part of its quota of shards.
-     * Ties go to the node that shares the fewest shards with the shard's other replicas, so that a failed node's load
-     * falls on many others.
+     * A greedy pass of the placement: assigns a node to a shard if that moves as little data as possible, and the node
+     * still has room in its quota of shards. Shards that find no such node are left to a later step. Among several such
+     * nodes, the one that has used the smallest part of its quota wins. Ties go to the node that shares the fewest
+     * shards with the shard's other replicas, so that a failed node's load falls on many others.
      */
     private void deal() {
         countTogether();
