@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * Models how a cluster of nodes with one core each responds to traffic, from the figures in {@code
+ * Models how a cluster of nodes with one core each responds to traffic, with rates like those in {@code
  * docs/performance.md}. A joining node costs money at once, but serves only when the resize has ended. A leaving node
  * stops serving at once, but costs money until the resize has ended.
  */
