@@ -30,10 +30,6 @@ class MainTest {
             --library jedis --client             | give one of them
             --library jedis-pipeline --rate 100  | --rate cannot be kept with Jedis
             --client --overload 2                | --overload uses plain RESP
-            --target etcd --against old.jar      | --against is only for Kvorum nodes
-            --against old.jar --overload 2       | it takes no --against
-            --against old.jar --pairs 0          | --pairs starts at 1
-            --pairs 3                            | needs --against
             --read all                           | --read takes quorum and one
             --nodes 2                            | --nodes is 3 to 30
             --loops 0                            | --loops is 1 to 64
@@ -41,6 +37,17 @@ class MainTest {
             --keys 0                             | --keys and --seconds start at 1
             """)
     void optionsThatMakeNoSenseAreRefused(String arguments, String message) {
+        assertThatIllegalArgumentException().isThrownBy(parse(arguments)::check).withMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --target etcd --against old.jar      | --against is only for Kvorum nodes
+            --against old.jar --overload 2       | it takes no --against
+            --against old.jar --pairs 0          | --pairs starts at 1
+            --pairs 3                            | needs --against
+            """)
+    void comparisonsThatMakeNoSenseAreRefused(String arguments, String message) {
         assertThatIllegalArgumentException().isThrownBy(parse(arguments)::check).withMessageContaining(message);
     }
 
