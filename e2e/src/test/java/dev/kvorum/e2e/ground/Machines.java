@@ -46,7 +46,7 @@ record Machines(String command, Kubectl kubectl) {
     }
 
     /**
-     * Sends a signal to the Java processes in these containers, which are given by the {@code containerID} from their
+     * Sends a signal to the Java processes in these containers, which are given by the container ids from their
      * pod's status.
      */
     void signal(String signal, List<String> containers) {
@@ -61,7 +61,7 @@ record Machines(String command, Kubectl kubectl) {
     }
 
     /**
-     * Extracts the hexadecimal id from a pod's {@code containerID}, and fails if there is none yet. The caller signals
+     * Extracts the hexadecimal id from a pod's container status, and fails if there is none yet. The caller signals
      * every Java process whose cgroup contains the id, so an empty id would hit them all.
      */
     private static String idOf(String container) {
