@@ -3,22 +3,23 @@ package dev.kvorum.tidy;
 import dev.kvorum.tidy.JavaSource.Trait;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
-/** Measures files, methods, constructors and POMs, and returns those that exceed their size limit. */
+/** Measures files, methods and constructors, and returns those that exceed their size limit. */
 final class Sizes {
 
     private static final int FILE_LINES = 400;
     private static final int METHOD_LINES = 25;
     private static final int CONSTRUCTOR_PARAMETERS = 5;
     private static final int LINE_LENGTH = 120;
-    private static final int POM_LINES = 40;
+    private static final Pattern NO_CODE = Pattern.compile("\\s*(|import .*|//.*|/\\*.*|\\*|\\*[ /].*|#.*)");
 
     private final SortedMap<String, Integer> above = new TreeMap<>();
 
     private Sizes() {}
 
     /**
-     * All files, methods, constructors and POMs that exceed a size limit, with their actual sizes. For example, a
+     * All files, methods and constructors that exceed a size limit, with their actual sizes. For example, a
      * method of 31 lines gives the key {@code "method-lines path#Type.method"} and the value 31.
      */
     static SortedMap<String, Integer> aboveTheMarks(Tree tree) {
@@ -31,11 +32,8 @@ final class Sizes {
 
     private void measureFile(TreeFile file) {
         if (file.isJava() || file.isScript()) {
-            keep("file-lines", file.path(), file.lines().size(), FILE_LINES);
+            keep("file-lines", file.path(), linesOfCode(file), FILE_LINES);
             keep("long-lines", file.path(), longLinesOf(file), 0);
-        }
-        if (file.name().equals("pom.xml") && !file.directory().isEmpty()) {
-            keep("pom-lines", file.path(), file.lines().size(), POM_LINES);
         }
     }
 
@@ -51,6 +49,13 @@ final class Sizes {
             }
         }
         keep("boolean-parameters", source.file().path(), takeBooleans, 0);
+    }
+
+    /** Empty lines, imports and comments do not count, so that nobody shortens an explanation to pass the mark. */
+    private static int linesOfCode(TreeFile file) {
+        return (int) file.lines().stream()
+                .filter(NO_CODE.asMatchPredicate().negate())
+                .count();
     }
 
     private static int longLinesOf(TreeFile file) {

@@ -38,15 +38,19 @@ class RatchetTest {
     void eachMarkIsMeasured() {
         String statements = "f();\n".repeat(26);
         assertThat(sizesOf("class Ring { void plan() {\n" + statements + "} }")).containsEntry(LONG_METHOD, 28);
-        assertThat(sizesOf("class Ring {}\n" + "\n".repeat(400)))
+        assertThat(sizesOf("class Ring {\n" + "int a;\n".repeat(399) + "}"))
                 .containsEntry("file-lines a/src/main/java/Ring.java", 401);
         assertThat(sizesOf("// " + "x".repeat(118))).containsEntry("long-lines a/src/main/java/Ring.java", 1);
         assertThat(sizesOf("class Ring { Ring(int a, int b, int c, int d, int e, int f) {} }"))
                 .containsEntry("constructor-parameters a/src/main/java/Ring.java#Ring", 6);
         assertThat(sizesOf("class Ring { public void plan(boolean dryRun) {} }"))
                 .containsEntry("boolean-parameters a/src/main/java/Ring.java", 1);
-        assertThat(Sizes.aboveTheMarks(Tree.of(TreeFile.of("a/pom.xml", "<x/>\n".repeat(41)))))
-                .containsEntry("pom-lines a/pom.xml", 41);
+    }
+
+    @Test
+    void importsCommentsAndEmptyLinesAreNoCode() {
+        assertThat(sizesOf("import a.B;\n\n// why\n/**\n * What.\n */\n".repeat(401) + "class Ring {}"))
+                .containsOnlyKeys("dead-types a/src/main/java/Ring.java");
     }
 
     @Test
