@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>dev.kvorum</groupId><artifactId>kvorum</artifactId><version>0.1.0</version></parent>
+  <parent><groupId>dev.kvorum</groupId><artifactId>kvorum</artifactId><version>${revision}</version></parent>
   <artifactId>kvorum-autoscaler-sim</artifactId>
   <name>Kvorum autoscaler simulation</name>
   <description>The autoscaler on traces of traffic, beside an HPA and an oracle</description>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.kvorum</groupId>
     <artifactId>kvorum</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>kvorum-crds</artifactId>
   <name>Kvorum custom resources</name>

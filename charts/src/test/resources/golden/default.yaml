@@ -8,11 +8,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.1.0
+    helm.sh/chart: kvorum-operator-0.2.0
 spec:
   podSelector:
     matchLabels:
@@ -56,11 +56,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.1.0
+    helm.sh/chart: kvorum-operator-0.2.0
 spec:
   maxUnavailable: 1
   # An unhealthy operator may always be evicted, so that it never blocks a drain.
@@ -79,11 +79,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.1.0
+    helm.sh/chart: kvorum-operator-0.2.0
 automountServiceAccountToken: false
 ---
 # Source: kvorum-operator/templates/rbac.yaml
@@ -94,11 +94,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.1.0
+    helm.sh/chart: kvorum-operator-0.2.0
 rules:
 - apiGroups: [kvorum.dev]
   resources: [kvclusters]
@@ -139,11 +139,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.1.0
+    helm.sh/chart: kvorum-operator-0.2.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -162,11 +162,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.1.0
+    helm.sh/chart: kvorum-operator-0.2.0
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -185,11 +185,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.1.0
+    helm.sh/chart: kvorum-operator-0.2.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -208,11 +208,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.1.0
+    helm.sh/chart: kvorum-operator-0.2.0
 spec:
   type: ClusterIP
   selector:
@@ -230,11 +230,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.1.0
+    helm.sh/chart: kvorum-operator-0.2.0
 spec:
   replicas: 2
   revisionHistoryLimit: 3
@@ -277,7 +277,7 @@ spec:
                   app.kubernetes.io/instance: kvorum-operator
       containers:
       - name: operator
-        image: kvorum/operator:0.1.0
+        image: kvorum/operator:0.2.0
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAME
@@ -285,7 +285,7 @@ spec:
         - name: POD_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
         - name: KVORUM_OPERATOR_NODE_IMAGE
-          value: kvorum/kv-node:0.1.0
+          value: kvorum/kv-node:0.2.0
         - name: KVORUM_OPERATOR_LEADER_ELECTION
           value: "true"
         - name: KVORUM_OPERATOR_LEASE_NAME

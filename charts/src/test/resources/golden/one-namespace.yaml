@@ -8,11 +8,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.1.0
+    helm.sh/chart: kvorum-operator-0.2.0
 automountServiceAccountToken: false
 ---
 # Source: kvorum-operator/templates/rbac.yaml
@@ -24,11 +24,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.1.0
+    helm.sh/chart: kvorum-operator-0.2.0
 rules:
 - apiGroups: [kvorum.dev]
   resources: [kvclusters]
@@ -70,11 +70,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.1.0
+    helm.sh/chart: kvorum-operator-0.2.0
 rules:
 - apiGroups: [kvorum.dev]
   resources: [kvclusters]
@@ -116,11 +116,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.1.0
+    helm.sh/chart: kvorum-operator-0.2.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -139,11 +139,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.1.0
+    helm.sh/chart: kvorum-operator-0.2.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -162,11 +162,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.1.0
+    helm.sh/chart: kvorum-operator-0.2.0
 spec:
   type: ClusterIP
   selector:
@@ -184,11 +184,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.1.0
+    helm.sh/chart: kvorum-operator-0.2.0
 spec:
   replicas: 1
   revisionHistoryLimit: 3
@@ -230,7 +230,7 @@ spec:
                   app.kubernetes.io/instance: kvorum-operator
       containers:
       - name: operator
-        image: kvorum/operator:0.1.0
+        image: kvorum/operator:0.2.0
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAME
@@ -238,7 +238,7 @@ spec:
         - name: POD_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
         - name: KVORUM_OPERATOR_NODE_IMAGE
-          value: kvorum/kv-node:0.1.0
+          value: kvorum/kv-node:0.2.0
         - name: KVORUM_OPERATOR_NAMESPACES
           value: "orders,carts"
         - name: KVORUM_OPERATOR_LEADER_ELECTION

@@ -143,7 +143,8 @@ final class Subject {
     }
 
     KvorumCluster.Shape shape(Path home) {
-        Path built = home.resolve("kv-node/server/target/kvorum-server-0.1.0.jar");
+        String version = Subject.class.getPackage().getImplementationVersion();
+        Path built = home.resolve("kv-node/server/target/kvorum-server-" + version + ".jar");
         return new KvorumCluster.Shape(
                 Objects.requireNonNullElse(jar, built),
                 Objects.requireNonNullElse(nodes, LEAST_NODES),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.kvorum.e2e.ground.Release;
 import dev.kvorum.e2e.ground.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,13 +21,13 @@ import org.junit.jupiter.api.Test;
 class ImagesE2E {
 
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(5);
-    private static final Map<String, Long> MOST_BYTES =
-            Map.of("kvorum/kv-node:0.1.0", 250_000_000L, "kvorum/operator:0.1.0", 300_000_000L);
-
     private static final String LIST_LAYER = "tar -xOf \"$1\" \"$2\" | tar --numeric-owner -tvzf -";
 
     private final Path home =
             Path.of(System.getProperty("kvorum.home")).toAbsolutePath().normalize();
+    private final Release release = Release.at(home);
+    private final Map<String, Long> mostBytes =
+            Map.of(release.nodeImage(), 250_000_000L, release.operatorImage(), 300_000_000L);
 
     /** A line of {@code tar -tv}. */
     private record Entry(String mode, String owner, long bytes, String path) {
@@ -50,13 +51,13 @@ class ImagesE2E {
             JsonNode manifest = json(tar, "manifest.json").get(0);
             JsonNode config = json(tar, manifest.get("Config").asText()).get("config");
             String name = manifest.get("RepoTags").get(0).asText();
-            assertThat(MOST_BYTES).containsKey(name);
+            assertThat(mostBytes).containsKey(name);
             assertThat(config.get("User").asText()).isEqualTo("10001:0");
             assertThat(config.get("Entrypoint").get(0).asText()).isEqualTo("/opt/java/bin/java");
             assertThat(config.get("Labels")
                             .get("org.opencontainers.image.version")
                             .asText())
-                    .isEqualTo("0.1.0");
+                    .isEqualTo(release.version());
         }
     }
 
@@ -80,7 +81,7 @@ class ImagesE2E {
             String name =
                     json(tar, "manifest.json").get(0).get("RepoTags").get(0).asText();
             List<Entry> entries = entries(tar);
-            assertThat(entries.stream().mapToLong(Entry::bytes).sum()).as(name).isLessThan(MOST_BYTES.get(name));
+            assertThat(entries.stream().mapToLong(Entry::bytes).sum()).as(name).isLessThan(mostBytes.get(name));
             if (name.contains("kv-node")) {
                 assertThat(entries.stream().map(Entry::path).toList())
                         .anyMatch(path -> path.matches("opt/kv-node/native/librocksdbjni.*[.]so"))

@@ -20,7 +20,10 @@ class LauncherTest {
 
     private static final String POM = """
             <project>
-              <version>9.9</version>
+              <version>${revision}</version>
+              <properties>
+                <revision>9.9</revision>
+              </properties>
               <modules>
                 <module>kv-node/core</module>
                 <module>kv-node/sim</module>
@@ -93,6 +96,23 @@ class LauncherTest {
 
         assertThat(run("status").said()).contains("kvorum-local-9.9.jar status");
         assertThat(directory.resolve("maven-calls")).doesNotExist();
+    }
+
+    @Test
+    void afterAPullTheBuildOfTheFormerVersionAnswersAndStopsItsCluster() throws Exception {
+        Files.writeString(checkout.resolve("pom.xml"), POM.replace("kv-node/sim", "local"));
+        Files.createDirectories(checkout.resolve(".kvorum"));
+        Path lib = Files.createDirectories(checkout.resolve("local/target/lib"));
+        Path former = Files.writeString(lib.resolveSibling("kvorum-local-9.8.jar"), "");
+        Path formerPart = Files.writeString(lib.resolve("kvorum-crds-9.8.jar"), "");
+        Path part = Files.writeString(lib.resolve("kvorum-crds-9.9.jar"), "");
+
+        assertThat(run("status").said()).contains("kvorum-local-9.8.jar status");
+        assertThat(run("down").said()).contains("kvorum-local-9.8.jar down");
+        assertThat(run("up").said()).containsSubsequence("Stopped the local", "Building", "kvorum-local-9.9.jar up");
+        assertThat(former).doesNotExist();
+        assertThat(formerPart).doesNotExist();
+        assertThat(part).exists();
     }
 
     /**

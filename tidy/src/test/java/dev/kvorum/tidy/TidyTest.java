@@ -111,6 +111,16 @@ class TidyTest {
     }
 
     @Test
+    void theVersionIsNotAReleasedOne() {
+        keeps(VersionRule::unreleased);
+    }
+
+    @Test
+    void jarsImagesAndChartHaveTheVersionOfTheRootPom() {
+        keeps(VersionRule::followed);
+    }
+
+    @Test
     void whatIsAboveTheMarksOnlyShrinks() {
         String committed = TREE.file(Ratchet.PATH).map(TreeFile::text).orElse("");
         keeps(tree -> Ratchet.parse(committed).check(Sizes.aboveTheMarks(tree)));
