@@ -152,6 +152,7 @@ final class ClusterCommands {
                 + "cluster_slots_fail:" + (assigned - served) + "\r\n"
                 + "cluster_known_nodes:" + (ring == null ? 1 : ring.nodes().size()) + "\r\n"
                 + "cluster_size:" + (ring == null ? 0 : ring.nodes().size()) + "\r\n"
+                + (ring == null ? "" : "cluster_id:" + ring.clusterId() + "\r\n")
                 + "cluster_current_epoch:" + (ring == null ? 0 : ring.epoch()) + "\r\n"
                 + "cluster_my_epoch:" + (ring == null ? 0 : ring.epoch()) + "\r\n";
     }

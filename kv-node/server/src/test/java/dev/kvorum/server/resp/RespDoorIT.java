@@ -335,7 +335,8 @@ class RespDoorIT {
                 .contains("$18\r\nreplication-offset\r\n:0\r\n$6\r\nhealth\r\n$6\r\nonline\r\n");
         socket.send("CLUSTER INFO\r\n");
         assertThat(socket.readThrough("cluster_my_epoch:1\r\n\r\n"))
-                .contains("cluster_state:ok\r\ncluster_slots_assigned:16384");
+                .contains("cluster_state:ok\r\ncluster_slots_assigned:16384")
+                .contains("\r\ncluster_id:cluster-1\r\n");
     }
 
     @Test
