@@ -1,7 +1,8 @@
 <configuration>
   <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
     <encoder>
-      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX,UTC} %-5level %logger{0}: %msg%n</pattern>
+      <!-- Messages quote what clients and peers have sent, which must not begin a line or steer a terminal. -->
+      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX,UTC} %-5level %logger{0}: %replace(%msg){'[\p{Cc}\u2028\u2029]', '?'}%n</pattern>
     </encoder>
   </appender>
   <!-- Vert.x makes its pool of workers known twice, which says nothing to anybody. -->

@@ -18,6 +18,7 @@ import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.metrics.Metrics;
 import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.BodyReader;
+import dev.kvorum.server.web.Guard;
 import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpServerRequest;
@@ -132,7 +133,7 @@ final class AdminRequests {
 
     private void found(HttpServerRequest request, Bootstrap document) {
         control.found(document)
-                .onSuccess(founding -> answer(request, founding))
+                .onSuccess(new Guard(request).handler(founding -> answer(request, founding)))
                 .onFailure(failure -> Answers.problem(
                         request,
                         new Problem(

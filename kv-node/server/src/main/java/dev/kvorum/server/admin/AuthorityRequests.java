@@ -9,6 +9,7 @@ import dev.kvorum.server.json.InvalidJson;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.BodyReader;
+import dev.kvorum.server.web.Guard;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
@@ -112,7 +113,7 @@ final class AuthorityRequests {
     private void decide(HttpServerRequest request, long session, Command command) {
         authority
                 .decide(session, command)
-                .onSuccess(decision -> AuthorityAnswers.send(request, decision))
+                .onSuccess(new Guard(request).handler(decision -> AuthorityAnswers.send(request, decision)))
                 .onFailure(failure -> AuthorityAnswers.failed(request, failure));
     }
 

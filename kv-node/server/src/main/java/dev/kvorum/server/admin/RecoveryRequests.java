@@ -9,6 +9,7 @@ import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.BodyReader;
+import dev.kvorum.server.web.Guard;
 import io.vertx.core.http.HttpServerRequest;
 
 /**
@@ -41,7 +42,7 @@ final class RecoveryRequests {
 
     private void recover(HttpServerRequest request, CommandJson.Recover asked) {
         control.recover(asked.clusterId(), asked.generation())
-                .onSuccess(recovery -> answer(request, recovery))
+                .onSuccess(new Guard(request).handler(recovery -> answer(request, recovery)))
                 .onFailure(failure -> Answers.problem(
                         request,
                         new Problem(500, "storage_failed", "it was not kept: " + failure, Outcome.UNKNOWN, 0)));

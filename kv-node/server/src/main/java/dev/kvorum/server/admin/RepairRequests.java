@@ -8,6 +8,7 @@ import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.door.RepairControl;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.web.Answers;
+import dev.kvorum.server.web.Guard;
 import io.vertx.core.http.HttpServerRequest;
 
 /**
@@ -25,7 +26,7 @@ final class RepairRequests {
     }
 
     void check(HttpServerRequest request, Founded founded) {
-        control.repair().check().onComplete(begun -> show(request, founded));
+        control.repair().check().onComplete(new Guard(request).handler(begun -> show(request, founded)));
     }
 
     void show(HttpServerRequest request, Founded founded) {
@@ -47,7 +48,10 @@ final class RepairRequests {
         if (authority.authority().state().history().running() == null) {
             showTransitions(request, 0);
         } else {
-            authority.shardBytes().otherwise(0L).onSuccess(bytes -> showTransitions(request, bytes));
+            authority
+                    .shardBytes()
+                    .otherwise(0L)
+                    .onSuccess(new Guard(request).handler(bytes -> showTransitions(request, bytes)));
         }
     }
 

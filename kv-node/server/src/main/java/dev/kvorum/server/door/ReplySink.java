@@ -6,6 +6,9 @@ import dev.kvorum.core.request.ClientReply;
 @FunctionalInterface
 public interface ReplySink {
 
-    /** Called once. If the client's connection is gone, the answer is dropped. */
+    /**
+     * Called once, often inside a machine's step. If the client's connection is gone, the answer is dropped. A door
+     * that cannot write the answer closes the connection; an exception that it lets out is only logged.
+     */
     void reply(ClientReply reply);
 }

@@ -90,7 +90,7 @@ final class KeyExchange implements ReplySink {
             Answers.empty(request, 304);
         } else if (live.size() == 1) {
             Sibling only = live.getFirst();
-            Answers.send(request, 200, only.contentType(), only.value());
+            Answers.send(request, 200, ContentTypes.shown(only), only.value());
         } else {
             siblings(live, digest);
         }

@@ -3,7 +3,6 @@ package dev.kvorum.server.http;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.version.ContextToken;
-import dev.kvorum.core.version.Limits;
 import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.MultiMap;
@@ -29,7 +28,6 @@ record KeyHeaders(
         Expiry expiry,
         @Nullable String ifNoneMatch) {
 
-    private static final String OCTETS = "application/octet-stream";
     private static final String LATER = " is not supported in this release";
 
     /**
@@ -68,16 +66,7 @@ record KeyHeaders(
         if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
             throw Refused.badRequest("Content-Encoding is \"" + encoding + "\"; send the value as it is to be kept");
         }
-        List<String> given = request.headers().getAll("Content-Type");
-        if (given.isEmpty()) {
-            return OCTETS;
-        }
-        String type = given.getFirst();
-        if (given.size() > 1 || type.isBlank() || type.length() > Limits.CONTENT_TYPE_MOST_CHARACTERS) {
-            throw Refused.badRequest(
-                    "Content-Type must be one header of 1 to " + Limits.CONTENT_TYPE_MOST_CHARACTERS + " characters");
-        }
-        return type;
+        return ContentTypes.toStore(request.headers().getAll("Content-Type"));
     }
 
     private static @Nullable String take(

@@ -15,6 +15,7 @@ import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.web.Answers;
+import dev.kvorum.server.web.Guard;
 import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.Context;
@@ -48,13 +49,15 @@ record KeyListing(HttpServerRequest request, Founded.Bucket bucket, Requests req
                     "parameter prefix is longer than any key; use at most " + Key.MAX_BYTES + " bytes");
         }
         Context loop = Objects.requireNonNull(Vertx.currentContext());
-        cluster.page(wanted)
-                .onSuccess(listing -> loop.runOnContext(here -> {
-                    switch (listing) {
-                        case ClusterKeys.Found found -> readDisputed(found, 0, new LinkedHashSet<>(found.keys()));
-                        case ClusterKeys.Unavailable(var failed) -> Answers.problem(request, Problem.of(failed));
-                    }
-                }));
+        Guard guard = new Guard(request);
+        cluster.page(wanted).onSuccess(listing -> loop.runOnContext(here -> guard.run(() -> onListing(listing))));
+    }
+
+    private void onListing(ClusterKeys.Listing listing) {
+        switch (listing) {
+            case ClusterKeys.Found found -> readDisputed(found, 0, new LinkedHashSet<>(found.keys()));
+            case ClusterKeys.Unavailable(var failed) -> Answers.problem(request, Problem.of(failed));
+        }
     }
 
     private static int limit(@Nullable String text) {
@@ -101,17 +104,18 @@ record KeyListing(HttpServerRequest request, Founded.Bucket bucket, Requests req
 
     private Future<Void> check(Key key, Set<Key> live) {
         Promise<Void> read = Promise.promise();
-        requests.submit(new ClientRequest(key, new Operation.Read(), bucket.levels(), null, 0, READ_MS), reply -> {
-            if (reply instanceof ClientReply.Failed failed) {
-                read.fail(new Refused(Problem.of(failed)));
-                return;
-            }
-            if (reply instanceof ClientReply.Value value
-                    && value.object().live(value.nowHlcMs()).isEmpty()) {
-                live.remove(key);
-            }
-            read.complete();
-        });
+        var asked = new ClientRequest(key, new Operation.Read(), bucket.levels(), null, 0, READ_MS);
+        requests.submit(asked, new Guard(request).sink(reply -> {
+                    if (reply instanceof ClientReply.Failed failed) {
+                        read.fail(new Refused(Problem.of(failed)));
+                        return;
+                    }
+                    if (reply instanceof ClientReply.Value value
+                            && value.object().live(value.nowHlcMs()).isEmpty()) {
+                        live.remove(key);
+                    }
+                    read.complete();
+                }));
         return read.future();
     }
 

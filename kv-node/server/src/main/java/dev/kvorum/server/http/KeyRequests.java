@@ -19,6 +19,7 @@ import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.BodyReader;
+import dev.kvorum.server.web.Guard;
 import dev.kvorum.server.web.Percent;
 import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
@@ -94,11 +95,15 @@ final class KeyRequests {
     private void submit(
             HttpServerRequest request, Target target, KeyQuery asked, KeyHeaders headers, Operation operation) {
         ReplySink answer = new KeyExchange(request, target, operation, headers.ifNoneMatch(), meter);
+        Guard guard = new Guard(request);
         if (headers.tags().size() > 1) {
             answer = new AnyTag(
-                    headers.tags(), operation, (again, sink) -> submit(target, asked, headers, again, sink), answer);
+                    headers.tags(),
+                    operation,
+                    (again, sink) -> submit(target, asked, headers, again, guard.sink(sink)),
+                    answer);
         }
-        submit(target, asked, headers, operation, answer);
+        submit(target, asked, headers, operation, guard.sink(answer));
     }
 
     private void submit(Target target, KeyQuery asked, KeyHeaders headers, Operation operation, ReplySink answer) {

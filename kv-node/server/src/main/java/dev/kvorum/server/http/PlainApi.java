@@ -20,6 +20,7 @@ import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.BodyReader;
+import dev.kvorum.server.web.Guard;
 import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpServerRequest;
@@ -131,15 +132,14 @@ final class PlainApi {
             HttpServerRequest request, Founded founded, byte[] key, Operation operation, Consumer<ClientReply> answer) {
         Founded.Bucket bucket = founded.defaultBucket();
         long startNs = System.nanoTime();
-        requests.submit(
-                new ClientRequest(
-                        new Key(bucket.number(), key),
-                        operation,
-                        bucket.levels(),
-                        null,
-                        0,
-                        config.now().requestTimeoutMs()),
-                reply -> {
+        ClientRequest asked = new ClientRequest(
+                new Key(bucket.number(), key),
+                operation,
+                bucket.levels(),
+                null,
+                0,
+                config.now().requestTimeoutMs());
+        requests.submit(asked, new Guard(request).sink(reply -> {
                     meter.finished(operation, reply, startNs, System.nanoTime());
                     ClientReply.Failed failure = reply.failure();
                     if (failure == null) {
@@ -147,7 +147,7 @@ final class PlainApi {
                     } else {
                         Answers.problem(request, Problem.of(failure));
                     }
-                });
+                }));
     }
 
     private static void shown(HttpServerRequest request, byte[] key, ClientReply reply) {

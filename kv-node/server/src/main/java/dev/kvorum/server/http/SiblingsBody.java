@@ -19,7 +19,7 @@ record SiblingsBody(String contentType, byte[] bytes) {
     static SiblingsBody json(List<Sibling> siblings) {
         JsonText json = new JsonText().beginArray();
         for (Sibling sibling : siblings.stream().sorted(NEWEST_FIRST).toList()) {
-            json.beginObject().field("contentType", sibling.contentType());
+            json.beginObject().field("contentType", ContentTypes.shown(sibling));
             ValueText.field(sibling, json);
             json.endObject();
         }
@@ -31,12 +31,12 @@ record SiblingsBody(String contentType, byte[] bytes) {
         String boundary = boundary(siblings, digest);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         for (Sibling sibling : siblings.stream().sorted(NEWEST_FIRST).toList()) {
-            out.writeBytes(utf8("--" + boundary + "\r\nContent-Type: " + sibling.contentType() + "\r\nContent-Length: "
-                    + sibling.value().length + "\r\n\r\n"));
+            out.writeBytes(latin("--" + boundary + "\r\nContent-Type: " + ContentTypes.shown(sibling)
+                    + "\r\nContent-Length: " + sibling.value().length + "\r\n\r\n"));
             out.writeBytes(sibling.value());
-            out.writeBytes(utf8("\r\n"));
+            out.writeBytes(latin("\r\n"));
         }
-        out.writeBytes(utf8("--" + boundary + "--\r\n"));
+        out.writeBytes(latin("--" + boundary + "--\r\n"));
         return new SiblingsBody("multipart/mixed; boundary=" + boundary, out.toByteArray());
     }
 
@@ -54,7 +54,8 @@ record SiblingsBody(String contentType, byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    private static byte[] utf8(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
+    /** The bytes of a header as it was received: Netty reads each byte as one character. */
+    private static byte[] latin(String text) {
+        return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 }

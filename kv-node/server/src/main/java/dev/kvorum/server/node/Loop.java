@@ -16,6 +16,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.door.DoorBugs;
 import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
@@ -278,8 +279,15 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
     @Override
     public void answer(long requestId, ClientReply reply) {
         ReplySink sink = sinks.remove(requestId);
-        if (sink != null) {
+        if (sink == null) {
+            return;
+        }
+        try {
             sink.reply(reply);
+        } catch (Throwable bug) {
+            // This runs inside a machine's step, which must go on. If the door has submitted another request meanwhile,
+            // and a machine has thrown at that, submit() has ended the process already.
+            DoorBugs.log("a client of loop " + number, bug);
         }
     }
 

@@ -101,10 +101,16 @@ final class Pipeline {
         open--;
         long nowNs = System.nanoTime();
         caller.answered(nowNs / 1_000_000, Gate.bytesOf(key.bytes(), operation), reply);
-        door.meter().finished(operation, reply, startNs, nowNs);
         boolean timedOut = reply instanceof ClientReply.Failed failed && failed.code() == ErrorCode.TIMEOUT;
-        order.pass(key, timedOut ? Former.TIMED_OUT : Former.ANSWERED);
-        beginUnfinished();
+        try {
+            order.pass(key, timedOut ? Former.TIMED_OUT : Former.ANSWERED);
+            beginUnfinished();
+            door.meter().finished(operation, reply, startNs, nowNs);
+        } catch (Throwable bug) {
+            unfinished = null;
+            caller.reserve(0);
+            connection.fail(bug);
+        }
         connection.advance();
     }
 

@@ -2,6 +2,7 @@ package dev.kvorum.server.resp;
 
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.server.door.DoorBugs;
 import dev.kvorum.server.door.Founded;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.internal.net.NetSocketInternal;
@@ -151,6 +152,16 @@ final class RespConnection {
         socket.close();
     }
 
+    /** Closes the connection after an exception in the door. Pending replies are dropped when they are complete. */
+    void fail(Throwable bug) {
+        if (!closed) {
+            DoorBugs.log("the RESP client " + socket.remoteAddress(), bug);
+        }
+        closed = true;
+        ending = true;
+        socket.close();
+    }
+
     /** Called about once a second: ends a connection that is idle for too long, or whose command stays incomplete. */
     void sweep(long nowMs) {
         long idleMs = door.config().idleTimeoutMs();
@@ -216,9 +227,9 @@ final class RespConnection {
                 progress = true;
             }
             return false;
-        } catch (RuntimeException bug) {
-            socket.close();
-            throw bug;
+        } catch (Throwable bug) {
+            fail(bug);
+            return false;
         }
     }
 
@@ -275,6 +286,14 @@ final class RespConnection {
 
     /** Writes the replies that are complete, in the order of their commands, as far as the output limit allows. */
     void advance() {
+        try {
+            writeComplete();
+        } catch (Throwable bug) {
+            fail(bug);
+        }
+    }
+
+    private void writeComplete() {
         boolean wrote = false;
         for (PendingReply first = owed.first(); first != null && first.isDone(); first = owed.first()) {
             if (!closed) {
@@ -301,8 +320,12 @@ final class RespConnection {
      */
     void afterReplies() {
         flushDue = false;
-        flush();
-        resume();
+        try {
+            flush();
+            resume();
+        } catch (Throwable bug) {
+            fail(bug);
+        }
     }
 
     private void onDrained() {

@@ -47,7 +47,7 @@ public final class BodyReader {
         int first = Math.clamp(announced, 0, mostBytes);
         BodyReader reader = new BodyReader(request, mostBytes, first, whole, refused);
         request.handler(reader::onBytes);
-        request.endHandler(ended -> reader.onEnd());
+        request.endHandler(new Guard(request).handler(ended -> reader.onEnd()));
         if (announced > mostBytes) {
             reader.refuse("a body of " + announced + " bytes");
         } else if ("100-continue".equalsIgnoreCase(request.getHeader("Expect"))) {

@@ -63,8 +63,8 @@ public final class WebServer {
         NewConnections.watch(port, this::onOpened);
         HttpServer opened = vertx.createHttpServer(options())
                 .connectionHandler(this::onConnection)
-                .requestHandler(this::onRequest)
-                .invalidRequestHandler(this::onMalformed);
+                .requestHandler(request -> new Guard(request).run(() -> onRequest(request)))
+                .invalidRequestHandler(request -> new Guard(request).run(() -> onMalformed(request)));
         server = opened;
         return opened.listen(port, host).map(listening -> {
             // If port 0 was asked for, the real port is known only now, so register for its connections too.

@@ -1,0 +1,48 @@
+package dev.kvorum.server.http;
+
+import dev.kvorum.core.version.Limits;
+import dev.kvorum.core.version.Sibling;
+import dev.kvorum.server.web.Refused;
+import java.util.List;
+
+/** The content type of a value, on its way from a header into the store and back. */
+final class ContentTypes {
+
+    private static final String OCTETS = "application/octet-stream";
+
+    private ContentTypes() {}
+
+    /** The content type to store, given all {@code Content-Type} headers of a request. */
+    static String toStore(List<String> given) {
+        if (given.isEmpty()) {
+            return OCTETS;
+        }
+        String type = given.getFirst();
+        if (given.size() > 1 || type.isBlank() || type.length() > Limits.CONTENT_TYPE_MOST_CHARACTERS) {
+            throw Refused.badRequest(
+                    "Content-Type must be one header of 1 to " + Limits.CONTENT_TYPE_MOST_CHARACTERS + " characters");
+        }
+        // Vert.x checks the values of incoming headers only on HTTP/1.1.
+        if (!fitsHeader(type)) {
+            throw Refused.badRequest("Content-Type holds a control character; send a type such as text/plain");
+        }
+        return type;
+    }
+
+    /** The content type to answer with. Nodes of release 0.1.0 store types that no header can carry. */
+    static String shown(Sibling value) {
+        String type = value.contentType();
+        return fitsHeader(type) ? type.strip() : OCTETS;
+    }
+
+    /** Whether a header's value may hold all these characters (RFC 9110, section 5.5). */
+    private static boolean fitsHeader(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if ((c < ' ' && c != '\t') || c == 0x7F || c > 0xFF) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

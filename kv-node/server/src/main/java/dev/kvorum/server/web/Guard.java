@@ -1,0 +1,32 @@
+package dev.kvorum.server.web;
+
+import dev.kvorum.server.door.DoorBugs;
+import dev.kvorum.server.door.ReplySink;
+import io.vertx.core.Handler;
+import io.vertx.core.http.HttpServerRequest;
+
+/**
+ * Runs the work for one request, and closes the request's connection if that work throws. Without it the client would
+ * wait for ever, and the exception would reach whoever has supplied the result, which may be a machine in its step.
+ */
+public record Guard(HttpServerRequest request) {
+
+    public void run(Runnable work) {
+        try {
+            work.run();
+        } catch (Throwable bug) {
+            DoorBugs.log("the HTTP client " + request.remoteAddress(), bug);
+            request.connection().close();
+        }
+    }
+
+    /** Guards the code that answers the request with the result of a future. */
+    public <T> Handler<T> handler(Handler<T> answer) {
+        return result -> run(() -> answer.handle(result));
+    }
+
+    /** Guards the code that answers the request with the result of a read or write. */
+    public ReplySink sink(ReplySink answer) {
+        return reply -> run(() -> answer.reply(reply));
+    }
+}
