@@ -75,7 +75,8 @@ final class StandNodes implements NodeAdmin {
                 node.name(),
                 "alive",
                 voters.contains(node.id()),
-                voters.getFirst().equals(node.id()));
+                voters.getFirst().equals(node.id()),
+                false);
     }
 
     @Override

@@ -57,6 +57,14 @@ public record NodeReport(
         return !Boolean.FALSE.equals(steady);
     }
 
+    /**
+     * Whether the node is of the first release, which replicates with no later one. Only that release does not report
+     * {@code steady}; its version is also that of the second.
+     */
+    public boolean isFirstRelease() {
+        return steady == null;
+    }
+
     /** Whether the node belongs to no cluster yet, and waits for the operator to make it a member of one. */
     public boolean isEmpty() {
         return state == State.EMPTY;

@@ -44,6 +44,7 @@ final class Findings {
         remarks.findings.addAll(paused(followed.seen()));
         remarks.sayNamesTaken();
         remarks.sayFenced();
+        Links.finding(followed.seen()).ifPresent(remarks.findings::add);
         remarks.sayNoLeader();
         remarks.sayNodesDown(now);
         remarks.rebuilds.finding().ifPresent(remarks.findings::add);
@@ -105,8 +106,9 @@ final class Findings {
             say(
                     ConditionType.DEGRADED,
                     Reason.NO_LEADER,
-                    "no node that serves knows who leads the authority: reads and writes go on, what only it decides"
-                            + " waits until more than half of status.ring.voters are back and see each other"
+                    "no node that serves knows who leads the authority: "
+                            + (RingHealth.of(seen, design.running()).isServing() ? "reads and writes go on, " : "")
+                            + "what only it decides waits until more than half of status.ring.voters are back and see each other"
                             + Planner.now(troubles));
         }
     }

@@ -6,12 +6,13 @@ import dev.kvorum.operator.observe.NodeAnswer.Answered;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Checks that all other nodes are healthy before the operator restarts a node. Each must report that it is ready, and
- * must see all others alive.
+ * must see all others alive and replicate with them.
  */
 final class Others {
 
@@ -32,16 +33,27 @@ final class Others {
         if (pod.get().terminating()) {
             return Optional.of("is about to end");
         }
-        if (!pod.get().ready() || !(pod.get().answer() instanceof Answered answered)) {
+        boolean isApart = Links.isApartByRelease(seen, pod.get());
+        if (!(pod.get().ready() || isApart) || !(pod.get().answer() instanceof Answered answered)) {
             return Optional.of(pod.get().trouble());
         }
         if (answered.report().state() != NodeReport.State.READY) {
             return Optional.of(pod.get().trouble());
         }
-        if (!answered.report().isSteady()) {
-            return Optional.of("has only just started");
+        if (!answered.report().isSteady() && !isApart) {
+            return Optional.of(Objects.requireNonNullElse(answered.report().reason(), "has only just started"));
         }
-        return unseen(answered, pods).findFirst().map(peer -> "does not see " + peer + " alive");
+        return unseen(answered, pods)
+                .findFirst()
+                .map(peer -> "does not see " + peer + " alive")
+                .or(() -> unlinked(seen, pod.get(), pods).map(peer -> "cannot replicate with " + peer));
+    }
+
+    private static Optional<String> unlinked(Observed seen, PodSeen pod, List<String> pods) {
+        return seen.pods().stream()
+                .filter(peer -> Links.isBroken(pod, peer) && pods.contains(peer.name()))
+                .map(PodSeen::name)
+                .findFirst();
     }
 
     private static Stream<String> unseen(Answered answered, List<String> pods) {

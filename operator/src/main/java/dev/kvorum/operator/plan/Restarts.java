@@ -61,8 +61,22 @@ final class Restarts {
                         Reason.ROLLING,
                         "restarts nodes one at a time, so that they take the changed template: " + names(due)
                                 + "; the next goes when all others do well. Now: " + why))
-                .orElseGet(() ->
-                        Step.proceed("restart nodes", List.of(new Action.Evict(PodRef.of(seen.cluster(), next)))));
+                .orElseGet(() -> Step.proceed("restart nodes", List.of(restart(seen, next))));
+    }
+
+    private static Action restart(Observed seen, PodSeen next) {
+        return isBudgetOutOfReach(seen)
+                ? new Action.Remove(
+                        PodRef.of(seen.cluster(), next), Reason.NODE_RESTARTED, "the updated nodes wait for it")
+                : new Action.Evict(PodRef.of(seen.cluster(), next));
+    }
+
+    /**
+     * Whether a node stays unready until more nodes are updated. The disruption budget would refuse each eviction until
+     * then, so pods are deleted instead.
+     */
+    private static boolean isBudgetOutOfReach(Observed seen) {
+        return seen.pods().stream().anyMatch(pod -> Links.isApartByRelease(seen, pod));
     }
 
     private static Optional<String> held(Observed seen, Design design, PodSeen next) {
@@ -72,7 +86,8 @@ final class Restarts {
         List<String> others = design.running().pods(seen.cluster()).stream()
                 .filter(pod -> !pod.equals(next.name()))
                 .toList();
-        return Others.trouble(seen, others).or(() -> next.ready() ? spentBudget(seen) : Optional.empty());
+        boolean needsBudget = next.ready() && !isBudgetOutOfReach(seen);
+        return Others.trouble(seen, others).or(() -> needsBudget ? spentBudget(seen) : Optional.empty());
     }
 
     /**

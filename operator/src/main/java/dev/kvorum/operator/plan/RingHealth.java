@@ -34,7 +34,7 @@ public final class RingHealth {
         };
     }
 
-    /** Whether every shard has enough ready replicas to read and to write. */
+    /** Whether every shard has enough ready replicas, which replicate with each other, to read and to write. */
     public boolean isServing() {
         return seen.ring()
                 .map(ring -> Shards.of(seen, ring).withFewerThan(Levels.of(seen).both()) == 0)
@@ -48,7 +48,7 @@ public final class RingHealth {
     }
 
     /**
-     * Text for the KVCluster's status if some node does not answer, is not ready, does not see a peer alive, or
+     * Text for the KVCluster's status if some node does not answer, is not ready, does not see a peer alive or replicate with it, or
      * disagrees about which nodes hold the shards. Empty if none of this is the case.
      */
     public Optional<String> notConfirmed() {
@@ -64,7 +64,7 @@ public final class RingHealth {
         if (!doubts.isEmpty()) {
             return Optional.of(doubts);
         }
-        return agrees() ? Optional.empty() : Optional.of(differences());
+        return agrees() ? Links.finding(seen).map(Finding::message) : Optional.of(differences());
     }
 
     /** Whether all nodes serve, apart from those that are joining or leaving. */

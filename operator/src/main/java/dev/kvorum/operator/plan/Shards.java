@@ -3,38 +3,44 @@ package dev.kvorum.operator.plan;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
-/** Counts the ready replicas of each shard. */
+/** Counts the ready replicas of each shard that can replicate with each other. */
 final class Shards {
 
     private final RingReport ring;
-    private final Set<String> ready;
+    private final Map<String, PodSeen> ready = new HashMap<>();
 
-    private Shards(RingReport ring, Set<String> ready) {
+    private Shards(RingReport ring) {
         this.ring = ring;
-        this.ready = ready;
     }
 
     static Shards of(Observed seen, RingReport ring) {
-        return new Shards(
-                ring,
-                ring.nodes().stream()
-                        .filter(node ->
-                                seen.pod(node.name()).filter(PodSeen::ready).isPresent())
-                        .map(node -> node.id())
-                        .collect(Collectors.toUnmodifiableSet()));
+        var shards = new Shards(ring);
+        // A pod that is being deleted stays ready until its probe has failed three times.
+        ring.nodes()
+                .forEach(node -> seen.pod(node.name())
+                        .filter(pod -> pod.ready() && !pod.terminating())
+                        .ifPresent(pod -> shards.ready.put(node.id(), pod)));
+        return shards;
     }
 
-    /** The number of shards with fewer ready replicas than a request needs. */
+    /** The number of shards in which no ready replica reaches as many ready replicas as a request needs. */
     long withFewerThan(int replicas) {
-        return ring.table().stream()
-                .filter(row -> readyReplicas(row) < replicas)
-                .count();
+        return ring.table().stream().filter(row -> mostReached(row) < replicas).count();
     }
 
-    private long readyReplicas(RingReport.Row row) {
-        return row.replicas().stream().filter(ready::contains).count();
+    private long mostReached(RingReport.Row row) {
+        List<PodSeen> pods = row.replicas().stream()
+                .flatMap(id -> Stream.ofNullable(ready.get(id)))
+                .toList();
+        return pods.stream()
+                .mapToLong(home ->
+                        pods.stream().filter(other -> Links.work(home, other)).count())
+                .max()
+                .orElse(0);
     }
 }

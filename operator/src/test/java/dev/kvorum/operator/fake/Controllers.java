@@ -196,6 +196,7 @@ final class Controllers {
         String image = pod.getSpec().getContainers().getFirst().getImage();
         boolean runs = !broken.contains(image) && !ended.contains(name);
         if (runs) {
+            nodes.links.runs(address, image);
             nodes.start(
                     api.get(PersistentVolumeClaim.class, "data-" + name)
                             .getMetadata()
@@ -203,8 +204,10 @@ final class Controllers {
                     name,
                     address);
         }
-        boolean ready =
-                runs && nodes.isServing(address) && beside.values().stream().allMatch(RUNNING::equals);
+        boolean ready = runs
+                && nodes.isServing(address)
+                && !nodes.links.isIsolated(address)
+                && beside.values().stream().allMatch(RUNNING::equals);
         ContainerStatus node = runs ? container("kv-node", RUNNING) : ended.contains(name) ? ENDED : NO_IMAGE;
         ContainerStatus told = new ContainerStatusBuilder(node).withImage(image).build();
         api.edit(Pod.class, name, live -> live.setStatus(status(told, runs ? address : null, ready)));

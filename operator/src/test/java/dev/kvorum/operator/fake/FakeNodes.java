@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
 
+    public final FakeLinks links = new FakeLinks();
     private final Map<String, Volume> volumes = new TreeMap<>();
     private final Map<String, String> claimByAddress = new TreeMap<>();
     private final Set<String> down = new HashSet<>();
@@ -140,7 +141,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
                 document == null
                         ? List.of()
                         : document.nodes().stream().map(Node::id).toList(),
-                true,
+                links.isFirstRelease(door.host()) ? null : Boolean.valueOf(!links.isIsolated(door.host())),
                 volume.settings);
     }
 
@@ -165,7 +166,8 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
                 document != null
                         && isLed
                         && voters.indexOf(volume.id) == 0
-                        && authority(document).isLed());
+                        && authority(document).isLed(),
+                isServing(address) && links.misses(door.host(), address));
     }
 
     @Override

@@ -198,7 +198,7 @@ class NodePollerTest {
 
         @Override
         public List<MemberReport> members(Door door) {
-            return isMoving ? List.of(new MemberReport("id", "demo-zone-a-0", "alive", true, true)) : List.of();
+            return isMoving ? List.of(new MemberReport("id", "demo-zone-a-0", "alive", true, true, false)) : List.of();
         }
 
         @Override

@@ -95,7 +95,7 @@ final class AdminRequests {
         switch (path) {
             case "/health/started" -> Health.started(Methods.gotten(request), node.standing());
             case "/health/live" -> Health.live(Methods.gotten(request), node.stillForMs(), stuckLoopMs);
-            case "/health/ready" -> Health.ready(Methods.gotten(request), node.standing());
+            case "/health/ready" -> Health.ready(Methods.gotten(request), node);
             case "/metrics" ->
                 Answers.send(Methods.gotten(request), 200, METRICS_TYPE, JsonText.utf8(metrics.scrape(figures.get())));
             case "/admin/v1/node" -> Answers.json(Methods.gotten(request), documents.node());

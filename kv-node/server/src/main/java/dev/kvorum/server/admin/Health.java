@@ -1,6 +1,7 @@
 package dev.kvorum.server.admin;
 
 import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.web.Answers;
 import io.vertx.core.http.HttpServerRequest;
@@ -32,11 +33,12 @@ final class Health {
     }
 
     /**
-     * The readiness probe: succeeds when the node has joined its cluster, and has no lost data left to fetch from other
-     * replicas.
+     * The readiness probe: succeeds when the node has joined its cluster, has no lost data left to fetch from other
+     * replicas, and is not {@linkplain Isolation isolated}.
      */
-    static void ready(HttpServerRequest request, NodeStanding standing) {
-        answer(request, standing.state() == NodeStanding.State.READY ? null : reason(standing));
+    static void ready(HttpServerRequest request, NodeView node) {
+        NodeStanding standing = node.standing();
+        answer(request, standing.state() == NodeStanding.State.READY ? Isolation.reason(node) : reason(standing));
     }
 
     private static void answer(HttpServerRequest request, @Nullable String reason) {

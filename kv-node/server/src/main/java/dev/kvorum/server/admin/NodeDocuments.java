@@ -42,8 +42,10 @@ final class NodeDocuments {
         json.field("zone", config.node().zone());
         json.field("volumeId", identity == null ? null : identity.volumeId());
         json.field("state", standing.state().word());
-        json.field("reason", standing.reason());
-        json.name("steady").raw(Boolean.toString(node.isSteady()));
+        String isolation = Isolation.reason(node);
+        json.field("reason", standing.reason() == null ? isolation : standing.reason());
+        // Operators wait for this before they restart the next node. The pod's readiness lags behind by seconds.
+        json.name("steady").raw(Boolean.toString(node.isSteady() && isolation == null));
         cluster(json);
         return json.endObject().toBytes();
     }
@@ -126,6 +128,9 @@ final class NodeDocuments {
             json.field("heartbeat", member.heartbeat());
             json.field("sinceMs", member.sinceMs());
             json.field("score", member.score());
+            if (Isolation.isUnlinked(node, member)) {
+                json.name("unlinked").raw("true");
+            }
             decided(known.state().node(member.id()), json);
             json.name("votes").raw(Boolean.toString(known.voters().contains(member.id())));
             json.name("leads").raw(Boolean.toString(member.id().equals(known.leader())));

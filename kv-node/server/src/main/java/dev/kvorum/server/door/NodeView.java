@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface NodeView {
 
+    /** What {@link #unlinkedMs} says of a node to which this process has not had a link yet. */
+    long NEVER = Long.MAX_VALUE;
+
     NodeStanding standing();
 
     /** The ids of this node and of its data directory; null until the store is open. */
@@ -52,6 +55,9 @@ public interface NodeView {
 
     /** All members including this node, in a stable order. */
     List<MemberRow> members();
+
+    /** For how many milliseconds there has been no link to this member; 0 while one is open, and for this node. */
+    long unlinkedMs(NodeId member);
 
     /** For how many milliseconds the most delayed event loop has not run. */
     long stillForMs();

@@ -330,11 +330,15 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     Future<Void> stop() {
         Stopping stopping = new Stopping(vertx, config, loops);
         return stopping.told(Contexts.on(contexts.control(), control::leave))
-                .eventually(() -> Contexts.on(loops.getFirst().context(), links::close))
+                .eventually(this::closeLinks)
                 .eventually(() -> Contexts.on(contexts.control(), ownCluster::close))
                 .eventually(() -> Contexts.on(contexts.control(), control::close))
                 .eventually(() -> Future.join(loops.stream().map(Loop::end).toList()))
                 .eventually(() -> stopping.closed(homeScan, storage, volumeWatch));
+    }
+
+    Future<Void> closeLinks() {
+        return Contexts.on(loops.getFirst().context(), links::close);
     }
 
     // ---- what the doors show
@@ -372,6 +376,12 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     @Override
     public List<MemberRow> members() {
         return MemberRows.of(control.view(), control.begunMs(), Clock.nowMs());
+    }
+
+    @Override
+    public long unlinkedMs(NodeId member) {
+        Identity own = identity;
+        return own != null && own.id().equals(member) ? 0 : links.missingMs(member);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.kvorum.core.node.Lanes;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.server.door.NodeView;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -116,6 +117,7 @@ final class PeerLinks {
     private final int silenceMs;
     private final NetClient client;
     private final Map<NodeId, PeerLink> links = new ConcurrentHashMap<>();
+    private final Map<NodeId, Long> closedAtMs = new ConcurrentHashMap<>();
     private final TreeMap<NodeId, Dial> dials = new TreeMap<>();
     private final List<NetServer> servers = new ArrayList<>();
     private volatile @Nullable PeerGreeter greeter;
@@ -190,6 +192,7 @@ final class PeerLinks {
             }
         }
         dials.keySet().removeIf(node -> next.node(node) == null);
+        closedAtMs.keySet().removeIf(node -> next.node(node) == null);
         dialAll(next, greets.self());
     }
 
@@ -234,6 +237,15 @@ final class PeerLinks {
 
     int open() {
         return links.size();
+    }
+
+    /** See {@link NodeView#unlinkedMs}. */
+    long missingMs(NodeId node) {
+        if (links.containsKey(node)) {
+            return 0;
+        }
+        Long sinceMs = closedAtMs.get(node);
+        return sinceMs == null ? NodeView.NEVER : Clock.nowMs() - sinceMs;
     }
 
     long waitingBytes() {
@@ -330,6 +342,9 @@ final class PeerLinks {
     }
 
     private void forget(PeerLink link) {
+        if (link.equals(links.get(link.peer))) {
+            closedAtMs.put(link.peer, Clock.nowMs());
+        }
         if (links.remove(link.peer, link)) {
             LOG.info("link with node {} is closed", link.peer);
             loops.forEach(loop -> loop.context().runOnContext(here -> loop.onClosed(link)));

@@ -25,6 +25,8 @@ public final class FakeNode implements NodeView {
     public static final Ring RING = ring(DOCUMENT);
 
     private volatile long stillForMs;
+    private volatile long unlinkedMs;
+    private volatile List<MemberRow> unlinked = List.of();
     private volatile List<NodeId> gone = List.of();
     private final FakeKeys keys = new FakeKeys();
     private volatile NodeStanding standing = NodeStanding.of(NodeStanding.State.READY);
@@ -156,8 +158,22 @@ public final class FakeNode implements NodeView {
         return keys;
     }
 
+    /** Behaves from now on as if these were the other members, and the links to them had been missing this long. */
+    public void lackLinks(long ms, MemberRow... others) {
+        unlinkedMs = ms;
+        unlinked = List.of(others);
+    }
+
+    @Override
+    public long unlinkedMs(NodeId member) {
+        return unlinkedMs;
+    }
+
     @Override
     public List<MemberRow> members() {
+        if (!unlinked.isEmpty()) {
+            return unlinked;
+        }
         return List.of(
                 new MemberRow(id(0), "node-0", "zone-0", "alive", 1, "127.0.0.1", 12, 5_000, 100),
                 new MemberRow(id(1), "node-1", "zone-1", "alive", 1, "127.0.0.2", 11, 4_000, 100),

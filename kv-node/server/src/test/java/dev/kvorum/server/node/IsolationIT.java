@@ -1,0 +1,60 @@
+package dev.kvorum.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the readiness probe of real nodes that lack links to others. */
+class IsolationIT {
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void aNodeWithoutLinksToLivingNodesIsUnreadyButASurvivorIsReady() throws Exception {
+        try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
+            nodes.foundAll();
+            for (int node = 0; node < 3; node++) {
+                int asked = node;
+                LoopbackNodes.awaitTrue("all are ready", () -> isReady(nodes, asked));
+            }
+
+            LoopbackNodes.await(nodes.server(0).process().closeLinks());
+
+            LoopbackNodes.awaitTrue(
+                    "node 0 says whom it lacks",
+                    () -> get(nodes, 0, "/health/ready").contains("cannot replicate with node-1, node-2"));
+            assertThat(get(nodes, 0, "/admin/v1/node"))
+                    .contains("\"state\":\"ready\",\"reason\":\"cannot replicate", "\"steady\":false");
+            LoopbackNodes.awaitTrue(
+                    "node 1 names the link",
+                    () -> get(nodes, 1, "/admin/v1/members").contains("\"unlinked\":true"));
+            assertThat(isReady(nodes, 1)).isTrue();
+
+            nodes.stop(1);
+            nodes.stop(2);
+            LoopbackNodes.awaitTrue("the survivor is ready", () -> isReady(nodes, 0));
+        }
+    }
+
+    private static boolean isReady(LoopbackNodes nodes, int node) {
+        return get(nodes, node, "/health/ready").equals("{\"status\":\"ok\"}");
+    }
+
+    private static String get(LoopbackNodes nodes, int node, String path) {
+        var request = HttpRequest.newBuilder(URI.create("http://" + nodes.host(node) + ":9600" + path));
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            return client.send(request.build(), HttpResponse.BodyHandlers.ofString())
+                    .body();
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+}

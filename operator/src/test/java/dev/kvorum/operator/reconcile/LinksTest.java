@@ -1,0 +1,115 @@
+package dev.kvorum.operator.reconcile;
+
+import static dev.kvorum.operator.fake.FakeLinks.CLOSED;
+import static dev.kvorum.operator.fake.FakeLinks.FIRST_RELEASE;
+import static dev.kvorum.operator.fake.FakeLinks.SECOND_RELEASE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.operator.fake.Ground;
+import dev.kvorum.operator.plan.ConditionType;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the status and the rolling update while nodes run that cannot replicate with each other. */
+class LinksTest {
+
+    private static final String PRESENT = "kvorum/kv-node:present";
+    private static final String A = "demo-zone-a-0";
+    private static final String B = "demo-zone-b-0";
+    private static final String C = "demo-zone-c-0";
+
+    @ParameterizedTest
+    @ValueSource(strings = {PRESENT, SECOND_RELEASE})
+    void aNodeBesideTheFirstReleaseIsNamedAndCountsAsNoReplica(String image) {
+        Ground ground = running(3, FIRST_RELEASE);
+
+        ground.api.edit(
+                Pod.class, A, pod -> pod.getSpec().getContainers().getFirst().setImage(image));
+        ground.runUntilIdle();
+
+        assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("False");
+        assertThat(ground.condition(ConditionType.AVAILABLE).status()).isEqualTo("True");
+        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("CannotReplicate");
+        assertThat(ground.condition(ConditionType.DEGRADED).message())
+                .contains(A + " (0.1.0) cannot replicate with " + B + " (0.1.0, first release), " + C);
+
+        ground.end(B);
+        ground.nodes.loseLeaders();
+        ground.runUntilIdle();
+
+        assertThat(ground.condition(ConditionType.AVAILABLE).status()).isEqualTo("False");
+        assertThat(ground.condition(ConditionType.DEGRADED).message())
+                .contains("who leads")
+                .doesNotContain("reads and writes go on");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3," + FIRST_RELEASE + "," + PRESENT,
+        "6," + FIRST_RELEASE + "," + PRESENT,
+        "6," + PRESENT + "," + FIRST_RELEASE
+    })
+    void anUpdateAcrossTheFirstReleaseFinishesOneNodeAtATime(int nodes, String from, String to) {
+        Ground ground = running(nodes, from);
+
+        ground.change("image: " + to);
+        for (int pass = 0; pass < 60; pass++) {
+            ground.passOnce();
+            assertThat(images(ground)).hasSizeGreaterThanOrEqualTo(nodes - 1);
+            ground.stopPods();
+        }
+
+        assertThat(images(ground)).hasSize(nodes).containsOnly(to);
+        assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
+    }
+
+    @Test
+    void aTemplateWhoseNodeGetsNoLinkStopsAtOneNodeAndCanBeTakenBack() {
+        Ground ground = running(3, PRESENT);
+
+        ground.change("image: " + CLOSED);
+        ground.runUntilIdle();
+
+        assertThat(images(ground)).containsExactlyInAnyOrder(CLOSED, PRESENT, PRESENT);
+        assertThat(ground.condition(ConditionType.DEGRADED).message()).contains(A, "peer port");
+
+        ground.change("image: " + PRESENT);
+        ground.runUntilIdle();
+
+        assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
+    }
+
+    @Test
+    void theOnlyNodeThatReachesBothOthersIsNotRestarted() {
+        Ground ground = running(3, PRESENT);
+        ground.nodes.links.cut(ground.address(B), ground.address(C));
+        String before = ground.api.get(Pod.class, A).getMetadata().getUid();
+
+        ground.change("image: kvorum/kv-node:next");
+        ground.runUntilIdle();
+
+        assertThat(ground.api.get(Pod.class, A).getMetadata().getUid()).isEqualTo(before);
+        assertThat(ground.condition(ConditionType.AVAILABLE).status()).isEqualTo("True");
+        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("CannotReplicate");
+    }
+
+    private static Ground running(int nodes, String image) {
+        return Ground.of("""
+                        replicas: %d
+                        shards: 16
+                        image: %s
+                        zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
+                        """.formatted(nodes, image)).runUntilIdle();
+    }
+
+    private static List<String> images(Ground ground) {
+        return ground.api
+                .all(Pod.class)
+                .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
+                .toList();
+    }
+}
