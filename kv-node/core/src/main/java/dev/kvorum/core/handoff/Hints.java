@@ -193,6 +193,7 @@ public final class Hints {
         Mailbox mailbox = mailbox(written.hint.replica());
         mailbox.onWriteEnded();
         if (answer instanceof NotesFailed) {
+            mailbox.onNotWritten(written.hint.toNote(lane, answer.id()));
             mailbox.onDropped(written.hint.key());
         } else if (!written.asker.equals(here.self)) {
             here.send(written.asker, new HintKept(written.askerId, written.hint.replica()));

@@ -114,6 +114,11 @@ final class Mailbox {
         mayHaveMore = true;
     }
 
+    void onNotWritten(Note note) {
+        count = Math.max(0, count - 1);
+        bytes = Math.max(0, bytes - note.sizeBytes());
+    }
+
     void onDropped(Key key) {
         noted.remove(key);
         dirty.set(here.shardOf(key));

@@ -36,7 +36,7 @@ public final class Replica {
     private static final int MOST_PARKED = 4_096;
 
     /** A message that waits because its sender has a newer ring than this node. */
-    record Parked(NodeId from, ReplicationMessage message, long deadlineMs) {}
+    record Parked(NodeId from, ReplicationMessage message, long sinceMs, long deadlineMs) {}
 
     /**
      * Receives the messages that were held back because their sender had a newer ring, once this node's ring changes.
@@ -249,7 +249,7 @@ public final class Replica {
         if (remainingMs <= 0) {
             refuse(from, message.id(), Reason.EXPIRED);
         } else if (epoch > entry.epoch()) {
-            park(new Parked(from, message, here.nowMs() + remainingMs), shard, epoch);
+            park(new Parked(from, message, here.nowMs(), here.nowMs() + remainingMs), shard, epoch);
         } else if (epoch < entry.epoch()) {
             refuseBehind(from, message.id(), entry);
         } else if (!entry.isReplica(here.self)) {
@@ -278,7 +278,7 @@ public final class Replica {
         for (ArrayDeque<Parked> messages : waiting.values()) {
             for (Parked message : messages) {
                 if (message.deadlineMs() > here.nowMs()) {
-                    again.receive(message.from(), message.message());
+                    again.receive(message.from(), message.message().aged(here.nowMs() - message.sinceMs()));
                 }
             }
         }

@@ -120,6 +120,19 @@ class HintsTest {
                 .containsExactly(id(2));
     }
 
+    @Test
+    void hintsThatTheDiskRefusedTakeNoRoom() {
+        home.runUntilIdle();
+        home.restart(new RepairLimits(1 << 20, 500, 60_000, 60_000));
+        home.notesFail = true;
+        keep(20);
+        home.run(100);
+        assertThat(home.hints()).isZero();
+        home.notesFail = false;
+        keep(1);
+        assertThat(home.sent(HintKept.class)).hasSize(1);
+    }
+
     private void keep(int hints) {
         for (int number = 1; number <= hints; number++) {
             home.step(new Received(id(1), new KeepHint(number, id(2), OneOfThree.KEY, home.stored())));

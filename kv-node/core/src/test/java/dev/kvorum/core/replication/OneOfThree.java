@@ -95,6 +95,7 @@ final class OneOfThree {
     boolean readsFail;
     boolean readsWait;
     boolean storesWait;
+    boolean notesFail;
 
     /** If set, disk writes report a failure. Reads still find the written object, as they do after a failed fsync. */
     boolean storesFail;
@@ -271,7 +272,9 @@ final class OneOfThree {
     }
 
     private void performOnNotes(ReplicationEffect effect) {
-        if (effect instanceof ReplicationEffect.WriteNotes(long id, List<Note> written)) {
+        if (effect instanceof ReplicationEffect.WriteNotes write && notesFail) {
+            inputs.add(new ReplicationInput.NotesFailed(write.id()));
+        } else if (effect instanceof ReplicationEffect.WriteNotes(long id, List<Note> written)) {
             written.forEach(note ->
                     notes.compute(note.name(), (name, former) -> note.content().length == 0 ? null : note));
             inputs.add(new NotesWritten(id));

@@ -26,6 +26,7 @@ import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Loss;
 import dev.kvorum.core.shard.WarmUp;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
@@ -322,6 +323,18 @@ class ReplicationTest {
         assertThat(home.effects).contains(new ReplicationEffect.RingBehind(id(1), 0, 2));
         assertThat(home.stored().isAbsent()).isTrue();
         assertThat(home.sent(WriteAck.class)).isEmpty();
+    }
+
+    @Test
+    void writeThatWaitedForANewerRingKeepsItsDeadline() {
+        WriteReplica write = write(2);
+        home.step(new Received(id(1), write));
+        home.run(write.remainingMs() - 100);
+        home.readsWait = true;
+        home.become(2, Loss.NONE);
+        home.run(200);
+        home.finishOne();
+        assertThat(home.stored().isAbsent()).isTrue();
     }
 
     @Test
