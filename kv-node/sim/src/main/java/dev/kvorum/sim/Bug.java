@@ -133,7 +133,8 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
                     RING,
                     SCALE,
                     TAKEOVER,
-                    QUIET -> new SeedRun(seed, scenario, flaws, trail);
+                    QUIET,
+                    FULL -> new SeedRun(seed, scenario, flaws, trail);
         };
     }
 

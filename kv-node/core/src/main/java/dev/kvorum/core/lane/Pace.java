@@ -1,10 +1,10 @@
 package dev.kvorum.core.lane;
 
-/** Whether a node has recently been running without long pauses. */
+/** Whether a node has recently been running without long pauses, and with room on its disk. */
 public enum Pace {
     /**
-     * The node has just started or paused, and may pause again. It coordinates a shard's writes only if no reachable
-     * replica has finished warming up.
+     * The node has just started or paused, and may pause again, or its disk is full. It coordinates a shard's writes
+     * only if no reachable replica is steady.
      */
     WARMING_UP,
     /** The node has been running without long pauses, and is preferred as a write coordinator. */

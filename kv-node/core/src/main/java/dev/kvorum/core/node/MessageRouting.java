@@ -149,6 +149,9 @@ final class MessageRouting {
     }
 
     private void onRefused(NodeId from, Refused refused) {
+        if (refused.reason() == Reason.STORAGE_FULL) {
+            here.disks.onPeerFull(from, here.nowMs());
+        }
         repair.onFailed(refused.id());
         hints.onRefused(from, refused);
         removal.onRefused(refused);

@@ -131,6 +131,11 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         return removal.obstacles();
     }
 
+    /** For how long the oldest dead key that this node should remove has been dead. May be called from any thread. */
+    public long oldestDeadMs() {
+        return removal.oldestDeadMs();
+    }
+
     /**
      * The progress of copying missing data and of anti-entropy for this instance's shards. May be called from any
      * thread.
@@ -185,8 +190,8 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             case LinkClosed(NodeId node) -> claims.onLinkClosed(node);
             case StandingChanged(Standing standing) -> onStandingChanged(standing);
             case WasAway() -> here.fall();
-            case DiskFull() -> here.onDiskFull();
-            case DiskFreed() -> here.onDiskFreed();
+            case DiskFull() -> here.disks.onFull(here.nowMs());
+            case DiskFreed() -> here.disks.onFreed(here.nowMs());
         }
     }
 

@@ -10,13 +10,13 @@ public enum Obstacle {
     REPLICA_MOVING,
     /** A replica cannot be reached, or does not answer reads at present. */
     REPLICA_AWAY,
+    /** The disk of a replica is full. */
+    REPLICA_FULL,
     /**
      * A replica refuses to purge tombstones up to the requested time, because its own clock has not reached that time.
      * So its clock is behind by more than {@code removeAfterMs}, the least time for which tombstones are kept.
      */
     CLOCK_BEHIND,
-    /**
-     * A replica refused the last attempt to remove tombstones, for example because its disk is full, or did not answer.
-     */
+    /** A replica refused the last attempt to remove tombstones, or did not answer. */
     ATTEMPT_FAILED
 }

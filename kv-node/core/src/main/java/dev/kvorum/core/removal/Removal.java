@@ -31,36 +31,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Removal {
     private static final int LOOK_EVERY_MS = 250;
-    private static final int FIRST_PATIENCE_MS = 5_000;
-    private static final int MOST_PATIENCE_MS = 1_200_000;
-
-    /**
-     * Sets the pause between two scans of a shard for tombstones, so that large shards are scanned less often. The
-     * pause is 1 ms for this many bytes that the last scan read, which is half a minute per megabyte.
-     */
-    private static final int BYTES_PER_REST_MS = 32;
-
-    private static final class Shard {
-        long firstDeathMs;
-        long restsUntilMs;
-        int patienceMs = FIRST_PATIENCE_MS;
-
-        @Nullable
-        Obstacle lastFailure;
-
-        Shard(long restsUntilMs) {
-            this.restsUntilMs = restsUntilMs;
-        }
-    }
 
     public final Steps steps;
     private final MachineContext here;
     private final Lane lane;
     private final Settling settling;
-    private final TreeMap<Integer, Shard> shards = new TreeMap<>();
+    private final TreeMap<Integer, SweepPlan> plans = new TreeMap<>();
     private @Nullable Sweep sweep;
     private long nextLookMs = Long.MIN_VALUE;
     private volatile List<Obstacle> obstacles = List.of();
+    private volatile long oldestDeadMs;
 
     public Removal(MachineContext here, LocalObjects objects, Settling settling, Fetching fetching, Lane lane) {
         this.here = here;
@@ -76,16 +56,27 @@ public final class Removal {
         return obstacles;
     }
 
+    /** For how long the oldest dead key of the shards that this node sweeps has been dead. Any thread may call this. */
+    public long oldestDeadMs() {
+        return oldestDeadMs;
+    }
+
     public void onStoring(Key key, KvObject object) {
         long deadSinceMs = object.deadSinceMs();
         if (deadSinceMs != Long.MAX_VALUE) {
-            Shard shard = shard(here.shardOf(key));
-            shard.firstDeathMs = Math.min(shard.firstDeathMs, deadSinceMs);
+            int shard = here.shardOf(key);
+            if (leads(shard)) {
+                plan(shard).onWritten(deadSinceMs, key.bytes().length + object.sizeBytes(), horizonMs());
+            }
         }
     }
 
-    private Shard shard(int number) {
-        return shards.computeIfAbsent(number, first -> new Shard(here.nowMs() + removeAfterMs()));
+    private SweepPlan plan(int shard) {
+        return plans.computeIfAbsent(shard, first -> new SweepPlan(here.nowMs() + removeAfterMs()));
+    }
+
+    private long horizonMs() {
+        return here.wallMs() - removeAfterMs();
     }
 
     private long removeAfterMs() {
@@ -96,38 +87,46 @@ public final class Removal {
         steps.onTick();
         if (sweep != null) {
             goOn(sweep);
-        } else if (here.hasRing() && here.nowMs() >= nextLookMs) {
+        }
+        if (here.hasRing() && here.nowMs() >= nextLookMs) {
             nextLookMs = here.nowMs() + LOOK_EVERY_MS;
             look();
         }
     }
 
-    /**
-     * Starts to remove old tombstones from the shard that has been due longest. Also records, for the metrics, why
-     * other shards with old tombstones are blocked.
-     */
+    /** Records the metrics. If no sweep runs, begins one in the shard that is due and was swept longest ago. */
     private void look() {
-        long horizonMs = here.wallMs() - removeAfterMs();
+        long horizonMs = horizonMs();
         List<Obstacle> found = new ArrayList<>();
+        long oldestMs = here.wallMs();
         int next = -1;
-        long restedMs = here.nowMs();
-        for (int number = lane.number(); number < here.ring().shards(); number += lane.lanes()) {
-            if (leads(number) && shard(number).firstDeathMs <= horizonMs) {
-                Shard shard = shard(number);
-                Obstacle obstacle = obstacle(number);
-                Optional.ofNullable(obstacle == null ? shard.lastFailure : obstacle)
-                        .ifPresent(found::add);
-                if (obstacle == null && shard.restsUntilMs <= restedMs) {
-                    next = number;
-                    restedMs = shard.restsUntilMs;
+        for (int shard = lane.number(); shard < here.ring().shards(); shard += lane.lanes()) {
+            if (leads(shard)) {
+                SweepPlan plan = plan(shard);
+                oldestMs = Math.min(oldestMs, plan.oldestDeathMs());
+                if (isDue(shard, horizonMs, found)
+                        && (next < 0 || plan.begunMs() < plan(next).begunMs())) {
+                    next = shard;
                 }
             }
         }
         obstacles = found;
-        if (next >= 0) {
-            shard(next).firstDeathMs = Long.MAX_VALUE;
-            sweep = new Sweep(here, steps, settling, next, horizonMs);
+        oldestDeadMs = here.wallMs() - oldestMs;
+        if (sweep == null && next >= 0) {
+            plan(next).onBegun(here.nowMs(), horizonMs);
+            sweep = new Sweep(here, steps, settling, new Sweep.Task(next, horizonMs, plan(next)));
         }
+    }
+
+    /** Whether a sweep of the shard may begin. Adds to {@code found} what keeps its dead keys on the disk. */
+    private boolean isDue(int shard, long horizonMs, List<Obstacle> found) {
+        SweepPlan plan = plan(shard);
+        if (!plan.mayHaveDead(horizonMs)) {
+            return false;
+        }
+        Obstacle obstacle = obstacle(shard);
+        Optional.ofNullable(obstacle == null ? plan.lastFailure : obstacle).ifPresent(found::add);
+        return obstacle == null && plan.hasRested(here.nowMs(), horizonMs);
     }
 
     private boolean leads(int shard) {
@@ -150,48 +149,51 @@ public final class Removal {
                 return Obstacle.REPLICA_AWAY;
             }
         }
-        return null;
+        return row.replicas().stream().anyMatch(here::isDiskFull) ? Obstacle.REPLICA_FULL : null;
     }
 
     private void goOn(Sweep running) {
-        Shard shard = shard(running.shard);
+        SweepPlan plan = plan(running.shard);
         if (running.isDone()) {
-            shard.lastFailure = null;
-            shard.patienceMs = Math.max(FIRST_PATIENCE_MS, shard.patienceMs / 4 * 3);
-            end(running, running.nextDeathMs);
+            plan.onDone(here.nowMs(), running.stayedBytes, removeAfterMs());
+            end();
         } else if (obstacle(running.shard) != null) {
-            end(running, 0);
-        } else if (running.questionId != 0 && here.nowMs() - running.askedMs > shard.patienceMs) {
-            // Double the timeout, or a replica that is slow to fetch missed writes would make every attempt fail.
-            shard.patienceMs = Math.min(MOST_PATIENCE_MS, 2 * shard.patienceMs);
+            abort(running);
+        } else if (running.questionId != 0 && here.nowMs() - running.askedMs > plan.patienceMs()) {
+            plan.onTimedOut();
             fail(running.questionId, Obstacle.ATTEMPT_FAILED);
         } else {
             running.goOn();
         }
     }
 
-    private void end(Sweep ended, long nextDeathMs) {
-        Shard shard = shard(ended.shard);
-        shard.firstDeathMs = Math.min(shard.firstDeathMs, nextDeathMs);
-        shard.restsUntilMs = here.nowMs() + Math.max(removeAfterMs(), ended.readBytes / BYTES_PER_REST_MS);
+    private void abort(Sweep running) {
+        plan(running.shard).onAborted(here.nowMs(), running.stayedBytes, removeAfterMs());
+        end();
+    }
+
+    private void end() {
         sweep = null;
         nextLookMs = here.nowMs();
     }
 
     private void fail(long questionId, Obstacle why) {
         if (sweep != null && sweep.questionId == questionId) {
-            shard(sweep.shard).lastFailure = why;
-            end(sweep, 0);
+            plan(sweep.shard).lastFailure = why;
+            abort(sweep);
         }
     }
 
     /**
      * Aborts the removal of tombstones from a shard whose replicas have changed. The new replicas have not confirmed
-     * that they hold those tombstones.
+     * that they hold those tombstones. If another node sweeps the shard from now on, what is known here gets outdated.
      */
     public void onEntryChanged(int shard) {
         if (sweep != null && sweep.shard == shard) {
-            end(sweep, 0);
+            abort(sweep);
+        }
+        if (!leads(shard)) {
+            plans.remove(shard);
         }
     }
 

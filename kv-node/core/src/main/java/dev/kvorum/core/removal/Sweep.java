@@ -25,16 +25,25 @@ import org.jspecify.annotations.Nullable;
 final class Sweep {
     private static final int BATCH_KEYS = 1_024;
 
+    /** Each replica reads all objects of a batch at once, so large objects make for smaller batches. */
+    private static final int BATCH_BYTES = 8 << 20;
+
+    /** @param plan is told of each dead or expiring key that the sweep leaves on the disk */
+    record Task(int shard, long horizonMs, SweepPlan plan) {}
+
     final int shard;
     private final MachineContext here;
     private final Steps own;
     private final Settling settling;
     private final long horizonMs;
+    private final SweepPlan plan;
     private final List<DeadKey> batch = new ArrayList<>();
     private final List<NodeId> awaited = new ArrayList<>();
     private SweepStep.Stage stage = SweepStep.Stage.CONFIRM;
     private @Nullable Key after;
     private boolean isRead;
+    private long batchBytes;
+    private long batchDeathMs = Long.MAX_VALUE;
 
     /**
      * The work that was in progress on the shard when this removal of tombstones began. The scan waits for it to end,
@@ -46,21 +55,18 @@ final class Sweep {
     long questionId;
 
     long askedMs;
-    long readBytes;
 
-    /**
-     * The earliest time of deletion or expiry among the keys that this scan leaves on the disk. It decides when the
-     * shard is scanned again.
-     */
-    long nextDeathMs = Long.MAX_VALUE;
+    /** The size of the keys that were read and are alive, or died after the horizon. */
+    long stayedBytes;
 
-    Sweep(MachineContext here, Steps own, Settling settling, int shard, long horizonMs) {
+    Sweep(MachineContext here, Steps own, Settling settling, Task task) {
         this.here = here;
         this.own = own;
         this.settling = settling;
-        this.earlierWork = settling.watch(shard);
-        this.shard = shard;
-        this.horizonMs = horizonMs;
+        this.earlierWork = settling.watch(task.shard);
+        this.shard = task.shard;
+        this.horizonMs = task.horizonMs;
+        this.plan = task.plan;
     }
 
     boolean isDone() {
@@ -83,19 +89,26 @@ final class Sweep {
         long bytes = StoredObject.sizeBytes(page.objects());
         here.throttle.spend(bytes, askedMs, here.nowMs());
         questionId = 0;
-        readBytes += bytes;
         after = page.cursor();
         isRead = after == null;
-        for (StoredObject stored : page.objects()) {
-            long deadSinceMs = stored.object().deadSinceMs();
-            if (deadSinceMs <= horizonMs) {
-                batch.add(new DeadKey(stored.key(), stored.object().digest()));
-            } else {
-                nextDeathMs = Math.min(nextDeathMs, deadSinceMs);
-            }
-        }
-        if (batch.size() >= (isRead ? 1 : BATCH_KEYS)) {
+        page.objects().forEach(this::sort);
+        if (batch.size() >= (isRead ? 1 : BATCH_KEYS) || batchBytes >= BATCH_BYTES) {
             ask(SweepStep.Stage.CONFIRM);
+        }
+    }
+
+    private void sort(StoredObject stored) {
+        long deadSinceMs = stored.object().deadSinceMs();
+        int bytes = stored.key().bytes().length + stored.object().sizeBytes();
+        if (deadSinceMs <= horizonMs) {
+            batch.add(new DeadKey(stored.key(), stored.object().digest()));
+            batchBytes += bytes;
+            batchDeathMs = Math.min(batchDeathMs, deadSinceMs);
+            return;
+        }
+        stayedBytes += bytes;
+        if (deadSinceMs != Long.MAX_VALUE) {
+            plan.onLeft(deadSinceMs, bytes, horizonMs);
         }
     }
 
@@ -119,13 +132,15 @@ final class Sweep {
         }
         boolean narrows = stage == SweepStep.Stage.CONFIRM;
         if (narrows && batch.retainAll(new HashSet<>(done.held()))) {
-            nextDeathMs = horizonMs;
+            plan.onLeft(batchDeathMs, 0, horizonMs);
         }
         if (!awaited.isEmpty()) {
             return;
         }
         if (batch.isEmpty() || stage == SweepStep.Stage.REMOVE) {
             batch.clear();
+            batchBytes = 0;
+            batchDeathMs = Long.MAX_VALUE;
             questionId = 0;
         } else {
             boolean fences = stage == SweepStep.Stage.CONFIRM;

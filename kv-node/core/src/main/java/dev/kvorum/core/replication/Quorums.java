@@ -7,6 +7,7 @@ import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.shard.MachineContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether enough nodes hold a write, or can be reached for it: W of them, in as many zones as asked. */
@@ -20,10 +21,23 @@ final class Quorums {
     }
 
     boolean canReach(WriteOperation write) {
+        return canReach(write, replica -> true);
+    }
+
+    /** Whether enough replicas are reachable for the write, but too many of them have full disks. */
+    boolean lacksRoom(WriteOperation write) {
+        return here.disks.isAnyFull(here.nowMs())
+                && canReach(write)
+                && !canReach(write, replica -> !here.isDiskFull(replica));
+    }
+
+    private boolean canReach(WriteOperation write, Predicate<NodeId> counts) {
         Row row = here.table().row(write.shard);
         List<NodeId> reachable = new ArrayList<>(3);
         for (NodeId replica : row.replicas()) {
-            if (replica.equals(here.self) ? here.serves() : here.view().isOpen(replica)) {
+            boolean isOpen =
+                    replica.equals(here.self) ? here.serves() : here.view().isOpen(replica);
+            if (isOpen && counts.test(replica)) {
                 reachable.add(replica);
             }
         }

@@ -71,6 +71,8 @@ final class Writes {
             end(write, Failed.notApplied(ErrorCode.STORAGE_FULL, "the disk of node " + here.self + " is full"));
         } else if (!quorums.canReach(write)) {
             end(write, Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, tooFew(write)));
+        } else if (quorums.lacksRoom(write)) {
+            end(write, Failed.notApplied(ErrorCode.STORAGE_FULL, tooFull(write)));
         } else {
             objects.modify(write);
         }
@@ -343,6 +345,10 @@ final class Writes {
     }
 
     void onDeadline(WriteOperation write) {
+        if (quorums.lacksRoom(write)) {
+            abandon(write, ErrorCode.STORAGE_FULL, tooFull(write));
+            return;
+        }
         abandon(
                 write,
                 ErrorCode.TIMEOUT,
@@ -361,6 +367,10 @@ final class Writes {
             }
             case ACKING -> end(write, Failed.unknown(code, why));
         }
+    }
+
+    private static String tooFull(WriteOperation write) {
+        return "the disks of too many replicas of shard " + write.shard + " are full";
     }
 
     private String tooFew(WriteOperation write) {

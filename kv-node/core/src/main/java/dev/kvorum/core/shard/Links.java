@@ -3,6 +3,7 @@ package dev.kvorum.core.shard;
 import dev.kvorum.core.lane.Pace;
 import dev.kvorum.core.lane.ReplicationMessage.Probe;
 import dev.kvorum.core.lane.ReplicationMessage.ProbeAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.RingNode;
@@ -90,6 +91,10 @@ public final class Links {
         here.clocks.told(from, here.nowMs(), probe.wallMs());
         become(peer(from), probe.standing(), probe.pace());
         here.send(from, new ProbeAnswer(probe.id(), here.standing(), here.pace(), ownWallMs()));
+        if (here.isDiskFull()) {
+            // A refusal, because older releases could not read another field in the answer. They ignore this one.
+            here.send(from, new Refused(probe.id(), Refused.Reason.STORAGE_FULL, null));
+        }
     }
 
     public void onProbeAnswer(NodeId from, ProbeAnswer answer) {

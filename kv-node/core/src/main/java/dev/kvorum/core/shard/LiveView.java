@@ -11,7 +11,7 @@ import java.util.TreeSet;
  *
  * @param live nodes that can take writes and coordinate. The membership protocol does not suspect them, their
  *     connection is open, they answer probes within 500 ms, and they report that they can serve
- * @param steady live nodes that have not recently started or paused; they are preferred as write coordinators
+ * @param steady live nodes that have not recently started, paused or had a full disk; they are preferred as homes
  * @param voting live nodes whose answers count towards a read quorum
  * @param open connected nodes that can serve, including those that leave probes unanswered. They are asked when the
  *     live ones do not suffice, because a node that is merely slow usually still answers before the deadline

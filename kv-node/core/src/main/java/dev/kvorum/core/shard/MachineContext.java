@@ -39,6 +39,7 @@ public final class MachineContext implements ShardOutlook {
     public final Homes homes;
     public final Horizons horizons = new Horizons();
     public final Throttle throttle;
+    public final FullDisks disks;
 
     private final WarmUp warmUp = new WarmUp();
 
@@ -51,7 +52,6 @@ public final class MachineContext implements ShardOutlook {
     private LiveView view = LiveView.ALONE;
     private Standing standing = Standing.STARTING;
     private Pace pace = Pace.WARMING_UP;
-    private boolean diskFull;
 
     private final long session;
     private long actor;
@@ -65,6 +65,7 @@ public final class MachineContext implements ShardOutlook {
         this.lane = lane;
         this.homes = new Homes(self, lane);
         this.throttle = new Throttle(Math.ceilDiv(config.repair().bytesPerSecond(), lane.lanes()));
+        this.disks = new FullDisks(self);
         this.random = random;
         this.session = random.nextLong();
         this.actor = session;
@@ -95,7 +96,7 @@ public final class MachineContext implements ShardOutlook {
 
     private void findPace() {
         Pace former = pace;
-        pace = warmUp.isSteady() ? Pace.STEADY : Pace.WARMING_UP;
+        pace = warmUp.isSteady() && !disks.givesUpHomes(nowMs) ? Pace.STEADY : Pace.WARMING_UP;
         if (pace != former) {
             findHomes();
         }
@@ -252,7 +253,11 @@ public final class MachineContext implements ShardOutlook {
     }
 
     public boolean isDiskFull() {
-        return diskFull;
+        return isDiskFull(self);
+    }
+
+    public boolean isDiskFull(NodeId node) {
+        return disks.isFull(node, nowMs);
     }
 
     public void becomeStanding(Standing next) {
@@ -262,14 +267,6 @@ public final class MachineContext implements ShardOutlook {
         }
         standing = next;
         findHomes();
-    }
-
-    public void onDiskFull() {
-        diskFull = true;
-    }
-
-    public void onDiskFreed() {
-        diskFull = false;
     }
 
     /** Switches to a new ring and bucket settings, and works out each shard's write coordinator again. */
@@ -351,17 +348,17 @@ public final class MachineContext implements ShardOutlook {
 
     @Override
     public boolean isSteady() {
-        return pace == Pace.STEADY;
+        return warmUp.isSteady();
     }
 
     private boolean isSteady(NodeId node) {
-        return node.equals(self) ? isSteady() : view.isSteady(node);
+        return node.equals(self) ? pace == Pace.STEADY : view.isSteady(node);
     }
 
     /**
      * The shard's write coordinator: the first reachable replica with a full copy, in the order in which the ring lists
-     * them. Replicas whose process has recently started or stalled are chosen only if there is no other. Null if there
-     * is none at all.
+     * them. Replicas whose process has recently started or stalled, or whose disk is full, are chosen only if there is
+     * no other. Null if there is none at all.
      */
     @Override
     public @Nullable NodeId home(int shard) {

@@ -101,6 +101,10 @@ final class NodeReadings {
                     reason.name().toLowerCase(Locale.ROOT),
                     Collections.frequency(obstacles, reason)));
         }
+        add(
+                "removal_oldest_dead_seconds",
+                "For how long the oldest deleted or expired key that this node should remove has been dead.",
+                machines.stream().mapToLong(Replication::oldestDeadMs).max().orElse(0) / 1_000);
     }
 
     private void addLinks(PeerLinks links) {

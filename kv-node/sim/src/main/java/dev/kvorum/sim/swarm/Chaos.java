@@ -311,8 +311,17 @@ public final class Chaos {
     }
 
     private void fill(Node node) {
-        node.disk().fill();
-        blows.after(dice.between(100, 5_000), node.disk()::free);
+        if (settings.load().again() != LoadSettings.Again.PATIENTLY) {
+            node.disk().fill();
+            blows.after(dice.between(100, 5_000), node.disk()::free);
+        } else if (!somebodyIsCold) {
+            // Retries must succeed in this run, and quorums tolerate only one full disk at a time.
+            somebodyIsCold = true;
+            node.disk().fill();
+            int forMs = dice.between(100, 5_000);
+            blows.after(forMs, node.disk()::free);
+            blows.after(forMs + REST_AFTER_COLD_START_MS, () -> somebodyIsCold = false);
+        }
     }
 
     private void failReads(Node node, int perMille, int forMs) {

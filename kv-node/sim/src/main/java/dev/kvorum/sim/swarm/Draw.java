@@ -16,7 +16,7 @@ public final class Draw {
 
     public static RunSettings of(Scenario scenario, WorldSettings.Flaws flaws, Dice dice) {
         return switch (scenario) {
-            case COLD, MOVES, SCALE -> oneAtATime(scenario, flaws, dice);
+            case COLD, MOVES, SCALE, FULL -> oneAtATime(scenario, flaws, dice);
             case ROWS, HINTS, REPAIR, RING -> rows(scenario, flaws, dice);
             case TAKEOVER -> takeover(flaws, dice);
             case QUIET -> quiet(flaws, dice);

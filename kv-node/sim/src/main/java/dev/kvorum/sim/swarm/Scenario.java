@@ -18,7 +18,8 @@ import java.util.Locale;
  * nothing fails, and every request must succeed.
  *
  * <p>In {@link #TAKEOVER} write coordinators are replaced for a moment and come back, under many clients. In {@link
- * #QUIET} there are so few writes that none of them syncs by chance the data that a crash left unsynced.
+ * #QUIET} there are so few writes that none of them syncs by chance the data that a crash left unsynced. In {@link
+ * #FULL} one disk at a time is full, and a retried request must succeed.
  *
  * <p>The last three have faults of their own and no client data. {@link #CONSENSUS} and {@link #ADVERSARY} simulate a
  * bare Raft group, and {@link #AUTHORITY} the Raft group that manages a cluster.
@@ -42,6 +43,7 @@ public enum Scenario {
     SCALE,
     TAKEOVER,
     QUIET,
+    FULL,
     CONSENSUS,
     ADVERSARY,
     AUTHORITY;
@@ -65,6 +67,7 @@ public enum Scenario {
             case RING -> allUpTo(Fault.SPLIT_SHARDS);
             case TAKEOVER -> EnumSet.of(Fault.BRIEF_PAUSE, Fault.ISOLATION, Fault.NEW_LEVELS);
             case QUIET -> EnumSet.of(Fault.KILL_THEN_POWER);
+            case FULL -> EnumSet.of(Fault.FULL_DISK);
             case SCALE -> EnumSet.of(Fault.NEW_RING, Fault.SPLIT_SHARDS);
             case MOVES -> EnumSet.of(Fault.STOP);
         };
@@ -102,8 +105,7 @@ public enum Scenario {
      */
     public static List<Scenario> ofData() {
         List<Scenario> all = new ArrayList<>(List.of(values()));
-        all.removeAll(
-                List.of(ROWS, MOVES, HINTS, REPAIR, RING, SCALE, TAKEOVER, QUIET, CONSENSUS, ADVERSARY, AUTHORITY));
+        all.removeAll(EnumSet.range(ROWS, AUTHORITY));
         return all;
     }
 

@@ -1,0 +1,74 @@
+package dev.kvorum.core.shard;
+
+import dev.kvorum.core.ring.NodeId;
+import java.util.TreeMap;
+
+/**
+ * Knows whose disks are full: this node's from the shell, a peer's from its refusals. A full node cannot store the
+ * writes that it coordinates, so it gives up its homes, as a node does that warms up.
+ *
+ * <p>Near the reserve, each compaction takes the free space across the limit and back, and each change of a home makes
+ * it read keys from other replicas again. So a node with room waits before it takes its homes back, and waits longer if
+ * its disk was full again soon.
+ */
+public final class FullDisks {
+    static final int SHORTEST_WAIT_MS = 5_000;
+    static final int LONGEST_WAIT_MS = 160_000;
+
+    /** A disk that had room for this long is treated as if it had never been full. */
+    static final int FORGIVEN_AFTER_MS = 600_000;
+
+    /** How long a peer counts as full after its last refusal. A full peer refuses several probes in this time. */
+    private static final int BELIEVED_MS = Links.SILENT_MS;
+
+    private final NodeId self;
+    private final TreeMap<NodeId, Long> fullUntilMs = new TreeMap<>();
+    private long anyFullUntilMs = Long.MIN_VALUE;
+    private boolean isOwnFull;
+    private long freedMs = Long.MIN_VALUE / 2;
+    private long waitMs;
+    private long waitsUntilMs = Long.MIN_VALUE;
+
+    FullDisks(NodeId self) {
+        this.self = self;
+    }
+
+    public void onFull(long nowMs) {
+        if (!isOwnFull) {
+            isOwnFull = true;
+            boolean again = nowMs - freedMs < FORGIVEN_AFTER_MS;
+            waitMs = again ? Math.min(2 * waitMs, LONGEST_WAIT_MS) : SHORTEST_WAIT_MS;
+        }
+    }
+
+    public void onFreed(long nowMs) {
+        if (isOwnFull) {
+            isOwnFull = false;
+            freedMs = nowMs;
+            waitsUntilMs = nowMs + waitMs;
+        }
+    }
+
+    /**
+     * Called when a peer has said that its disk is full. This ends the own wait: if no replica were steady, the first
+     * would be the home, and it may be the full one.
+     */
+    public void onPeerFull(NodeId peer, long nowMs) {
+        anyFullUntilMs = nowMs + BELIEVED_MS;
+        fullUntilMs.put(peer, anyFullUntilMs);
+        waitsUntilMs = Long.MIN_VALUE;
+    }
+
+    public boolean isFull(NodeId node, long nowMs) {
+        return node.equals(self) ? isOwnFull : nowMs < fullUntilMs.getOrDefault(node, Long.MIN_VALUE);
+    }
+
+    public boolean isAnyFull(long nowMs) {
+        return isOwnFull || nowMs < anyFullUntilMs;
+    }
+
+    /** Whether this node leaves its homes to other replicas, because its disk is full or was so a moment ago. */
+    boolean givesUpHomes(long nowMs) {
+        return isOwnFull || nowMs < waitsUntilMs;
+    }
+}
