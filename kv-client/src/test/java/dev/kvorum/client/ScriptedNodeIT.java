@@ -63,7 +63,11 @@ class ScriptedNodeIT {
     void aSilentNodeIsGivenUpAtBothDoors() {
         int httpPort = nodeVertx
                 .createHttpServer()
-                .requestHandler(ignored -> {})
+                .requestHandler(request -> {
+                    if (request.uri().equals("/v1/ring")) {
+                        request.response().end("{\"nodes\":[{\"id\":\"1\"}]}");
+                    }
+                })
                 .listen(0, HOST)
                 .await()
                 .actualPort();

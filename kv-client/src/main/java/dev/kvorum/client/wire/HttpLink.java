@@ -24,8 +24,8 @@ final class HttpLink extends Link {
     private @Nullable HttpClientConnection connection;
     private boolean leaving;
 
-    HttpLink(Context context, Address address, long silenceMostMs, HttpClientAgent client) {
-        super(context, address, silenceMostMs);
+    HttpLink(Context context, Address address, long silenceMostMs, HttpClientAgent client, Greeting greeting) {
+        super(context, address, silenceMostMs, greeting);
         this.client = client;
     }
 

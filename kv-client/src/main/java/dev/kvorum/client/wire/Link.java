@@ -24,14 +24,24 @@ abstract sealed class Link permits RespLink, HttpLink {
     private final Queue<Exchange> waiting = new ArrayDeque<>();
     private final Context context;
     private final long silenceMostMs;
+    private final Greeting greeting;
     private long silentMs;
     private boolean flushDue;
     private boolean closed;
 
-    Link(Context context, Address address, long silenceMostMs) {
+    /** One question of the greeting. */
+    private record Question(Request request, Link link) implements Exchange {
+        @Override
+        public void onReply(Reply reply) {
+            link.onGreeted(reply);
+        }
+    }
+
+    Link(Context context, Address address, long silenceMostMs, Greeting greeting) {
         this.context = context;
         this.address = address;
         this.silenceMostMs = silenceMostMs;
+        this.greeting = greeting;
     }
 
     abstract void connect();
@@ -49,6 +59,7 @@ abstract sealed class Link permits RespLink, HttpLink {
         if (isIdle()) {
             silentMs = 0;
         }
+        greeting.onRequest();
         waiting.add(exchange);
         flushLater();
     }
@@ -64,8 +75,14 @@ abstract sealed class Link permits RespLink, HttpLink {
         }
     }
 
-    /** Drops requests whose callers have given up from the head of the queue, and tells whether another one waits. */
+    /**
+     * Drops requests whose callers have given up from the head of the queue, and tells whether another one may be sent.
+     * The questions of the greeting go first.
+     */
     final boolean hasWaiting() {
+        if (!greeting.letsRequestsPass()) {
+            return !closed && greeting.hasQuestion();
+        }
         while (!waiting.isEmpty() && waiting.element().isOver()) {
             waiting.remove();
         }
@@ -74,10 +91,20 @@ abstract sealed class Link permits RespLink, HttpLink {
 
     /** Moves the first waiting request to the sent ones, and returns it. Call {@link #hasWaiting} first. */
     final Exchange take() {
-        Exchange next = waiting.remove();
+        Exchange next = greeting.hasQuestion() ? new Question(greeting.takeQuestion(), this) : waiting.remove();
         sent.add(next);
         next.onSent();
         return next;
+    }
+
+    private void onGreeted(Reply reply) {
+        try {
+            greeting.onAnswer(reply);
+        } catch (KvorumException refusal) {
+            String detail = address + ": " + refusal.detail();
+            failAll(waiting, new KvorumException(refusal.code(), refusal.outcome(), detail, refusal.retryAfterMs()));
+            close(refusal.detail());
+        }
     }
 
     final void onHeard() {

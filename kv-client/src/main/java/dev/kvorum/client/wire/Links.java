@@ -22,6 +22,7 @@ public final class Links implements Network {
     private static final int SCAN_SILENCE_MS = 600_000;
 
     private final Map<Use, Link> links = new HashMap<>();
+    private final ClusterPin pin = new ClusterPin();
     private final Context context;
     private final NetClient resp;
     private final HttpClientAgent http;
@@ -60,9 +61,10 @@ public final class Links implements Network {
 
     private Link open(Use use) {
         long mostMs = use.purpose() == Request.Purpose.SCAN ? SCAN_SILENCE_MS : silenceMs;
+        var greeting = new Greeting(pin, use.purpose(), use.overHttp() ? Greeting.OVER_HTTP : Greeting.OVER_RESP);
         Link link = use.overHttp()
-                ? new HttpLink(context, new Address(use.node().host(), httpPort), mostMs, http)
-                : new RespLink(context, use.node(), mostMs, resp);
+                ? new HttpLink(context, new Address(use.node().host(), httpPort), mostMs, http, greeting)
+                : new RespLink(context, use.node(), mostMs, resp, greeting);
         links.put(use, link);
         // Connect only after the caller has queued its request, or an immediate failure would leave it unanswered.
         context.runOnContext(later -> {

@@ -25,8 +25,8 @@ final class RespLink extends Link {
     private final RespWriter writer = new RespWriter();
     private @Nullable NetSocket socket;
 
-    RespLink(Context context, Address address, long silenceMostMs, NetClient client) {
-        super(context, address, silenceMostMs);
+    RespLink(Context context, Address address, long silenceMostMs, NetClient client, Greeting greeting) {
+        super(context, address, silenceMostMs, greeting);
         this.client = client;
     }
 

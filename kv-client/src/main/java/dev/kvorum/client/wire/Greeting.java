@@ -1,0 +1,133 @@
+package dev.kvorum.client.wire;
+
+import dev.kvorum.client.error.ErrorCode;
+import dev.kvorum.client.error.KvorumException;
+import dev.kvorum.client.error.Outcome;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The questions with which a connection begins, to learn whether its node is of the client's cluster. No request is
+ * sent before that is known.
+ */
+final class Greeting {
+
+    static final Request OVER_RESP = Request.Resp.of(Request.Purpose.PROBE, "CLUSTER", "INFO");
+    static final Request OVER_HTTP = new Request.Http(HttpMethod.GET, "/v1/ring", Map.of(), new byte[0]);
+
+    private static final Request NODES = Request.Resp.of(Request.Purpose.PROBE, "CLUSTER", "NODES");
+    private static final Pattern CLUSTER_ID = Pattern.compile("(?m)^cluster_id:(\\S+)");
+    private static final int STARTING_RETRY_MS = 200;
+
+    private final ClusterPin pin;
+    private final Request.Purpose purpose;
+    private State state = State.DUE;
+    private Request question;
+    private @Nullable String shownId;
+
+    private enum State {
+        DUE,
+        ASKED,
+        PASSED,
+        /** The node has no cluster yet. It may answer the probes that wait, and is asked again before later ones. */
+        UNDECIDED
+    }
+
+    Greeting(ClusterPin pin, Request.Purpose purpose, Request first) {
+        this.pin = pin;
+        this.purpose = purpose;
+        this.question = first;
+    }
+
+    boolean letsRequestsPass() {
+        return state == State.PASSED || state == State.UNDECIDED;
+    }
+
+    boolean hasQuestion() {
+        return state == State.DUE;
+    }
+
+    Request takeQuestion() {
+        state = State.ASKED;
+        return question;
+    }
+
+    void onRequest() {
+        if (state == State.UNDECIDED) {
+            ask(OVER_RESP);
+        }
+    }
+
+    /** Takes the answer to a question. Throws the failure for the waiting requests if the connection is of no use. */
+    void onAnswer(Reply reply) throws KvorumException {
+        switch (reply) {
+            case Reply.Http ring -> onRing(ring.body());
+            case Reply.Bytes text when question.equals(NODES) -> onNodes(text.text());
+            case Reply.Bytes text -> onState(text.text());
+            case Reply.Failed(var failure)
+            when failure.retryAfterMs() > 0 ->
+                throw new KvorumException(
+                        failure.code(), Outcome.NOT_APPLIED, failure.detail(), failure.retryAfterMs());
+            case Reply.Failed(var failure) -> throw unreachable(failure.detail());
+            case Reply.Nothing _, Reply.Count _, Reply.Many _ -> throw unreachable("this is no node");
+        }
+    }
+
+    private void onState(String lines) {
+        Matcher id = CLUSTER_ID.matcher(lines);
+        shownId = id.find() ? id.group(1) : null;
+        if (pin.knowsBy(shownId)) {
+            judge(List.of());
+        } else {
+            ask(NODES);
+        }
+    }
+
+    private void onNodes(String lines) {
+        if (!lines.isEmpty()) {
+            judge(lines.lines().map(line -> line.split(" ", 2)[0]).toList());
+        } else if (purpose == Request.Purpose.PROBE) {
+            state = State.UNDECIDED;
+        } else {
+            throw new KvorumException(
+                    ErrorCode.STARTING, Outcome.NOT_APPLIED, "this node has no cluster yet", STARTING_RETRY_MS);
+        }
+    }
+
+    private void onRing(byte[] document) {
+        List<String> nodeIds;
+        try {
+            JsonObject ring = new JsonObject(Buffer.buffer(document));
+            shownId = ring.getString("clusterId");
+            nodeIds = ring.getJsonArray("nodes").stream()
+                    .map(node -> ((JsonObject) node).getString("id"))
+                    .toList();
+        } catch (RuntimeException foreign) {
+            throw unreachable("this is no node");
+        }
+        judge(nodeIds);
+    }
+
+    private void judge(List<String> nodeIds) {
+        if (!pin.admit(shownId, nodeIds)) {
+            throw unreachable("this node is of another cluster" + (shownId == null ? "" : " (" + shownId + ")")
+                    + " than the first that answered; to use that one, create a new client");
+        }
+        state = State.PASSED;
+    }
+
+    private void ask(Request next) {
+        question = next;
+        state = State.DUE;
+    }
+
+    private static KvorumException unreachable(String detail) {
+        return KvorumException.notApplied(ErrorCode.UNREACHABLE, detail);
+    }
+}
