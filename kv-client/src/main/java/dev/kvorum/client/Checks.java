@@ -35,6 +35,17 @@ final class Checks {
         return text.strip();
     }
 
+    /** Refuses half a surrogate pair. Java would encode it as a question mark, so that two keys would become one. */
+    static String whole(String name, String text) {
+        for (int at = 0; at < text.length(); at++) {
+            if (Character.isSurrogate(text.charAt(at)) && Character.isBmpCodePoint(text.codePointAt(at++))) {
+                throw new IllegalArgumentException(name + " holds half a surrogate pair at index " + (at - 1)
+                        + "; cut text only between whole characters");
+            }
+        }
+        return text;
+    }
+
     static String context(String context) {
         return header("a context", context, 4_096);
     }

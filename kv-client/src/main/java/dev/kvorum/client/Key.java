@@ -17,9 +17,13 @@ public final class Key {
         this.bytes = bytes;
     }
 
-    /** A key that consists of the UTF-8 bytes of this text. */
+    /**
+     * A key that consists of the UTF-8 bytes of this text.
+     *
+     * @throws IllegalArgumentException if the text holds half a surrogate pair, which has no such bytes
+     */
     public static Key of(String text) {
-        return new Key(text.getBytes(UTF_8));
+        return new Key(Checks.whole("the key", text).getBytes(UTF_8));
     }
 
     public static Key of(byte[] bytes) {

@@ -114,7 +114,7 @@ public final class PlainBucket {
      * @param reader takes a page; the next one is fetched when the future that it returns has succeeded
      */
     public Future<Void> scan(String pattern, Function<List<Key>, Future<Void>> reader) {
-        return new Scan(loop, timeoutMs, pattern, reader).run();
+        return new Scan(loop, timeoutMs, Checks.whole("the pattern", pattern), reader).run();
     }
 
     private <T> Future<T> read(String command, Key key, Function<Reply, T> decoder) {

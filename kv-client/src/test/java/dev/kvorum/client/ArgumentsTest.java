@@ -31,4 +31,14 @@ class ArgumentsTest {
         assertThatThrownBy(() -> ClientOptions.defaults().withConnections(0)).hasMessageContaining("connections");
         assertThatThrownBy(() -> WriteOptions.all().withContext("a\r\nb")).hasMessageContaining("context");
     }
+
+    @Test
+    void halfASurrogatePairIsNoText() {
+        for (String cut : new String[] {"a\ud83d", "\ude00a", "\ud83da", "\ude00\ud83d", "😀\ude00"}) {
+            assertThatIllegalArgumentException().isThrownBy(() -> Key.of(cut));
+            assertThatIllegalArgumentException().isThrownBy(() -> Value.text(cut));
+            assertThatIllegalArgumentException().isThrownBy(() -> Value.json('"' + cut + '"'));
+        }
+        assertThat(Key.of("😀a😀").bytes()).hasSize(9);
+    }
 }

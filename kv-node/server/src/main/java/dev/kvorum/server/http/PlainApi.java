@@ -75,6 +75,8 @@ final class PlainApi {
                 body -> {
                     try {
                         write(request, founded, body);
+                    } catch (InvalidJson invalid) {
+                        refuse(request, Refused.badRequest(invalid.detail()));
                     } catch (Refused refused) {
                         refuse(request, refused);
                     }
@@ -83,7 +85,7 @@ final class PlainApi {
     }
 
     private void write(HttpServerRequest request, Founded founded, byte[] body) {
-        Map<String, byte[]> fields = fields(body);
+        Map<String, byte[]> fields = JsonDocument.slices(body);
         byte[] key = key(fields.remove("key"));
         byte[] value = fields.remove("value");
         if (value == null) {
@@ -95,14 +97,6 @@ final class PlainApi {
         checkValue(key, value);
         Operation put = new Operation.Put(Kind.JSON, "application/json", value, Expiry.NEVER, Condition.NONE);
         submit(request, founded, key, put, reply -> written(request, key));
-    }
-
-    private static Map<String, byte[]> fields(byte[] body) {
-        try {
-            return JsonDocument.slices(body);
-        } catch (InvalidJson invalid) {
-            throw Refused.badRequest(invalid.detail());
-        }
     }
 
     private static byte[] key(byte @Nullable [] json) {

@@ -7,7 +7,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,6 +18,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +33,15 @@ public final class JsonDocument {
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(NESTING_MOST)
+                    // Long numbers are only skipped, never converted, so they cost no more than strings.
+                    .maxNumberLength(Integer.MAX_VALUE)
                     .build())
             .build();
+
+    /** The parts of Jackson's messages that name its options and classes, which mean nothing to a client. */
+    private static final Pattern PARSER_NAMES =
+            Pattern.compile("(?s): enable `.*|, from `[^`]*`| in (?:[A-Z_]{5,}|null)$"
+                    + "| \\((?:consider enabling|not recognized as one|start marker at|for \\w+ starting at) .*");
 
     private JsonDocument() {}
 
@@ -43,11 +54,43 @@ public final class JsonDocument {
         if (json.length < 2 || (json[0] > 0 && json[1] != 0)) {
             return json;
         }
-        String text = new String(json, encoding(json));
+        return withoutMark(new String(json, encoding(json)));
+    }
+
+    /**
+     * Like {@link #utf8}, but refuses bytes that are no text, such as half a surrogate pair. Java and Jackson would
+     * read them as other characters, so that different keys could become one.
+     */
+    private static byte[] strictUtf8(byte[] json) {
+        Charset encoding = encoding(json);
+        try {
+            String text = encoding.newDecoder().decode(ByteBuffer.wrap(json)).toString();
+            // Jackson would take a zero byte for a sign of yet another encoding.
+            if (text.indexOf(0) >= 0) {
+                throw new InvalidJson("the body is no JSON: it holds the character U+0000; write it as \\u0000");
+            }
+            return withoutMark(whole(text));
+        } catch (CharacterCodingException broken) {
+            throw new InvalidJson("the body is no JSON: it is not valid " + encoding);
+        }
+    }
+
+    private static byte[] withoutMark(String text) {
         return (text.startsWith("\uFEFF") ? text.substring(1) : text).getBytes(StandardCharsets.UTF_8);
     }
 
+    /** Refuses half a surrogate pair, for which UTF-8 has no bytes. JavaScript sends one if it has cut an emoji. */
+    private static String whole(String text) {
+        if (text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+            throw new InvalidJson("a string holds half a surrogate pair; cut text only between whole characters");
+        }
+        return text;
+    }
+
     private static Charset encoding(byte[] json) {
+        if (json.length < 2) {
+            return StandardCharsets.UTF_8;
+        }
         boolean four = json.length >= 4;
         if (json[0] == 0 && json[1] == 0) {
             return StandardCharsets.UTF_32BE;
@@ -77,7 +120,7 @@ public final class JsonDocument {
      * were sent, so that numbers of any length survive.
      */
     public static Map<String, byte[]> slices(byte[] document) {
-        byte[] json = utf8(document);
+        byte[] json = strictUtf8(document);
         Map<String, byte[]> fields = new LinkedHashMap<>();
         try (JsonParser parser = FACTORY.createParser(json)) {
             JsonToken first = parser.nextToken();
@@ -100,10 +143,10 @@ public final class JsonDocument {
         return fields;
     }
 
-    /** The text if the value is a JSON string, else null. */
+    /** The text if the value, one of the {@link #slices}, is a JSON string, else null. */
     public static @Nullable String text(byte[] json) {
         try (JsonParser parser = FACTORY.createParser(json)) {
-            return parser.nextToken() == JsonToken.VALUE_STRING ? parser.getText() : null;
+            return parser.nextToken() == JsonToken.VALUE_STRING ? whole(parser.getText()) : null;
         } catch (IOException e) {
             throw refused(e);
         }
@@ -114,7 +157,7 @@ public final class JsonDocument {
      * and nulls.
      */
     public static @Nullable Object tree(byte[] json) {
-        try (JsonParser parser = FACTORY.createParser(json)) {
+        try (JsonParser parser = FACTORY.createParser(strictUtf8(json))) {
             parser.nextToken();
             Object tree = value(parser);
             end(parser);
@@ -129,7 +172,7 @@ public final class JsonDocument {
         if (token == JsonToken.START_OBJECT) {
             Map<String, @Nullable Object> fields = new LinkedHashMap<>();
             while (parser.nextToken() != JsonToken.END_OBJECT) {
-                String name = parser.currentName();
+                String name = whole(parser.currentName());
                 parser.nextToken();
                 fields.put(name, value(parser));
             }
@@ -147,7 +190,7 @@ public final class JsonDocument {
 
     private static @Nullable Object scalar(JsonParser parser, @Nullable JsonToken token) throws IOException {
         return switch (token) {
-            case VALUE_STRING -> parser.getText();
+            case VALUE_STRING -> whole(parser.getText());
             case VALUE_NUMBER_INT -> parser.getLongValue();
             case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
             case VALUE_TRUE -> true;
@@ -167,10 +210,15 @@ public final class JsonDocument {
     }
 
     private static InvalidJson refused(IOException e) {
+        if (e instanceof StreamConstraintsException limit
+                && limit.getOriginalMessage().contains("nesting depth")) {
+            return new InvalidJson("the body nests lists and objects more than " + NESTING_MOST + " deep");
+        }
         if (e instanceof JsonProcessingException json) {
             JsonLocation at = json.getLocation();
             String where = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
-            return new InvalidJson("the body is no JSON" + where + ": " + json.getOriginalMessage());
+            String what = PARSER_NAMES.matcher(json.getOriginalMessage()).replaceAll("");
+            return new InvalidJson("the body is no JSON" + where + ": " + what);
         }
         return new InvalidJson("the body is no JSON: " + e.getMessage());
     }

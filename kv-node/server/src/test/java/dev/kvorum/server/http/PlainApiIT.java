@@ -15,7 +15,13 @@ class PlainApiIT extends HttpTalk {
     @Test
     void thePlainApiKeepsWhatItWasGiven() {
         for (String value : new String[] {
-            "\"text\"", "9007199254740993", "-1.50", "[1, 2]", "{\"a\" : {\"b\":12345678901234567890}}"
+            "\"text\"",
+            "9007199254740993",
+            "-1.50",
+            "7".repeat(10_000),
+            "\"cut\\ud83d\"",
+            "[1, 2]",
+            "{\"a\" : {\"b\":12345678901234567890}}"
         }) {
             HttpResponse<String> put =
                     send(client, request("POST", "/api/v1/put", "{\"key\":\"a b\",\"value\":" + value + "}"));
@@ -41,6 +47,7 @@ class PlainApiIT extends HttpTalk {
             {"value":1}                      | field key is missing
             {"key":7,"value":1}              | field key must be a string
             {"key":"","value":1}             | the key is empty
+            {"key":"k\\ud83d","value":1}     | a string holds half a surrogate pair
             {"key":"k","value":true}         | field value must be a string, a number, a list or an object
             {"key":"k","value":1,"ttl":5}    | field ttl is unknown; use key and value
             {"key":"k","value":}             | the body is no JSON at line 1, column 20

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 
 class JsonDocumentTest {
 
+    private static final String PARSER_NAMES = "`|Feature|Source|[A-Z]{3}_[A-Z]{3}| in null";
+
     @Test
     void slicesAreTheBytesThatWereSent() {
         assertThat(slices(
@@ -34,14 +36,42 @@ class JsonDocumentTest {
         assertRefused("{\"a\":1}{}", "the body goes on after the end of its JSON value");
         assertRefused("{\"a\":1,\"a\":2}", "Duplicate field 'a'");
         assertRefused("{\"a\":", "the body is no JSON at line 1, column 6");
-        assertRefused("{\"a\":" + "[".repeat(100) + "]".repeat(100) + "}", "the body is no JSON");
+        assertRefused("{\"a\":" + "[".repeat(100) + "]".repeat(100) + "}", "nests lists and objects more than 64 deep");
+        assertRefused("{\"a\":NaN}", "the body is no JSON at line 1, column 9: Non-standard token 'NaN'");
+        assertRefused("{\"" + "n".repeat(60_000) + "\":1}", "exceeds the maximum allowed (50000)");
+    }
+
+    @Test
+    void brokenCharactersAreRefusedInEveryEncoding() {
+        byte[] utf16 = "{\"key\":\"?\"}".getBytes(StandardCharsets.UTF_16BE);
+        byte[] utf32 = "{\"key\":\"?\"}".getBytes(StandardCharsets.UTF_32BE);
+        utf16[16] = (byte) 0xD8;
+        utf32[34] = (byte) 0xD8;
+        byte[] surrogate = "{\"key\":\"\u00ed\u00a0\u00bd\"}".getBytes(StandardCharsets.ISO_8859_1);
+        byte[] overlong = "{\"key\":\"\u00c1\u0081\"}".getBytes(StandardCharsets.ISO_8859_1);
+        byte[] twice = new String("{\"a\":1}".getBytes(StandardCharsets.UTF_16LE), StandardCharsets.ISO_8859_1)
+                .getBytes(StandardCharsets.UTF_16BE);
+        for (byte[] json : new byte[][] {utf16, utf32, surrogate, overlong, twice}) {
+            assertThatThrownBy(() -> JsonDocument.slices(json)).isInstanceOf(InvalidJson.class);
+            assertThatThrownBy(() -> JsonDocument.tree(json)).isInstanceOf(InvalidJson.class);
+        }
+    }
+
+    @Test
+    void anAdminDocumentHoldsOnlyWholeCharacters() {
+        for (String json : new String[] {"{\"name\":[\"a\\ud83d\"]}", "{\"name\":\"\\ude00\\ud83d\"}"}) {
+            assertThatThrownBy(() -> JsonDocument.tree(json.getBytes(StandardCharsets.UTF_8)))
+                    .hasMessageContaining("half a surrogate pair");
+        }
+        assertThat(JsonDocument.tree("\"\\ud83d\\ude00\"".getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo("😀");
     }
 
     @Test
     void garbageIsRefusedAndNothingElseHappens() {
-        long seed = System.nanoTime();
+        long seed = 7;
         SplittableRandom random = new SplittableRandom(seed);
-        String alphabet = "{}[]\",:\\u019eE+-.truefalsnl \n\u0000é";
+        String alphabet = "{}[]\",:\\u019eE+-.truefalsnl/'N\u001e \n\u0000é";
         for (int round = 0; round < 20_000; round++) {
             StringBuilder text = new StringBuilder(random.nextBoolean() ? "{\"value\":" : "");
             for (int i = random.nextInt(40); i >= 0; i--) {
@@ -53,7 +83,10 @@ class JsonDocumentTest {
                 JsonDocument.check(bytes);
                 JsonDocument.tree(bytes);
             } catch (InvalidJson refused) {
-                assertThat(refused.detail()).as("seed %d: %s", seed, text).isNotBlank();
+                assertThat(refused.detail())
+                        .as("seed %d: %s", seed, text)
+                        .isNotBlank()
+                        .doesNotContainPattern(PARSER_NAMES);
             }
         }
     }
@@ -61,7 +94,9 @@ class JsonDocumentTest {
     private static void assertRefused(String json, String detail) {
         assertThatThrownBy(() -> JsonDocument.slices(json.getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(InvalidJson.class)
-                .hasMessageContaining(detail);
+                .hasMessageContaining(detail)
+                .message()
+                .doesNotContainPattern(PARSER_NAMES);
     }
 
     private static Map<String, String> slices(String json) {
