@@ -20,37 +20,50 @@ final class Expiries {
         return switch (option) {
             case "ex" -> afterSeconds(number, command);
             case "px" -> afterMs(number, command);
-            case "exat" -> new Expiry.At(checked(number, 1_000, command));
-            case "pxat" -> new Expiry.At(checked(number, 1, command));
+            case "exat" -> at(positive(number, command), 1_000, command);
+            case "pxat" -> at(positive(number, command), 1, command);
             default -> throw Refusal.syntax("option " + option + " is unknown; use EX, PX, EXAT, PXAT or PERSIST");
         };
     }
 
     static Expiry afterSeconds(long seconds, String command) {
-        return new Expiry.After(checked(seconds, 1_000, command));
+        return after(positive(seconds, command), 1_000, command);
     }
 
     static Expiry afterMs(long ms, String command) {
-        return new Expiry.After(checked(ms, 1, command));
+        return after(positive(ms, command), 1, command);
     }
 
-    private static long checked(long number, int unitMs, String command) {
-        if (number <= 0 || number > Expiry.MOST_MS / unitMs) {
-            throw invalid(number, command);
+    /** An expiry so many units from now. The number may be negative. */
+    static Expiry after(long number, int unitMs, String command) {
+        return new Expiry.After(boundedMs(number, unitMs, System.currentTimeMillis(), command));
+    }
+
+    /** An expiry so many units after 1970, which may lie in the past. */
+    static Expiry at(long number, int unitMs, String command) {
+        return new Expiry.At(boundedMs(number, unitMs, 0, command));
+    }
+
+    private static long positive(long number, String command) {
+        if (number <= 0) {
+            throw invalid(command);
         }
-        return number * unitMs;
+        return number;
     }
 
-    /** Converts the time of an {@code EXPIRE} command to milliseconds. It may be negative or lie in the past. */
-    static long signedMs(long number, int unitMs, String command) {
-        if (number > Expiry.MOST_MS / unitMs || number < Long.MIN_VALUE / unitMs) {
-            throw invalid(number, command);
+    /**
+     * Like Redis, refuses only a time that overflows when it is added to {@code fromMs}. Programs write "never" as the
+     * year 9999 or as the largest number, so a time beyond {@link Expiry#MOST_MS} counts as that bound.
+     */
+    private static long boundedMs(long number, int unitMs, long fromMs, String command) {
+        if (number > (Long.MAX_VALUE - Math.max(0, fromMs)) / unitMs || number < Long.MIN_VALUE / unitMs) {
+            throw invalid(command);
         }
-        return Math.max(number, -Expiry.MOST_MS / unitMs) * unitMs;
+        return Math.clamp(number * unitMs, -Expiry.MOST_MS, Expiry.MOST_MS);
     }
 
-    private static Refusal invalid(long number, String command) {
-        return new Refusal("ERR invalid expire time in '" + command + "' command: " + number);
+    private static Refusal invalid(String command) {
+        return new Refusal("ERR invalid expire time in '" + command + "' command");
     }
 
     /**
@@ -66,7 +79,7 @@ final class Expiries {
                 case "xx" -> present = only(present, Present.XX);
                 case "gt" -> order = only(order, Order.GT);
                 case "lt" -> order = only(order, Order.LT);
-                default -> throw new Refusal("ERR Unsupported option " + arguments.text(at) + "; use NX, XX, GT or LT");
+                default -> throw new Refusal("ERR Unsupported option " + arguments.text(at));
             }
         }
         if (present == Present.NX && order != Order.ANY) {

@@ -27,19 +27,19 @@ final class ExpiryCommands {
     }
 
     void expire(RespConnection connection, Arguments arguments) {
-        set(connection, arguments, 1_000, "expire", Expiry.After::new);
+        set(connection, arguments, number -> Expiries.after(number, 1_000, "expire"));
     }
 
     void pexpire(RespConnection connection, Arguments arguments) {
-        set(connection, arguments, 1, "pexpire", Expiry.After::new);
+        set(connection, arguments, number -> Expiries.after(number, 1, "pexpire"));
     }
 
     void expireAt(RespConnection connection, Arguments arguments) {
-        set(connection, arguments, 1_000, "expireat", Expiry.At::new);
+        set(connection, arguments, number -> Expiries.at(number, 1_000, "expireat"));
     }
 
     void pexpireAt(RespConnection connection, Arguments arguments) {
-        set(connection, arguments, 1, "pexpireat", Expiry.At::new);
+        set(connection, arguments, number -> Expiries.at(number, 1, "pexpireat"));
     }
 
     void persist(RespConnection connection, Arguments arguments) {
@@ -79,11 +79,9 @@ final class ExpiryCommands {
         keys.one(connection, arguments, new Operation.Expire(expiry, PRESENT), KeyShape.VALUE);
     }
 
-    private void set(
-            RespConnection connection, Arguments arguments, int unitMs, String command, LongFunction<Expiry> expiry) {
+    private void set(RespConnection connection, Arguments arguments, LongFunction<Expiry> expiry) {
         ExpiryRule rule = Expiries.rule(arguments, 3);
-        long ms = Expiries.signedMs(arguments.number(2), unitMs, command);
-        Operation expire = new Operation.Expire(expiry.apply(ms), PRESENT, rule);
+        Operation expire = new Operation.Expire(expiry.apply(arguments.number(2)), PRESENT, rule);
         keys.one(connection, arguments, expire, KeyShape.ONE_IF_MET);
     }
 }

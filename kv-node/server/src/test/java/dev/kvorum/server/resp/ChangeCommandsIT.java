@@ -112,7 +112,7 @@ class ChangeCommandsIT extends RespTalk {
         says("EXPIRE k 10 NX XX", "-ERR NX and XX, GT or LT options at the same time are not compatible\r\n");
         says("EXPIRE k 10 GT NX", "-ERR NX and XX, GT or LT options at the same time are not compatible\r\n");
         says("EXPIRE k 10 GT LT", "-ERR GT and LT options at the same time are not compatible\r\n");
-        says("EXPIRE k 10 SOON", "-ERR Unsupported option SOON; use NX, XX, GT or LT\r\n");
+        says("EXPIRE k 10 SOON", "-ERR Unsupported option SOON\r\n");
         says("EXPIRE k x NX", "-ERR value is not an integer or out of range: 'x'\r\n");
     }
 
@@ -129,6 +129,9 @@ class ChangeCommandsIT extends RespTalk {
             PEXPIRE k -9223372036854775808       | :1
             PEXPIRE nope -9223372036854775808 GT | :0
             EXPIRE k -9223372036854775808        | -ERR invalid expire time in 'expire' command
+            EXPIRE k 9223370399119966            | -ERR invalid expire time in 'expire' command
+            PEXPIRE k 9223372036854770000        | -ERR invalid expire time in 'pexpire' command
+            SET k 1 EX 10000000000000000         | -ERR invalid expire time in 'set' command
             GETEX nope EX x                      | $-1
             GETEX nope PX -1                     | $-1
             GETEX k PX -1                        | -ERR invalid expire time in 'getex' command
@@ -137,6 +140,16 @@ class ChangeCommandsIT extends RespTalk {
     void argumentsAreReadAsRedisReadsThem(String line, String answer) {
         says("SET k 0", "+OK\r\n");
         says(line, answer);
+    }
+
+    @Test
+    void aFarExpiryCountsAsTheFarthest() {
+        says("SET k 0 EXAT 253402300799", "+OK\r\n");
+        says("EXPIRE k 253402300799", ":1\r\n");
+        says("EXPIREAT k 253402300799", ":1\r\n");
+        says("PEXPIREAT k 9223372036854770000", ":1\r\n");
+        says("PEXPIREAT k " + (Expiry.MOST_MS - 1) + " LT", ":1\r\n");
+        says("GET k", "$1\r\n0\r\n");
     }
 
     @Test

@@ -94,7 +94,7 @@ class RespDoorIT {
         says(
                 "SET k 3 NOW",
                 "-ERR syntax error: option 'NOW' is unknown; use EX, PX, EXAT, PXAT, KEEPTTL, NX, XX or GET\r\n");
-        says("SET k 3 EX 0", "-ERR invalid expire time in 'set' command: 0\r\n");
+        says("SET k 3 EX 0", "-ERR invalid expire time in 'set' command\r\n");
         says("SET k 3 EX x", "-ERR value is not an integer or out of range: 'x'\r\n");
     }
 
