@@ -1,8 +1,10 @@
 package dev.kvorum.server.http;
 
 import dev.kvorum.server.web.Refused;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A strong entity tag: the digest of a key's stored object as 16 hex digits in quotes. It is equal on all replicas. */
@@ -10,7 +12,11 @@ final class Etag {
 
     private static final Pattern FORM = Pattern.compile("\"[0-9a-f]{16}\"");
     private static final Pattern LIST = Pattern.compile("\\s*,\\s*");
+    private static final Pattern ANY_TAG = Pattern.compile("(?:W/)?(\"[^\"]*\")\\s*(?:,[\\s,]*|$)");
     private static final HexFormat HEX = HexFormat.of();
+
+    /** Stands for a valid tag that no node has issued. Like any stale tag, it equals a digest once in 2^64 times. */
+    private static final long FOREIGN = 0;
 
     private Etag() {}
 
@@ -23,16 +29,18 @@ final class Etag {
      * makes the tag weak, and it still names the same version.
      */
     static List<Long> digests(String header) {
-        return LIST.splitAsStream(header).map(tag -> digest(header, tag)).toList();
-    }
-
-    private static long digest(String header, String tag) {
-        String strong = tag.startsWith("W/") ? tag.substring(2) : tag;
-        if (!FORM.matcher(strong).matches()) {
-            throw Refused.badRequest(
-                    "If-Match is " + header + "; use * or ETags exactly as they were received, in quotes");
-        }
-        return HexFormat.fromHexDigitsToLong(strong, 1, 17);
+        List<Long> digests = new ArrayList<>();
+        Matcher next = ANY_TAG.matcher(header);
+        do {
+            if (!next.lookingAt()) {
+                throw Refused.badRequest(
+                        "If-Match is " + header + "; use * or ETags exactly as they were received, in quotes");
+            }
+            String tag = next.group(1);
+            digests.add(FORM.matcher(tag).matches() ? HexFormat.fromHexDigitsToLong(tag, 1, 17) : FOREIGN);
+            next.region(next.end(), header.length());
+        } while (next.regionStart() < header.length());
+        return digests;
     }
 
     /**

@@ -71,7 +71,7 @@ final class HttpRequests {
     private void other(HttpServerRequest request, String path, Query query) {
         switch (path) {
             case "/api/v1/getValue", "/api/v1/getValye" -> {
-                allow(request, "GET");
+                allow(request, "GET, HEAD");
                 plain.get(request, founded(), query);
             }
             case "/api/v1/put" -> {
@@ -88,7 +88,7 @@ final class HttpRequests {
         if (!path.matches(BUCKETS + "[^/]*/keys")) {
             throw unknown(path);
         }
-        allow(request, "GET");
+        allow(request, "GET, HEAD");
         byte[] segment = Percent.segment(path.substring(BUCKETS.length(), path.lastIndexOf('/')), "the bucket");
         String name = new String(segment, StandardCharsets.UTF_8);
         Founded.Bucket bucket = founded().bucket(name);
@@ -139,8 +139,7 @@ final class HttpRequests {
     }
 
     private static void allow(HttpServerRequest request, String allowed) {
-        boolean head = request.method().equals(HttpMethod.HEAD) && allowed.contains("HEAD");
-        if (!head && !allowed.startsWith(request.method().name())) {
+        if (!(", " + allowed + ", ").contains(", " + request.method().name() + ", ")) {
             throw wrongMethod(request, allowed);
         }
     }

@@ -50,7 +50,9 @@ record KeyListing(HttpServerRequest request, Founded.Bucket bucket, Requests req
         }
         Context loop = Objects.requireNonNull(Vertx.currentContext());
         Guard guard = new Guard(request);
-        cluster.page(wanted).onSuccess(listing -> loop.runOnContext(here -> guard.run(() -> onListing(listing))));
+        cluster.page(wanted)
+                .onSuccess(listing -> loop.runOnContext(here -> guard.run(() -> onListing(listing))))
+                .onFailure(bug -> loop.runOnContext(here -> guard.fail(bug)));
     }
 
     private void onListing(ClusterKeys.Listing listing) {

@@ -72,12 +72,20 @@ final class KeyRequests {
                 Limits.ENTRY_MOST_BYTES - target.key().length,
                 body -> {
                     try {
+                        checkWhole(request.getHeader("Content-Range"), body.length);
                         submit(request, target, asked, headers, operation(contentType, body, headers));
                     } catch (Refused refused) {
                         refuse(request, refused);
                     }
                 },
                 refused -> refuse(request, refused));
+    }
+
+    /** Refuses a part of a value, which would replace all of it (RFC 9110, section 14.5). */
+    private static void checkWhole(@Nullable String range, int sizeBytes) {
+        if (range != null && !range.equalsIgnoreCase("bytes 0-" + (sizeBytes - 1) + "/" + sizeBytes)) {
+            throw Refused.badRequest("Content-Range is \"" + range + "\"; a PUT replaces the whole value");
+        }
     }
 
     private static Operation operation(String contentType, byte[] body, KeyHeaders headers) {

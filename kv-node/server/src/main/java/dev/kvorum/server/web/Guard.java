@@ -15,9 +15,14 @@ public record Guard(HttpServerRequest request) {
         try {
             work.run();
         } catch (Throwable bug) {
-            DoorBugs.log("the HTTP client " + request.remoteAddress(), bug);
-            request.connection().close();
+            fail(bug);
         }
+    }
+
+    /** Closes the connection because of an exception that no answer stands for. */
+    public void fail(Throwable bug) {
+        DoorBugs.log("the HTTP client " + request.remoteAddress(), bug);
+        request.connection().close();
     }
 
     /** Guards the code that answers the request with the result of a future. */

@@ -13,7 +13,6 @@ import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
@@ -145,9 +144,7 @@ public final class WebServer {
                         ErrorCode.OVERLOADED.word(),
                         config.now().connections() + " connections are open; try another node"));
             }
-            if (request.version() == HttpVersion.HTTP_1_1 && !request.headers().contains(HttpHeaders.HOST)) {
-                throw Refused.badRequest("the header Host is missing, without which there is no HTTP/1.1");
-            }
+            HeaderRules.check(request);
             handler.accept(request);
         } catch (Refused refused) {
             refuse(request, refused);
