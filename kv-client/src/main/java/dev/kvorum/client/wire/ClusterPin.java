@@ -3,6 +3,7 @@ package dev.kvorum.client.wire;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +26,8 @@ final class ClusterPin {
 
     /** Whether a node with this cluster id and these nodes in its ring belongs. If so, learns both. */
     boolean admit(@Nullable String shownId, List<String> shownNodeIds) {
-        boolean isOwn = clusterId != null && shownId != null
-                ? clusterId.equals(shownId)
+        boolean isOwn = knowsBy(shownId)
+                ? Objects.equals(clusterId, shownId)
                 : nodeIds.isEmpty() || !Collections.disjoint(nodeIds, shownNodeIds);
         if (isOwn) {
             clusterId = shownId == null ? clusterId : shownId;
