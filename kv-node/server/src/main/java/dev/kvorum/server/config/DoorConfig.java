@@ -4,8 +4,8 @@ import dev.kvorum.core.overload.GateConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The timeouts and limits for HTTP and RESP clients. The limits bound memory: one event loop holds at most {@code
- * connections × (respPipelineDepth replies + outputBufferBytes)}, and in practice far less.
+ * The timeouts and limits for HTTP and RESP clients. The defaults for memory follow the heap, which in the container
+ * image is a quarter of the memory limit.
  *
  * @param requestTimeoutMs how long a request may take unless it sets its own timeout. A shorter time frees memory
  *     sooner when replicas do not answer. Another replica needs 500 ms to take over a shard's writes from a failed
@@ -16,9 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param halfRequestTimeoutMs a request that is not complete this long after its first byte gets an error, and its
  *     connection is closed. A shorter time frees the memory of slow senders sooner; a longer one tolerates bad
  *     networks.
- * @param halfRequestBytes the most memory that incomplete RESP requests take together on one event loop. A connection
- *     that would exceed it gets an error and is closed. It must hold the largest commands of all clients that you
- *     expect to send at once.
+ * @param clientMemoryBytes the heap that all clients may take together, on all event loops: 4 KiB for each connection,
+ *     requests that are still arriving, pipelines that were sent ahead, commands on several keys, and replies that wait.
+ *     One command may take two thirds of it. Beyond it, clients get {@code overloaded}, and those that do not read their
+ *     replies are disconnected. At most half of the heap.
+ * @param halfRequestBytes the most bytes that the arguments of incomplete RESP commands have together on one event
+ *     loop, within {@code clientMemoryBytes}. A command that would exceed it is skipped and gets an error. It must hold
+ *     the largest commands of all clients that you expect to send at once.
  * @param httpHeaderBytes the most bytes of an HTTP request's header lines, and of its first line. A smaller limit
  *     refuses valid requests: a percent-encoded key takes up to 3,072 bytes, and a {@code Kvorum-Context} header up to
  *     4,096.
@@ -28,11 +32,11 @@ import org.jspecify.annotations.Nullable;
  * @param respPipelineDepth the most commands of one connection that wait for their reply; further ones stay in the
  *     socket. Deeper pipelines help distant clients, but let one client hold more memory.
  * @param outputBufferBytes the most bytes of replies that one RESP connection keeps for a client that does not read
- *     them; its next requests stay in the socket. A larger buffer lets one client read more large values at once; a
+ *     them; its next commands wait. A larger buffer lets one client read more large values at once; a
  *     smaller one saves memory when many clients are slow.
  * @param connections the most client connections for each event loop and protocol. A further one gets an error and is
  *     closed. Over HTTP that happens at its first request, or after {@code halfRequestTimeoutMs}. Each idle connection
- *     costs about 3 KiB and a file descriptor.
+ *     costs 4 KiB of {@code clientMemoryBytes} and a file descriptor.
  * @param overloadClients how many clients must be waiting on one event loop before it can count as overloaded. A client
  *     is an HTTP request, or a RESP connection with its whole pipeline. Raise it if more connections should wait rather
  *     than be refused; each can hold one command in memory beyond {@code requestQueueBytes}.
@@ -53,7 +57,10 @@ public record DoorConfig(
         @Setting(byDefault = "15000", unit = "ms", least = 100, most = 600_000, live = true)
         int halfRequestTimeoutMs,
 
-        @Setting(byDefault = "67108864", unit = "bytes", least = 1_048_576, most = 1L << 40)
+        @Setting(otherwise = "three eighths of the heap, in", unit = "bytes", least = 4_194_304, most = 1L << 40)
+        long clientMemoryBytes,
+
+        @Setting(otherwise = "two thirds of clientMemoryBytes, in", unit = "bytes", least = 1_048_576, most = 1L << 40)
         long halfRequestBytes,
 
         @Setting(byDefault = "8192", unit = "bytes", least = 1_024, most = 1_048_576)
@@ -74,7 +81,11 @@ public record DoorConfig(
         @Setting(byDefault = "256", least = 1, most = 1_000_000)
         int overloadClients,
 
-        @Setting(byDefault = "33554432", unit = "bytes", least = 65_536, most = 1L << 32)
+        @Setting(
+                otherwise = "an eighth of the heap, divided among the event loops, at most 33554432",
+                unit = "bytes",
+                least = 65_536,
+                most = 1L << 32)
         long requestQueueBytes,
 
         @Setting(otherwise = "what the cluster was founded with", live = true) @Nullable

@@ -1,5 +1,6 @@
 package dev.kvorum.server.config;
 
+import dev.kvorum.server.memory.Budget;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -10,12 +11,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DoorSettings {
 
+    private final Budget budget;
     private volatile Given given;
     private volatile DoorConfig now;
 
-    DoorSettings(Given given) {
+    DoorSettings(Given given, Budget budget) {
+        this.budget = budget;
         this.given = given;
         this.now = given.build(DoorConfig.class);
+    }
+
+    /** The memory that all doors and links of the node share. */
+    public Budget budget() {
+        return budget;
     }
 
     public DoorConfig now() {

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -105,6 +106,16 @@ final class Given {
         }
         byKey.putIfAbsent("name", new Written(hostName, "the host's name"));
         byKey.putIfAbsent("advertiseHost", new Written(everywhere ? hostName : bindHost, "the host's name"));
+    }
+
+    /** Fills in a setting whose default follows the memory, if it was not given. */
+    void addComputed(String key, long value) {
+        byKey.putIfAbsent(key, new Written(Long.toString(value), "the defaults for this heap"));
+    }
+
+    /** The value of a numeric setting. */
+    long number(String key) {
+        return ((Number) Objects.requireNonNull(value(Objects.requireNonNull(table.entry(key))))).longValue();
     }
 
     <T extends Record> T build(Class<T> component) {

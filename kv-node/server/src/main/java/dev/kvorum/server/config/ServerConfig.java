@@ -47,13 +47,16 @@ public record ServerConfig(
         given.addEnvironment(environment);
         given.addHostName(environment);
         Memory memory = Memory.ofThisProcess();
+        NodeConfig node = given.build(NodeConfig.class);
+        memory.addDefaults(given, node.loopsFor(Runtime.getRuntime().availableProcessors()));
+        StoreConfig store = memory.shareOut(given.build(StoreConfig.class));
         return new ServerConfig(
-                given.build(NodeConfig.class),
+                node,
                 given.build(PortConfig.class),
-                new DoorSettings(given),
+                new DoorSettings(given, memory.budget(given.number("clientMemoryBytes"), store)),
                 given.build(AdminConfig.class),
                 given.build(ProbeConfig.class),
-                memory.shareOut(given.build(StoreConfig.class)),
+                store,
                 given.build(RepairConfig.class));
     }
 }

@@ -3,7 +3,9 @@ package dev.kvorum.server.node;
 import dev.kvorum.server.admin.AdminDoor;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.GatedRequests;
+import dev.kvorum.server.door.PacedRequests;
 import dev.kvorum.server.http.HttpDoor;
+import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.metrics.Metrics;
 import dev.kvorum.server.metrics.SlotMeter;
 import dev.kvorum.server.net.Sockets;
@@ -122,9 +124,12 @@ public final class NodeServer {
 
     private Future<Void> openClientDoors(Loop loop) {
         SlotMeter slots = metrics.slotMeter();
+        Budget budget = config.doors().budget();
+        long loadedBytes = budget.loadedBytes() / process.loops().size();
+        var paced = new PacedRequests(loadedBytes, budget.objects(), Clock::nowMs, loop);
         var requests = new GatedRequests(config.doors().now().gate(), (request, sink) -> {
             slots.asked(request.key().slot());
-            loop.submit(request, sink);
+            paced.submit(request, sink);
         });
         HttpDoor http = new HttpDoor(vertx, config.doors(), requests, process, metrics.meter("http"));
         RespDoor resp = new RespDoor(vertx, config.doors(), requests, process, metrics.meter("resp"));

@@ -2,7 +2,6 @@ package dev.kvorum.server.resp;
 
 import dev.kvorum.core.version.Limits;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +23,7 @@ final class Arguments {
     /** Finds the command that argument 0 names; null if there is no such command. */
     @Nullable
     Command find(CommandTable table) {
-        return table.find(parser.bytes(), parser.offset(0), parser.length(0));
+        return table.find(parser.bytes(0), parser.offset(0), parser.length(0));
     }
 
     int count() {
@@ -35,14 +34,14 @@ final class Arguments {
         return parser.length(argument);
     }
 
-    /** A copy of the argument, which stays valid when the input buffer is reused. */
+    /** The argument in an array that stays valid when the input buffer is reused. */
     byte[] bytes(int argument) {
-        int offset = parser.offset(argument);
-        return Arrays.copyOfRange(parser.bytes(), offset, offset + parser.length(argument));
+        return parser.owned(argument);
     }
 
     String text(int argument) {
-        return new String(parser.bytes(), parser.offset(argument), parser.length(argument), StandardCharsets.UTF_8);
+        return new String(
+                parser.bytes(argument), parser.offset(argument), parser.length(argument), StandardCharsets.UTF_8);
     }
 
     /** The argument for an error message: printable, in quotes, and shortened. */
@@ -81,7 +80,7 @@ final class Arguments {
 
     /** A whole number in the form that Redis accepts: no blanks, no plus sign, no leading zeros. */
     long number(int argument) {
-        byte[] bytes = parser.bytes();
+        byte[] bytes = parser.bytes(argument);
         int at = parser.offset(argument);
         int end = at + parser.length(argument);
         boolean negative = at < end && bytes[at] == '-';

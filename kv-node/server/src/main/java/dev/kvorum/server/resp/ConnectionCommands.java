@@ -122,15 +122,12 @@ final class ConnectionCommands {
                 client.setLibrary(arguments.word(2), arguments.text(3));
                 connection.reply(Reply.OK);
             }
-            case "info 0" -> connection.reply(text(connection.clientLine() + '\n'));
+            case "info 0" -> connection.reply(Reply.verbatim(connection.clientLine() + '\n'));
             case "list 0" ->
-                connection.reply(text(lines(List.copyOf(connection.door().connections()))));
+                connection.reply(
+                        Reply.verbatim(lines(List.copyOf(connection.door().connections()))));
             default -> throw Refusal.subcommand("client", subcommand, SUBCOMMANDS);
         }
-    }
-
-    private static Reply text(String text) {
-        return out -> out.verbatim(text);
     }
 
     private static String lines(List<RespConnection> connections) {

@@ -53,18 +53,18 @@ final class CounterCommands {
                 connection,
                 arguments,
                 modify,
-                (object, nowMs, met, out) -> write(Change.of(modify, keyBytes, object.newest(nowMs)), out));
+                (object, nowMs, met) -> reply(Change.of(modify, keyBytes, object.newest(nowMs))));
     }
 
-    private static void write(Change change, RespWriter out) {
-        switch (change) {
-            case Change.Made made -> out.number(made.shown());
-            case Change.WrongKind() -> out.error(ErrorLines.WRONG_TYPE);
-            case Change.NoNumber() -> out.error("ERR value is not an integer or out of range");
-            case Change.Overflow() -> out.error("ERR increment or decrement would overflow");
+    private static Reply reply(Change change) {
+        return switch (change) {
+            case Change.Made made -> Reply.number(made.shown());
+            case Change.WrongKind() -> Reply.error(ErrorLines.WRONG_TYPE);
+            case Change.NoNumber() -> Reply.error("ERR value is not an integer or out of range");
+            case Change.Overflow() -> Reply.error("ERR increment or decrement would overflow");
             case Change.TooLarge(int sizeBytes, int mostBytes) ->
-                out.error("ERR value_too_large the value would have " + sizeBytes
+                Reply.error("ERR value_too_large the value would have " + sizeBytes
                         + " bytes; beside this key it has at most " + mostBytes);
-        }
+        };
     }
 }

@@ -67,13 +67,9 @@ final class ExpiryCommands {
             expiry = Expiries.named(option, arguments.number(3), "getex");
         } catch (Refusal refusal) {
             // Like Redis, report an invalid expiry time in GETEX only if the key has a value.
-            keys.one(connection, arguments, KeyCommands.READ, (object, nowMs, met, out) -> {
-                if (object.newest(nowMs) == null) {
-                    out.nothing();
-                } else {
-                    out.error(refusal.line());
-                }
-            });
+            KeyShape shape =
+                    (object, nowMs, met) -> object.newest(nowMs) == null ? Reply.NOTHING : Reply.error(refusal.line());
+            keys.one(connection, arguments, KeyCommands.READ, shape);
             return;
         }
         keys.one(connection, arguments, new Operation.Expire(expiry, PRESENT), KeyShape.VALUE);

@@ -1,19 +1,27 @@
 package dev.kvorum.server.resp;
 
+import dev.kvorum.server.memory.Allowance;
+import dev.kvorum.server.memory.Holding;
 import io.netty.buffer.ByteBuf;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 
 /**
- * The bytes that a connection has received and not processed yet. Usually a read ends where a command ends, and its
- * bytes stay in an array that all connections of the event loop share. Only an incomplete command is copied into an
- * array of the connection's own.
+ * The bytes that a connection has received and not processed yet. The parser sees the first of them, in an array that
+ * all connections of the event loop share. Usually a read ends where a command ends, and nothing more is needed.
+ * Otherwise the rest is copied into an array of the connection's own, and further reads wait behind it as they came.
  */
 final class InputBuffer {
 
     private static final byte[] NOTHING = {};
 
+    /** What a waiting read is charged beside its bytes. */
+    private static final int READ_BYTES = 32;
+
     private final Shared shared;
-    private byte[] own = NOTHING;
+    private final Holding holding;
+    private final ArrayDeque<byte[]> waiting = new ArrayDeque<>(0);
+    private long waitingBytes;
     private byte[] bytes = NOTHING;
     private int from;
     private int to;
@@ -22,34 +30,50 @@ final class InputBuffer {
     /** The array into which the connections of one event loop read in turn. */
     static final class Shared {
         private byte[] bytes = new byte[65_536];
-        private long keptBytes;
+        private long bufferedBytes;
 
-        /** How many bytes of memory incomplete commands take, in total over all connections of the loop. */
+        /** The bytes of all {@link EarlyArguments} of the loop. */
+        long earlyBytes;
+
+        /** How many bytes incomplete and waiting commands take, in total over all connections of the loop. */
         long keptBytes() {
-            return keptBytes;
+            return bufferedBytes + earlyBytes;
         }
     }
 
-    InputBuffer(Shared shared) {
+    InputBuffer(Shared shared, Allowance allowance) {
         this.shared = shared;
+        this.holding = new Holding(allowance);
     }
 
-    void append(ByteBuf message) {
+    /** Adds a read. Returns false, and adds nothing, if the node has no memory for it. */
+    boolean append(ByteBuf message) {
         int more = message.readableBytes();
-        if (from == to) {
-            shared.bytes = shared.bytes.length < more ? new byte[more] : shared.bytes;
-            bytes = shared.bytes;
-            inShared = true;
-            from = 0;
-            to = more;
-            message.readBytes(bytes, 0, more);
-            return;
+        if (waiting.isEmpty() && to - from <= RespParser.INLINE_MOST_BYTES) {
+            moveToShared(more);
+            message.readBytes(bytes, to - more, more);
+            return true;
         }
-        if (own.length - to < more) {
-            makeRoom(more);
+        if (!hold(holding.bytes() + more + READ_BYTES)) {
+            return false;
         }
-        message.readBytes(own, to, more);
-        to += more;
+        byte[] read = new byte[more];
+        message.readBytes(read);
+        waiting.add(read);
+        waitingBytes += more + READ_BYTES;
+        return true;
+    }
+
+    /** Shows the parser the next waiting read, behind what it has left. Returns false if none waits. */
+    boolean showMore() {
+        byte[] read = waiting.poll();
+        if (read == null) {
+            return false;
+        }
+        waitingBytes -= read.length + READ_BYTES;
+        moveToShared(read.length);
+        System.arraycopy(read, 0, bytes, to - read.length, read.length);
+        return true;
     }
 
     byte[] bytes() {
@@ -65,7 +89,12 @@ final class InputBuffer {
     }
 
     boolean isEmpty() {
-        return from == to;
+        return from == to && waiting.isEmpty();
+    }
+
+    /** The memory that the bytes take, as of the last {@link #keepRest}. */
+    long keptBytes() {
+        return holding.bytes();
     }
 
     void consume(int count) {
@@ -74,47 +103,46 @@ final class InputBuffer {
 
     /**
      * Must be called when the event loop is done with this connection's input for now. Copies unprocessed bytes out of
-     * the read buffer that all connections of the loop share, before the next connection overwrites them.
+     * the array that all connections of the loop share, before the next connection overwrites them. Returns false if
+     * the node has no memory for them; the caller must then {@link #release} all.
      */
-    void keepRest() {
-        if (from == to) {
-            release();
-        } else if (inShared) {
-            own = Arrays.copyOfRange(bytes, from, to);
-            shared.keptBytes += own.length;
-            to -= from;
-            from = 0;
-            bytes = own;
-            inShared = false;
+    boolean keepRest() {
+        if (!inShared && from < to) {
+            return true;
         }
-    }
-
-    /** Discards all bytes, and frees the connection's own array. */
-    void release() {
-        shared.keptBytes -= own.length;
-        own = NOTHING;
-        bytes = NOTHING;
+        if (!hold(waitingBytes + to - from)) {
+            return false;
+        }
+        bytes = from == to ? NOTHING : Arrays.copyOfRange(bytes, from, to);
+        to -= from;
+        from = 0;
         inShared = false;
-        from = 0;
-        to = 0;
+        return true;
     }
 
-    /**
-     * The size of the array for an incomplete command of this length: the next power of two. So the memory that a
-     * command takes does not depend on the pieces in which it arrives.
-     */
-    private static int powerOfTwo(int bytes) {
-        return Integer.highestOneBit(bytes - 1) << 1;
+    /** Discards all bytes, and frees their memory. */
+    void release() {
+        waiting.clear();
+        waitingBytes = 0;
+        from = to;
+        keepRest();
     }
 
-    private void makeRoom(int more) {
-        int kept = to - from;
-        byte[] larger = kept + more <= own.length ? own : new byte[powerOfTwo(kept + more)];
-        System.arraycopy(own, from, larger, 0, kept);
-        shared.keptBytes += larger.length - own.length;
-        own = larger;
-        bytes = larger;
+    /** Moves the unprocessed bytes to the start of the shared array, and leaves room for {@code more} behind them. */
+    private void moveToShared(int more) {
+        int rest = to - from;
+        shared.bytes = shared.bytes.length < rest + more ? new byte[2 * (rest + more)] : shared.bytes;
+        System.arraycopy(bytes, from, shared.bytes, 0, rest);
+        bytes = shared.bytes;
+        inShared = true;
         from = 0;
-        to = kept;
+        to = rest + more;
+    }
+
+    private boolean hold(long allBytes) {
+        long before = holding.bytes();
+        boolean fits = holding.tryResizeFully(allBytes);
+        shared.bufferedBytes += holding.bytes() - before;
+        return fits;
     }
 }

@@ -4,10 +4,12 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.ReplySink;
-import org.jspecify.annotations.Nullable;
 
-/** The pending reply to a command on one key. */
-final class KeyReply extends PendingReply implements ReplySink {
+/**
+ * Turns the answer to a command on one key into its reply. Only that reply stays in the connection's queue; the
+ * operation and the stored object, which may be large, do not.
+ */
+final class KeyReply implements ReplySink {
 
     private final RespConnection connection;
     private final Key key;
@@ -15,8 +17,9 @@ final class KeyReply extends PendingReply implements ReplySink {
     private final KeyShape shape;
     private final boolean asksValue;
     private final long startNs;
-    private @Nullable ClientReply answer;
+    private final PendingReply.Later pending;
 
+    /** Reserves the present command's place in the order of replies. */
     KeyReply(RespConnection connection, Key key, Operation operation, KeyShape shape, long startNs) {
         this.connection = connection;
         this.key = key;
@@ -24,47 +27,32 @@ final class KeyReply extends PendingReply implements ReplySink {
         this.shape = shape;
         this.asksValue = shape.equals(KeyShape.VALUE);
         this.startNs = startNs;
+        this.pending = connection.replyLater();
         if (asksValue) {
             connection.output().ask();
         }
     }
 
     @Override
-    public void reply(ClientReply reply) {
-        answer = reply;
-        if (asksValue) {
-            connection.output().keep(valueBytes(reply));
+    public void reply(ClientReply answer) {
+        try {
+            Reply reply = shaped(answer);
+            pending.set(reply);
+            if (asksValue) {
+                connection.output().arrived(reply.sizeBytes());
+            }
+        } catch (Throwable bug) {
+            connection.fail(bug);
         }
-        connection.pipeline().answered(key, operation, reply, startNs);
+        connection.pipeline().answered(key, operation, answer, startNs);
     }
 
-    @Override
-    boolean isDone() {
-        return answer != null;
-    }
-
-    @Override
-    void writeTo(RespWriter out) {
-        if (asksValue && answer != null) {
-            connection.output().drop(valueBytes(answer));
-        }
-        switch (answer) {
-            case null -> throw new IllegalStateException("a reply was written before it was known");
-            case ClientReply.Failed failed -> out.error(ErrorLines.of(failed));
-            case ClientReply.Value value -> shape.write(value.object(), value.nowHlcMs(), KeyShape.Met.YES, out);
-            case ClientReply.Written written ->
-                shape.write(written.previous(), written.nowHlcMs(), KeyShape.Met.YES, out);
-            case ClientReply.ConditionFailed failed ->
-                shape.write(failed.object(), failed.nowHlcMs(), KeyShape.Met.NO, out);
-        }
-    }
-
-    private static int valueBytes(ClientReply reply) {
-        return switch (reply) {
-            case ClientReply.Value value -> value.object().valueBytes();
-            case ClientReply.Written written -> written.previous().valueBytes();
-            case ClientReply.ConditionFailed failed -> failed.object().valueBytes();
-            case ClientReply.Failed failed -> 0;
+    private Reply shaped(ClientReply answer) {
+        return switch (answer) {
+            case ClientReply.Failed failed -> Reply.error(ErrorLines.of(failed));
+            case ClientReply.Value value -> shape.of(value.object(), value.nowHlcMs(), KeyShape.Met.YES);
+            case ClientReply.Written written -> shape.of(written.previous(), written.nowHlcMs(), KeyShape.Met.YES);
+            case ClientReply.ConditionFailed failed -> shape.of(failed.object(), failed.nowHlcMs(), KeyShape.Met.NO);
         };
     }
 }

@@ -17,70 +17,63 @@ interface KeyShape {
     }
 
     /**
-     * Encodes the RESP reply to a command on one key.
+     * The reply to a command on one key. It does not refer to the object, whose siblings may be large, because it may
+     * have to wait for earlier replies.
      *
      * @param object the key's stored state; for a command that changes the key, the state before the change
      * @param nowMs the time that decides whether values have expired
      * @param met whether the command's condition, such as {@code NX}, held
      */
-    void write(KvObject object, long nowMs, Met met, RespWriter out);
+    Reply of(KvObject object, long nowMs, Met met);
 
     /**
      * The reply of {@code GET} and similar commands: the key's value, or null if it has none. A value that is not a
      * string, such as a list, gives a {@code WRONGTYPE} error.
      */
-    KeyShape VALUE = (object, nowMs, met, out) -> {
+    KeyShape VALUE = (object, nowMs, met) -> {
         Sibling newest = object.newest(nowMs);
         if (newest == null) {
-            out.nothing();
-        } else if (isText(newest)) {
-            out.bulk(newest.value());
-        } else {
-            out.error(ErrorLines.WRONG_TYPE);
+            return Reply.NOTHING;
         }
+        return isText(newest) ? Reply.bulk(newest.value()) : Reply.error(ErrorLines.WRONG_TYPE);
     };
 
     /** OK if the value was written, null if the condition did not hold. */
-    KeyShape OK_OR_NULL = (object, nowMs, met, out) -> {
-        if (met == Met.YES) {
-            out.ok();
-        } else {
-            out.nothing();
-        }
-    };
+    KeyShape OK_OR_NULL = (object, nowMs, met) -> met == Met.YES ? Reply.OK : Reply.NOTHING;
 
     /** 1 if the value was written, 0 if the condition did not hold. */
-    KeyShape ONE_IF_MET = (object, nowMs, met, out) -> out.number(met == Met.YES ? 1 : 0);
+    KeyShape ONE_IF_MET = (object, nowMs, met) -> Reply.number(met == Met.YES ? 1 : 0);
 
     /** 1 if the value had an expiry, which this write removed; otherwise 0. */
-    KeyShape ONE_IF_PERSISTED = (object, nowMs, met, out) -> {
+    KeyShape ONE_IF_PERSISTED = (object, nowMs, met) -> {
         Sibling newest = object.newest(nowMs);
-        out.number(newest != null && newest.expiresAtMs() != 0 ? 1 : 0);
+        return Reply.number(newest != null && newest.expiresAtMs() != 0 ? 1 : 0);
     };
 
     /** 1 if the key has a value, or had one before this write; otherwise 0. */
-    KeyShape ONE_IF_LIVE = (object, nowMs, met, out) -> out.number(object.newest(nowMs) == null ? 0 : 1);
+    KeyShape ONE_IF_LIVE = (object, nowMs, met) -> Reply.number(object.newest(nowMs) == null ? 0 : 1);
 
     /** The length of the value in bytes; 0 if there is none. */
-    KeyShape LENGTH = (object, nowMs, met, out) -> {
+    KeyShape LENGTH = (object, nowMs, met) -> {
         Sibling newest = object.newest(nowMs);
-        out.number(newest == null ? 0 : newest.value().length);
+        return Reply.number(newest == null ? 0 : newest.value().length);
     };
 
     /** The type of the value as Redis names it. */
-    KeyShape TYPE = (object, nowMs, met, out) -> {
+    KeyShape TYPE = (object, nowMs, met) -> {
         Sibling newest = object.newest(nowMs);
-        out.simple(newest == null ? "none" : typeOf(newest));
+        String type = newest == null ? "none" : typeOf(newest);
+        return out -> out.simple(type);
     };
 
     /** Seconds until the value expires, rounded; -1 if it never does, -2 if there is none. */
-    KeyShape TTL_SECONDS = (object, nowMs, met, out) -> {
+    KeyShape TTL_SECONDS = (object, nowMs, met) -> {
         long ms = ttlMs(object, nowMs);
-        out.number(ms < 0 ? ms : (ms + 500) / 1_000);
+        return Reply.number(ms < 0 ? ms : (ms + 500) / 1_000);
     };
 
     /** Milliseconds until the value expires; -1 if it never does, -2 if there is none. */
-    KeyShape TTL_MS = (object, nowMs, met, out) -> out.number(ttlMs(object, nowMs));
+    KeyShape TTL_MS = (object, nowMs, met) -> Reply.number(ttlMs(object, nowMs));
 
     /** Whether Redis string commands such as {@code GET} can read the value: true only for plain bytes and JSON. */
     static boolean isText(Sibling sibling) {

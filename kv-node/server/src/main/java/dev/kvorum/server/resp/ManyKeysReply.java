@@ -8,6 +8,8 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.door.ReplySink;
+import dev.kvorum.server.memory.Holding;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,8 @@ final class ManyKeysReply extends PendingReply {
         OK
     }
 
+    private static final byte[] BEGUN = {};
+
     private final RespConnection connection;
     private final Founded.Bucket bucket;
     private final Total total;
@@ -34,6 +38,7 @@ final class ManyKeysReply extends PendingReply {
     private final Operation[] operations;
     private final @Nullable Sibling[] values;
     private final long startNs;
+    private final Holding holding;
     private ClientReply.@Nullable Failed failure;
     private boolean applied;
     private boolean beginning;
@@ -58,9 +63,32 @@ final class ManyKeysReply extends PendingReply {
         this.operations = operations;
         this.values = new @Nullable Sibling[total == Total.VALUES ? keys.length : 0];
         this.startNs = connection.turnNs();
+        this.holding = new Holding(connection.door().budget().clients());
         for (int place = 0; place < keys.length; place++) {
             unbegunBytes += Gate.bytesOf(keys[place], operations[place]);
         }
+    }
+
+    /**
+     * Charges the keys and values to the node's budget until the last key is answered. Returns false if there is no
+     * room; the command must then not begin.
+     */
+    boolean takeMemory() {
+        long bytes = unbegunBytes - (long) keys.length * Gate.REQUEST_BYTES;
+        return holding.tryResize(EarlyArguments.chargeOf(keys.length, bytes));
+    }
+
+    /** Begins no further key, and frees their memory. */
+    void abandon() {
+        Arrays.fill(keys, BEGUN);
+        Arrays.fill(operations, KeyCommands.READ);
+        begun = keys.length;
+        holding.release();
+    }
+
+    /** Whether the command only reads values, so that it is of no use once the client has gone. */
+    boolean readsValues() {
+        return total == Total.VALUES;
     }
 
     /**
@@ -96,6 +124,9 @@ final class ManyKeysReply extends PendingReply {
         Key key = new Key(bucket.number(), keys[place]);
         Operation operation = operations[place];
         unbegunBytes -= Gate.bytesOf(keys[place], operation);
+        // This reply may wait for long behind others, and must not keep the keys and values in memory meanwhile.
+        keys[place] = BEGUN;
+        operations[place] = KeyCommands.READ;
         if (total == Total.VALUES) {
             connection.output().ask();
         }
@@ -107,11 +138,14 @@ final class ManyKeysReply extends PendingReply {
     }
 
     private void take(int place, ClientReply reply) {
-        ended++;
+        if (++ended == keys.length) {
+            holding.release();
+        }
         Sibling newest = newest(reply);
         live += newest == null ? 0 : 1;
         if (total == Total.VALUES) {
             values[place] = newest;
+            connection.output().arrived(bytes(newest));
             connection.output().keep(bytes(newest));
         }
         ClientReply.Failed failed = reply.failure();
@@ -181,7 +215,7 @@ final class ManyKeysReply extends PendingReply {
         for (; written < keys.length; written++) {
             connection.output().drop(bytes(values[written]));
         }
-        begun = keys.length;
+        abandon();
     }
 
     /** If any key was written, the error for the whole command must not say that nothing was applied. */

@@ -22,33 +22,19 @@ abstract class PendingReply {
         return true;
     }
 
-    /** A complete reply that waits until the replies to earlier commands are written. */
-    static final class Ready extends PendingReply {
-
-        private final Reply reply;
-
-        Ready(Reply reply) {
-            this.reply = reply;
-        }
-
-        @Override
-        boolean isDone() {
-            return true;
-        }
-
-        @Override
-        void writeTo(RespWriter out) {
-            reply.writeTo(out);
-        }
-    }
-
-    /** A reply that another part of the node provides later. */
+    /** A reply that is written whole, once it is known and the replies to earlier commands are written. */
     static final class Later extends PendingReply {
 
+        private final RespOutput output;
         private @Nullable Reply reply;
+
+        Later(RespOutput output) {
+            this.output = output;
+        }
 
         void set(Reply known) {
             reply = known;
+            output.keep(known.sizeBytes());
         }
 
         @Override
@@ -59,6 +45,7 @@ abstract class PendingReply {
         @Override
         void writeTo(RespWriter out) {
             if (reply != null) {
+                output.drop(reply.sizeBytes());
                 reply.writeTo(out);
             }
         }

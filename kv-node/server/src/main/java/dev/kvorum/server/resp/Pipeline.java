@@ -26,7 +26,7 @@ final class Pipeline {
     private final KeyOrder order = new KeyOrder();
 
     /**
-     * The multi-key command that still has keys to submit, or null. While there is one, the connection reads no further
+     * The multi-key command that still has keys to submit, or null. While there is one, the connection begins no further
      * command.
      */
     private @Nullable ManyKeysReply unfinished;
@@ -107,8 +107,7 @@ final class Pipeline {
             beginUnfinished();
             door.meter().finished(operation, reply, startNs, nowNs);
         } catch (Throwable bug) {
-            unfinished = null;
-            caller.reserve(0);
+            abandonUnfinished();
             connection.fail(bug);
         }
         connection.advance();
@@ -141,5 +140,17 @@ final class Pipeline {
 
     void close() {
         closed = true;
+        // With no request in flight, no answer will come that could begin the next key.
+        if (unfinished != null && (unfinished.readsValues() || open == 0)) {
+            abandonUnfinished();
+        }
+    }
+
+    private void abandonUnfinished() {
+        if (unfinished != null) {
+            unfinished.abandon();
+            unfinished = null;
+        }
+        caller.reserve(0);
     }
 }

@@ -5,11 +5,25 @@ package dev.kvorum.server.resp;
 interface Reply {
 
     Reply OK = RespWriter::ok;
+    Reply NOTHING = RespWriter::nothing;
+
+    /** A reply that says how much memory it takes while it waits. */
+    record Sized(int sizeBytes, Reply reply) implements Reply {
+        @Override
+        public void writeTo(RespWriter out) {
+            reply.writeTo(out);
+        }
+    }
 
     void writeTo(RespWriter out);
 
+    /** The bytes that this reply keeps in memory until it is written; 0 if they are few. */
+    default int sizeBytes() {
+        return 0;
+    }
+
     static Reply error(String line) {
-        return out -> out.error(line);
+        return new Sized(line.length(), out -> out.error(line));
     }
 
     static Reply number(long value) {
@@ -17,10 +31,14 @@ interface Reply {
     }
 
     static Reply bulk(byte[] bytes) {
-        return out -> out.bulk(bytes);
+        return new Sized(bytes.length, out -> out.bulk(bytes));
     }
 
     static Reply bulk(String text) {
-        return out -> out.bulk(text);
+        return new Sized(text.length(), out -> out.bulk(text));
+    }
+
+    static Reply verbatim(String text) {
+        return new Sized(text.length(), out -> out.verbatim(text));
     }
 }

@@ -6,16 +6,26 @@ import dev.kvorum.server.door.DoorBugs;
 import dev.kvorum.server.door.Founded;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.internal.net.NetSocketInternal;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The RESP connection of one client. Commands on the same key take effect in the order in which they were sent, and
- * replies leave in the order of all commands. The connection stops reading while too many replies are pending or the
- * client does not read them.
+ * replies leave in the order of all commands. Commands are held while too many replies are pending or the client does
+ * not read them; {@link Intake} decides whether the connection reads on meanwhile.
  *
  * <p>It uses Vert.x's internal socket API, which hands over the read buffer without copying and flushes once per read.
  * With pipelines of 16 commands, that gives 19 % more SETs per second than the public API.
  */
 final class RespConnection {
+
+    /** The error for a command that would fit into the node's memory, if other clients had not taken it. */
+    static final String NO_ROOM = "BUSY overloaded other requests take this node's memory; try again";
+
+    private static final Logger LOG = LoggerFactory.getLogger(RespConnection.class);
+
+    /** How many waiting reads one turn works off, so that a long pipeline does not keep the loop from other work. */
+    private static final int TURN_READS = 4;
 
     private final RespDoor door;
     private final NetSocketInternal socket;
@@ -24,12 +34,15 @@ final class RespConnection {
     private final Arguments arguments;
     private final InputBuffer input;
     private final RespOutput output;
+    private final Intake intake;
     private final ReplyQueue owed = new ReplyQueue();
     private final Pipeline pipeline;
 
     private long lastReadMs;
     private long halfSinceMs;
     private long turnNs;
+    private int turnReads;
+    private boolean lookDue;
     private boolean progress;
     private boolean inTurn;
     private boolean flushDue;
@@ -45,10 +58,13 @@ final class RespConnection {
         this.lastReadMs = door.nowMs();
         this.client = new RespClient(
                 String.valueOf(socket.remoteAddress()), String.valueOf(socket.localAddress()), lastReadMs);
-        this.parser = new RespParser(door.config().respArrayElements());
+        this.parser = new RespParser(
+                door.config().respArrayElements(),
+                new EarlyArguments(door.budget(), door.shared(), door.config().halfRequestBytes()));
         this.arguments = new Arguments(parser);
-        this.input = new InputBuffer(door.shared());
-        this.output = new RespOutput(socket, client, door.config().outputBufferBytes());
+        this.input = new InputBuffer(door.shared(), door.budget().clients());
+        this.output = new RespOutput(socket, client, door, door.onLoop(this::onDrained));
+        this.intake = new Intake(socket, door, output);
         this.pipeline = new Pipeline(door, this);
         socket.messageHandler(this::onMessage);
         socket.closeHandler(gone -> onClosed());
@@ -89,7 +105,7 @@ final class RespConnection {
         if (owed.isEmpty()) {
             reply.writeTo(output.writer());
         } else {
-            owed.add(new PendingReply.Ready(reply));
+            replyLater().set(reply);
         }
     }
 
@@ -98,7 +114,7 @@ final class RespConnection {
      * #answered(PendingReply.Later, Reply)}.
      */
     PendingReply.Later replyLater() {
-        PendingReply.Later pending = new PendingReply.Later();
+        PendingReply.Later pending = new PendingReply.Later(output);
         owed.add(pending);
         return pending;
     }
@@ -117,15 +133,18 @@ final class RespConnection {
             return;
         }
         Key named = new Key(bucket.number(), key);
-        KeyReply pending = new KeyReply(this, named, operation, shape, turnNs);
-        owed.add(pending);
-        pipeline.submit(bucket, named, operation, pending);
+        pipeline.submit(bucket, named, operation, new KeyReply(this, named, operation, shape, turnNs));
     }
 
     /**
      * Submits a multi-key command that has already passed admission control. The client gets one reply for all keys.
      */
     void submitAll(ManyKeysReply pending) {
+        // The early arguments have become the command's keys and values, and must not be charged twice.
+        parser.forget();
+        if (!pending.takeMemory()) {
+            throw new Refusal(NO_ROOM);
+        }
         owed.add(pending);
         pipeline.submitAll(pending);
         advance();
@@ -157,25 +176,49 @@ final class RespConnection {
         if (!closed) {
             DoorBugs.log("the RESP client " + socket.remoteAddress(), bug);
         }
-        closed = true;
-        ending = true;
-        socket.close();
+        abort();
     }
 
-    /** Called about once a second: ends a connection that is idle for too long, or whose command stays incomplete. */
+    /** Closes the connection at once. Vert.x's own close would wait until the client has read all replies. */
+    private void abort() {
+        closed = true;
+        ending = true;
+        output.close();
+        var _ = socket.channelHandlerContext().close();
+    }
+
+    /**
+     * Called about once a second: ends a connection that is idle for too long, whose command stays incomplete, or whose
+     * client takes no replies while memory is short.
+     */
     void sweep(long nowMs) {
         long idleMs = door.config().idleTimeoutMs();
-        if (halfSinceMs != 0 && nowMs - halfSinceMs > door.config().halfRequestTimeoutMs()) {
+        if (!closed && intake.isHopeless(nowMs)) {
+            giveUp(nowMs);
+        } else if (halfSinceMs != 0 && nowMs - halfSinceMs > door.config().halfRequestTimeoutMs()) {
             refuseAndEnd("ERR Protocol error: request is not complete after "
                     + door.config().halfRequestTimeoutMs() + " ms");
         } else if (owed.isEmpty() && idleMs > 0 && nowMs - lastReadMs > idleMs) {
             endWhenAnswered();
+        } else if (held && !closed) {
+            intake.hold();
         }
+    }
+
+    private void giveUp(long nowMs) {
+        LOG.warn(
+                "closed the RESP connection of {}: it has read no reply for {} ms, {} bytes of its commands wait, and"
+                        + " the node is short of memory; send shorter pipelines, or raise clientMemoryBytes",
+                socket.remoteAddress(),
+                output.stalledMs(nowMs),
+                input.keptBytes());
+        abort();
+        input.release();
     }
 
     void flush() {
         output.flush();
-        boolean isOver = ending || (leaving && !held && input.isEmpty());
+        boolean isOver = ending || (leaving && !held && !hasInput());
         if (isOver && !closed && owed.isEmpty() && output.isFlushed()) {
             socket.close();
         }
@@ -184,20 +227,28 @@ final class RespConnection {
     private void onMessage(Object message) {
         ByteBuf received = (ByteBuf) message;
         try {
-            if (!ending && !closed) {
-                input.append(received);
+            if (!ending && !input.append(received)) {
+                endForLackOfMemory();
             }
+            lastReadMs = door.nowMs();
+            if (held) {
+                keepInput();
+                hold();
+            } else {
+                turn();
+            }
+        } catch (Throwable bug) {
+            fail(bug);
         } finally {
             received.release();
         }
-        lastReadMs = door.nowMs();
-        turn();
     }
 
     /** Carries out the commands that have arrived, as far as the limits allow. */
     private void turn() {
         turnNs = System.nanoTime();
         progress = false;
+        turnReads = 0;
         boolean more;
         do {
             inTurn = true;
@@ -205,13 +256,33 @@ final class RespConnection {
             inTurn = false;
             flush();
         } while (more && !mustHold());
+        keepInput();
+        held = !closed && mustHold();
+        noteHalf();
+        if (held) {
+            hold();
+        } else {
+            intake.flow();
+        }
+    }
+
+    private void keepInput() {
+        if (!ending && !input.keepRest()) {
+            endForLackOfMemory();
+        }
         if (ending) {
             input.release();
-        } else {
-            input.keepRest();
+            parser.forget();
         }
-        noteHalf();
-        holdIfNeeded();
+    }
+
+    /** Bytes of the client are lost, so nobody can tell where its next command begins. */
+    private void endForLackOfMemory() {
+        refuseAndEnd(NO_ROOM);
+    }
+
+    private boolean hasInput() {
+        return !input.isEmpty() || parser.isInCommand();
     }
 
     /** Carries out commands one after the other. Returns true if some may be left because a limit was reached. */
@@ -221,10 +292,13 @@ final class RespConnection {
                 if (mustHold()) {
                     return true;
                 }
-                if (!step()) {
+                if (step()) {
+                    progress = true;
+                } else if (input.showMore()) {
+                    turnReads++;
+                } else {
                     return false;
                 }
-                progress = true;
             }
             return false;
         } catch (Throwable bug) {
@@ -243,8 +317,11 @@ final class RespConnection {
             }
             case COMMAND -> command();
             case REFUSED -> refuse(door.commands().skipped(parser.skippedName(), parser.problem()));
+            case SKIPPED -> {}
+            case NO_ROOM -> refuse(NO_ROOM);
             case MALFORMED -> refuseAndEnd("ERR " + parser.problem());
         }
+        parser.forget();
         return true;
     }
 
@@ -273,14 +350,10 @@ final class RespConnection {
     }
 
     private void noteHalf() {
-        if (input.isEmpty() || ending || mustHold()) {
+        if (!hasInput() || ending || held) {
             halfSinceMs = 0;
-            return;
-        }
-        halfSinceMs = progress || halfSinceMs == 0 ? door.nowMs() : halfSinceMs;
-        if (door.shared().keptBytes() > door.config().halfRequestBytes()) {
-            refuseAndEnd("BUSY overloaded too many half-sent requests on this node; try again");
-            input.release();
+        } else if (progress || halfSinceMs == 0) {
+            halfSinceMs = door.nowMs();
         }
     }
 
@@ -329,10 +402,14 @@ final class RespConnection {
     }
 
     private void onDrained() {
-        pipeline.beginUnfinished();
-        advance();
-        flush();
-        resume();
+        try {
+            pipeline.beginUnfinished();
+            writeComplete();
+            flush();
+            resume();
+        } catch (Throwable bug) {
+            fail(bug);
+        }
     }
 
     private void onHalfClosed() {
@@ -342,7 +419,7 @@ final class RespConnection {
 
     /**
      * If the client has shut down its sending side, closes the connection after the last reply. Does nothing while
-     * reading is paused, because the socket may still hold unread commands.
+     * commands are held, because they and those in the socket must still be carried out.
      */
     private void endIfAllIsRead() {
         if (halfClosed && !held && !ending) {
@@ -351,34 +428,49 @@ final class RespConnection {
     }
 
     private void resume() {
-        if (held && !mustHold() && !closed) {
-            held = false;
+        if (!held || closed) {
+            return;
+        }
+        if (mustHold()) {
+            hold();
+        } else {
             turn();
-            if (!held) {
-                output.resumeInput();
-            }
             endIfAllIsRead();
         }
     }
 
-    private void holdIfNeeded() {
-        if (!held && !closed && mustHold()) {
-            held = true;
-            output.pauseInput();
+    /** No event says that a client has stalled, or that a turn's share of the loop is due again, so this sets a timer. */
+    private void hold() {
+        intake.hold();
+        boolean yields = turnReads >= TURN_READS;
+        boolean mayStall = output.hasUnsent() && intake.isPaused() && output.stalledMs(door.nowMs()) < Intake.STALL_MS;
+        if (!lookDue && (yields || mayStall)) {
+            lookDue = true;
+            door.after(yields ? 1 : Intake.STALL_MS, this::lookAgain);
         }
+    }
+
+    private void lookAgain() {
+        lookDue = false;
+        turnReads = 0;
+        if (!closed && intake.isHopeless(door.nowMs())) {
+            giveUp(door.nowMs());
+        }
+        onDrained();
     }
 
     private boolean mustHold() {
         int most = door.config().respPipelineDepth();
         // Pausing a socket costs two system calls, so under load pause only a client that has more input waiting.
         boolean heldBack = !input.isEmpty() && pipeline.isHeldBack();
-        return heldBack || pipeline.isFull() || owed.size() >= most || !output.hasRoom();
+        return heldBack || turnReads >= TURN_READS || pipeline.isFull() || owed.size() >= most || !output.hasRoom();
     }
 
     private void onClosed() {
         closed = true;
         ending = true;
         input.release();
+        parser.forget();
         output.close();
         pipeline.close();
         door.forget(this);

@@ -4,6 +4,7 @@ import dev.kvorum.server.config.DoorConfig;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.GatedRequests;
 import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.net.Acceptance;
 import io.vertx.core.Context;
@@ -41,6 +42,7 @@ public final class RespDoor {
     private @Nullable NetServer server;
     private @Nullable Context context;
     private long sweepTimer;
+    private long sweptRefusals;
 
     /**
      * Creates the server of one event loop, without listening yet.
@@ -92,6 +94,15 @@ public final class RespDoor {
         return config.now();
     }
 
+    Budget budget() {
+        return config.budget();
+    }
+
+    /** Whether the node's budget is tight, or has refused somebody since the last sweep. */
+    boolean isShortOfMemory() {
+        return budget().isTight() || budget().clients().refusals() != sweptRefusals;
+    }
+
     GatedRequests requests() {
         return requests;
     }
@@ -125,6 +136,11 @@ public final class RespDoor {
         toFlush.add(connection);
     }
 
+    /** Runs the work on this loop after a delay. */
+    void after(long delayMs, Runnable work) {
+        vertx.setTimer(delayMs, timer -> work.run());
+    }
+
     /** Wraps a callback of the socket, so that Vert.x runs it in a later turn of this loop. */
     Runnable onLoop(Runnable event) {
         return () -> {
@@ -135,15 +151,15 @@ public final class RespDoor {
     }
 
     void forget(RespConnection connection) {
-        connections.remove(connection);
+        if (connections.remove(connection)) {
+            budget().clients().add(-Budget.CONNECTION_BYTES);
+        }
         meter.connections(connections.size());
     }
 
     private void onConnection(NetSocket socket) {
         if (connections.size() >= config.now().connections()) {
-            socket.write("-BUSY overloaded " + config.now().connections()
-                            + " connections are open; try another node\r\n")
-                    .onComplete(written -> socket.close());
+            turnAway(socket, config.now().connections() + " connections are open");
             return;
         }
         NetSocketInternal opened = (NetSocketInternal) socket;
@@ -153,9 +169,17 @@ public final class RespDoor {
             socket.close();
             return;
         }
+        if (!budget().clients().take(Budget.CONNECTION_BYTES)) {
+            turnAway(socket, "this node has no memory for another connection");
+            return;
+        }
         meter.accepted();
         connections.add(new RespConnection(this, opened));
         meter.connections(connections.size());
+    }
+
+    private static void turnAway(NetSocket socket, String why) {
+        socket.write("-BUSY overloaded " + why + "; try another node\r\n").onComplete(written -> socket.close());
     }
 
     private void flushAll() {
@@ -169,6 +193,7 @@ public final class RespDoor {
     private void sweep() {
         long nowMs = nowMs();
         List.copyOf(connections).forEach(connection -> connection.sweep(nowMs));
+        sweptRefusals = budget().clients().refusals();
     }
 
     private static NetServerOptions options() {

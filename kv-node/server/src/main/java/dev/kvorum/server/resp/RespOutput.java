@@ -1,16 +1,17 @@
 package dev.kvorum.server.resp;
 
+import dev.kvorum.server.memory.Budget;
+import dev.kvorum.server.memory.Holding;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelOutboundBuffer;
 import io.vertx.core.internal.net.NetSocketInternal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the memory for one client's unread replies within {@code outputBufferBytes}. It counts encoded replies, values
- * that wait behind an earlier reply, and values that are still being read from the store. No further request begins
- * without room for its value. The size of a value that is still being read is estimated from the largest recent ones;
- * at first the largest possible size is assumed.
+ * Keeps the memory for one client's unread replies within {@code outputBufferBytes}, and charges it to the node's
+ * {@link Budget}. It counts encoded replies, replies that wait behind an earlier one, and values that are still being
+ * read from the store. No further request begins without room for its value. The size of a value that is still being
+ * read is estimated from the largest recent ones; at first the largest possible size is assumed.
  */
 final class RespOutput {
 
@@ -18,9 +19,17 @@ final class RespOutput {
     private static final int LAST_MOST_BYTES = 65_536;
     private static final int EXPECTED_LEAST_BYTES = 256;
 
+    /** The limit in place of {@code outputBufferBytes} while the node's budget is tight. */
+    private static final int TIGHT_BYTES = 16_384;
+
     private final NetSocketInternal socket;
     private final Channel channel;
     private final RespClient client;
+    private final RespDoor door;
+    private final Budget budget;
+    private final Runnable sent;
+    private final Holding encoded;
+    private final Holding kept;
     private final int mostBytes;
     private @Nullable ByteBuf out;
     private @Nullable RespWriter writer;
@@ -28,15 +37,27 @@ final class RespOutput {
     private int expectedBytes;
     private int asked;
     private long keptBytes;
+    private long unsentBytes;
+    private long movedAtMs;
+    private boolean awaited;
+    private boolean closed;
 
-    RespOutput(NetSocketInternal socket, RespClient client, int mostBytes) {
+    /**
+     * Creates the output of one connection.
+     *
+     * @param sent called when the socket has taken replies, if something has had to wait for room since the last call
+     */
+    RespOutput(NetSocketInternal socket, RespClient client, RespDoor door, Runnable sent) {
         this.socket = socket;
         this.channel = socket.channelHandlerContext().channel();
         this.client = client;
-        this.mostBytes = mostBytes;
+        this.door = door;
+        this.budget = door.budget();
+        this.sent = sent;
+        this.encoded = new Holding(budget.replies());
+        this.kept = new Holding(budget.clients());
+        this.mostBytes = door.config().outputBufferBytes();
         this.expectedBytes = Math.min(RespParser.ARGUMENT_MOST_BYTES, mostBytes / 2);
-        // Make the socket count as full at half the output limit, the point from which this server may stop reading a
-        // client's commands. Reading resumes on the drain event, which fires only if the socket was full.
         socket.setWriteQueueMaxSize(mostBytes / 2);
     }
 
@@ -57,7 +78,7 @@ final class RespOutput {
 
     /** Whether the replies encoded but not yet sent exceed the output limit, so that further ones must wait. */
     boolean isFull() {
-        return writtenBytes() > mostBytes;
+        return exceedsLimit(writtenBytes());
     }
 
     /**
@@ -65,7 +86,7 @@ final class RespOutput {
      * fit into the client's limit for unread replies.
      */
     boolean hasRoom() {
-        return writtenBytes() + keptBytes + (asked + 1L) * expectedBytes <= mostBytes;
+        return !exceedsLimit(writtenBytes() + keptBytes + (asked + 1L) * expectedBytes);
     }
 
     /**
@@ -77,45 +98,43 @@ final class RespOutput {
     }
 
     /**
-     * Counts a value that has arrived from the store against the client's limit for unread replies. Its real size
-     * replaces the estimate that was counted during the read. Also updates the estimate for further values.
+     * A value that was {@linkplain #ask asked} for has arrived from the store. Ends its reservation, and updates the
+     * estimate for further values.
      */
-    void keep(int bytes) {
+    void arrived(int bytes) {
         asked--;
-        keptBytes += bytes;
         int largest = Math.max(Math.max(bytes, EXPECTED_LEAST_BYTES), expectedBytes - expectedBytes / 8);
         expectedBytes = Math.min(largest, mostBytes / 2);
     }
 
-    /**
-     * Stops counting a fetched value against the client's limit for unread replies. Called when the value has been
-     * encoded into a reply, which counts instead, or is not needed any more.
-     */
+    /** Counts a reply that is known but cannot be encoded yet. */
+    void keep(int bytes) {
+        keptBytes += bytes;
+        chargeKept();
+    }
+
+    /** Stops counting a reply that was {@linkplain #keep kept}: it has been encoded, or is not needed any more. */
     void drop(int bytes) {
         keptBytes -= bytes;
+        chargeKept();
     }
 
     /** Hands the written replies to the socket. If the socket is full, they follow when it has drained. */
     void flush() {
         ByteBuf full = out;
-        if (full != null && channel.isWritable()) {
+        if (full == null) {
+            return;
+        }
+        encoded.resize(writtenBytes());
+        if (channel.isWritable()) {
+            int bytes = full.readableBytes();
             out = null;
             writer = null;
-            lastBytes = Math.clamp(full.readableBytes(), FIRST_BYTES, LAST_MOST_BYTES);
-            socket.writeMessage(full);
+            lastBytes = Math.clamp(bytes, FIRST_BYTES, LAST_MOST_BYTES);
+            movedAtMs = unsentBytes == 0 ? door.nowMs() : movedAtMs;
+            unsentBytes += bytes;
+            socket.writeMessage(full).onComplete(taken -> onSent(bytes));
         }
-    }
-
-    /** Stops reading from the socket. The bytes of a read that is already in progress may still arrive. */
-    void pauseInput() {
-        socket.pause();
-        // After pause() alone, Vert.x would read up to eight more times, and keep in memory what arrived.
-        channel.config().setAutoRead(false);
-    }
-
-    void resumeInput() {
-        channel.config().setAutoRead(true);
-        socket.resume();
     }
 
     /** Whether all written replies have been handed to the socket. */
@@ -123,18 +142,51 @@ final class RespOutput {
         return out == null;
     }
 
+    /** Whether replies wait for the socket to take them. */
+    boolean hasUnsent() {
+        return unsentBytes > 0;
+    }
+
+    /** For how long the socket has taken none of the replies that wait for it; 0 if none wait. */
+    long stalledMs(long nowMs) {
+        return hasUnsent() ? nowMs - movedAtMs : 0;
+    }
+
     void close() {
         ByteBuf unsent = out;
         out = null;
         writer = null;
+        closed = true;
+        encoded.release();
+        kept.release();
         if (unsent != null) {
             unsent.release();
         }
     }
 
+    private void onSent(int bytes) {
+        unsentBytes -= bytes;
+        movedAtMs = unsentBytes == 0 ? movedAtMs : door.nowMs();
+        encoded.resize(closed ? 0 : writtenBytes());
+        if (awaited) {
+            awaited = false;
+            sent.run();
+        }
+    }
+
+    /** Rounds down, so that the usual small replies do not touch a counter that all event loops share. */
+    private void chargeKept() {
+        kept.resize(closed ? 0 : keptBytes - keptBytes % Budget.CONNECTION_BYTES);
+    }
+
+    private boolean exceedsLimit(long bytes) {
+        boolean exceeds = bytes > mostBytes || (bytes > TIGHT_BYTES && budget.isTight());
+        awaited |= exceeds;
+        return exceeds;
+    }
+
     private long writtenBytes() {
         ByteBuf open = out;
-        ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
-        return (open == null ? 0 : open.readableBytes()) + (waiting == null ? 0 : waiting.totalPendingWriteBytes());
+        return (open == null ? 0 : open.readableBytes()) + unsentBytes;
     }
 }

@@ -4,11 +4,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Finds commands in the bytes of one connection, which arrive in pieces. Arguments are not copied; the parser notes
- * their positions in the buffer.
+ * Finds commands in the bytes of one connection, which arrive in pieces. The parser notes the positions of arguments in
+ * the buffer. If a command is incomplete, its complete arguments move to {@link EarlyArguments}.
  *
- * <p>A command that exceeds a limit is skipped while it arrives, so that the client gets an error and the command takes
- * no memory. After a malformed command nobody can tell where the next one begins, so the connection must end.
+ * <p>A command that exceeds a limit is refused as soon as that is known, and the rest of it is skipped while it
+ * arrives. After a malformed command nobody can tell where the next one begins, so the connection must end.
  */
 final class RespParser {
 
@@ -18,10 +18,22 @@ final class RespParser {
         NEED_MORE,
         /** A command; its arguments are valid until the next call. */
         COMMAND,
-        /** A command was skipped because it exceeds a limit; {@link #problem} says which. */
+        /** A command exceeds a limit; {@link #problem} says which. Further calls skip the rest of it. */
         REFUSED,
+        /** The last bytes of a command that was reported as {@link #REFUSED} have been skipped. */
+        SKIPPED,
+        /** A command within the limits was skipped, because other clients had taken the memory for it. */
+        NO_ROOM,
         /** The bytes do not follow the protocol; {@link #problem} says why. */
         MALFORMED
+    }
+
+    /** Whether the bytes of the present command are being discarded, and why. */
+    private enum Skip {
+        NONE,
+        REFUSED,
+        /** Reported only at the end of the command, because it may yet turn out that it can never fit. */
+        NO_ROOM
     }
 
     /** The longest argument. No key or value may be longer. */
@@ -33,26 +45,29 @@ final class RespParser {
     private static final int SKIPPED_MOST_ELEMENTS = 1_048_576;
     private static final long SKIPPED_MOST_BYTES = 512L * 1_024 * 1_024;
     private static final int LENGTH_MOST_DIGITS = 9;
-    private static final int SPANS_KEPT = 4_096;
+    private static final int SPANS_KEPT = 256;
     private static final int INCOMPLETE = -2;
     private static final int INVALID = -3;
 
     private final int elementsMost;
+    private final EarlyArguments early;
     private int[] spans = new int[16];
     private int count;
     private int expected = -1;
     private int cursor;
     private int lineEnd;
     private int consumed;
-    private boolean skipping;
+    private long argumentBytes;
+    private Skip skipping = Skip.NONE;
     private long skipBytes;
     private String problem = "";
     private String skippedName = "";
     private byte[] bytes = {};
     private int start;
 
-    RespParser(int elementsMost) {
+    RespParser(int elementsMost, EarlyArguments early) {
         this.elementsMost = elementsMost;
+        this.early = early;
     }
 
     /**
@@ -67,12 +82,13 @@ final class RespParser {
         bytes = source;
         start = from;
         consumed = 0;
-        if (skipping) {
+        if (skipping != Skip.NONE) {
             return skip(from, to);
         }
         if (expected < 0) {
             count = 0;
-            spans = spans.length > SPANS_KEPT ? new int[16] : spans;
+            argumentBytes = 0;
+            forget();
             if (from == to) {
                 return Step.NEED_MORE;
             }
@@ -88,8 +104,8 @@ final class RespParser {
     }
 
     /**
-     * How many input bytes the last call of {@link #next} has used up: a whole command, or the part of an oversized
-     * command that it skipped.
+     * How many input bytes the last call of {@link #next} has used up: a whole command, or a part that it has moved
+     * to the early arguments or skipped.
      */
     int consumed() {
         return consumed;
@@ -100,12 +116,32 @@ final class RespParser {
         return count;
     }
 
-    byte[] bytes() {
-        return bytes;
+    /** Whether the beginning of a command has been consumed and is kept in memory. */
+    boolean isInCommand() {
+        return early.count() > 0;
+    }
+
+    /** Frees the memory of the present command. Its arguments cannot be read afterwards. */
+    void forget() {
+        early.clear();
+        spans = spans.length > SPANS_KEPT ? new int[16] : spans;
+    }
+
+    /** The array that holds the argument, from {@link #offset}. */
+    byte[] bytes(int argument) {
+        return argument < early.count() ? early.get(argument) : bytes;
     }
 
     int offset(int argument) {
-        return start + spans[2 * argument];
+        return argument < early.count() ? 0 : start + spans[2 * argument];
+    }
+
+    /** The argument in an array of its own, which stays valid when the input buffer is reused. */
+    byte[] owned(int argument) {
+        int offset = offset(argument);
+        return argument < early.count()
+                ? early.get(argument)
+                : Arrays.copyOfRange(bytes, offset, offset + length(argument));
     }
 
     int length(int argument) {
@@ -141,17 +177,34 @@ final class RespParser {
         while (count < expected) {
             if (count == 1 && expected > elementsMost) {
                 problem = "bad_request array of " + expected + " elements; a command has at most " + elementsMost;
-                return beginToSkip(start + cursor, to);
+                return refuse(start + cursor);
             }
             Step step = argument(to);
             if (step != Step.COMMAND) {
-                return step;
+                return step == Step.NEED_MORE ? keepEarly(to) : step;
             }
         }
         expected = -1;
         consumed = cursor;
         cursor = 0;
         return Step.COMMAND;
+    }
+
+    /** Moves the complete arguments of an incomplete command out of the buffer, if the node has memory for them. */
+    private Step keepEarly(int to) {
+        if (count == early.count()) {
+            return Step.NEED_MORE;
+        }
+        if (!early.makeRoom(count, argumentBytes)) {
+            beginToSkip(Skip.NO_ROOM);
+            return skip(start + cursor, to);
+        }
+        for (int argument = early.count(); argument < count; argument++) {
+            early.add(bytes, offset(argument), length(argument));
+        }
+        consumed = cursor;
+        cursor = 0;
+        return Step.NEED_MORE;
     }
 
     /** Moves past the next argument if it is complete and not too long. */
@@ -161,10 +214,8 @@ final class RespParser {
         if (length < 0) {
             return length == INCOMPLETE ? Step.NEED_MORE : Step.MALFORMED;
         }
-        if (length > ARGUMENT_MOST_BYTES) {
-            problem = "value_too_large argument of " + length + " bytes; key and value together have at most "
-                    + ARGUMENT_MOST_BYTES;
-            return beginToSkip(at, to);
+        if (exceedsLimit(length)) {
+            return refuse(at);
         }
         int end = lineEnd + length;
         if (to - end < 2) {
@@ -174,8 +225,24 @@ final class RespParser {
             return malformed("argument is not followed by CRLF");
         }
         add(lineEnd - start, length);
+        argumentBytes += length;
         cursor = end + 2 - start;
         return Step.COMMAND;
+    }
+
+    /** Whether a next argument of this length makes the command too large; if so, sets {@link #problem}. */
+    private boolean exceedsLimit(int length) {
+        if (length > ARGUMENT_MOST_BYTES) {
+            problem = "value_too_large argument of " + length + " bytes; key and value together have at most "
+                    + ARGUMENT_MOST_BYTES;
+            return true;
+        }
+        if (!early.canEverHold(count + 1, argumentBytes + length)) {
+            problem = "value_too_large command does not fit into this node's memory: it may have " + early.limit()
+                    + "; split it into smaller commands";
+            return true;
+        }
+        return false;
     }
 
     /**
@@ -198,10 +265,19 @@ final class RespParser {
         return length;
     }
 
-    private Step beginToSkip(int from, int to) {
-        skipping = true;
-        skippedName = count == 0 ? "" : new String(bytes, offset(0), length(0), StandardCharsets.UTF_8);
-        return skip(from, to);
+    /** Refuses the present command, whose next argument starts at index {@code at}. */
+    private Step refuse(int at) {
+        beginToSkip(Skip.REFUSED);
+        consumed = at - start;
+        return Step.REFUSED;
+    }
+
+    private void beginToSkip(Skip why) {
+        if (skipping == Skip.NONE) {
+            skippedName = count == 0 ? "" : new String(bytes(0), offset(0), length(0), StandardCharsets.UTF_8);
+        }
+        skipping = why;
+        forget();
     }
 
     private Step skip(int from, int to) {
@@ -211,29 +287,35 @@ final class RespParser {
             at += (int) skipped;
             skipBytes -= skipped;
             consumed = at - start;
-            if (skipBytes > 0) {
-                return Step.NEED_MORE;
-            }
-            if (count == expected) {
-                skipping = false;
-                expected = -1;
-                cursor = 0;
-                return Step.REFUSED;
+            if (skipBytes > 0 || count == expected) {
+                return skipBytes > 0 ? Step.NEED_MORE : endSkip();
             }
             int length = element(at, to);
             if (length < 0) {
                 return length == INCOMPLETE ? Step.NEED_MORE : Step.MALFORMED;
             }
+            if (skipping == Skip.NO_ROOM && exceedsLimit(length)) {
+                return refuse(at);
+            }
             count++;
+            argumentBytes += length;
             at = lineEnd;
             skipBytes = length + 2L;
         }
     }
 
+    private Step endSkip() {
+        Step step = skipping == Skip.NO_ROOM ? Step.NO_ROOM : Step.SKIPPED;
+        skipping = Skip.NONE;
+        expected = -1;
+        cursor = 0;
+        return step;
+    }
+
     /**
      * Reads a decimal length up to CRLF, and moves {@link #lineEnd} past that line.
      *
-     * @return the length, which may be RESP's -1 for null; {@code INCOMPLETE} if more bytes are needed; {@code INVALID}
+     * @return the length, or -1 for any negative one; {@code INCOMPLETE} if more bytes are needed; {@code INVALID}
      *     for anything else
      */
     private int length(int from, int to) {
@@ -250,7 +332,7 @@ final class RespParser {
         if (at == to) {
             return INCOMPLETE;
         }
-        if (at == first || bytes[at] != '\r' || (negative && number != 1)) {
+        if (at == first || bytes[at] != '\r' || (negative && number == 0)) {
             return INVALID;
         }
         if (at + 1 == to) {

@@ -12,6 +12,8 @@ import io.vertx.core.VertxOptions;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -99,6 +101,17 @@ public final class DoorFixture implements AutoCloseable {
         }
         if (held[0] != count) {
             throw new AssertionError("the node keeps " + held[0] + " requests, not " + count);
+        }
+    }
+
+    /** Waits until the condition holds on the event loop. */
+    public void waitUntil(String what, BooleanSupplier condition) {
+        long deadline = System.nanoTime() + 10_000_000_000L;
+        while (!on(() -> Future.succeededFuture(condition.getAsBoolean()))) {
+            if (System.nanoTime() > deadline) {
+                throw new AssertionError("after 10 s it is not so that " + what);
+            }
+            LockSupport.parkNanos(1_000_000);
         }
     }
 

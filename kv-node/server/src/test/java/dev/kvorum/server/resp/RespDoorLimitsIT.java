@@ -85,18 +85,21 @@ class RespDoorLimitsIT {
     void halfSentCommandsTogetherAreBounded() {
         RespDoor door = door(Map.of("KVORUM_HALF_REQUEST_BYTES", "1048576"));
         int port = fixture.on(() -> door.listen("127.0.0.1", 0));
-        String half = "*300\r\n" + ("$10240\r\n" + "v".repeat(10_240) + "\r\n").repeat(120);
+        String half = "*301\r\n$4\r\nMSET\r\n" + ("$10240\r\n" + "v".repeat(10_240) + "\r\n").repeat(120);
         try (RawSocket socket = new RawSocket(port)) {
-            // Send just one byte over the limit. If the server closed with more unread, a reset could lose its reply.
-            socket.send(half.substring(0, 1_048_577));
-            assertThat(socket.readThrough("\r\n"))
-                    .isEqualTo("-BUSY overloaded too many half-sent requests on this node; try again\r\n");
+            assertThat(socket.send(half).readThrough("\r\n"))
+                    .startsWith("-ERR value_too_large command does not fit")
+                    .contains("1048576 bytes (halfRequestBytes)");
         }
         try (RawSocket socket = new RawSocket(port)) {
             socket.send(half.substring(0, 700_000)).send("v");
             assertThat(socket.isSilentFor(200))
                     .as("what the first one held is free again")
                     .isTrue();
+            try (RawSocket second = new RawSocket(port)) {
+                second.send("*71\r\n$4\r\nMSET\r\n" + ("$10240\r\n" + "v".repeat(10_240) + "\r\n").repeat(70));
+                assertThat(second.readThrough("\r\n")).isEqualTo("-" + RespConnection.NO_ROOM + "\r\n");
+            }
         }
     }
 

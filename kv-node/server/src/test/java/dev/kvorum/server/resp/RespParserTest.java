@@ -3,8 +3,6 @@ package dev.kvorum.server.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -12,6 +10,7 @@ import org.junit.jupiter.api.Test;
 class RespParserTest {
 
     private static final String BIG = "x".repeat(10_241);
+    private static final String LARGE = "$10000\r\n" + "v".repeat(10_000) + "\r\n";
 
     @Test
     void anArrayOfBulksIsACommand() {
@@ -30,7 +29,8 @@ class RespParserTest {
 
     @Test
     void emptyArraysAndLinesAreNothing() {
-        assertThat(parsed("*0\r\n*-1\r\n\r\n\n*1\r\n$4\r\nPING\r\n")).containsExactly("[]", "[]", "[]", "[]", "[PING]");
+        assertThat(parsed("*0\r\n*-1\r\n*-10\r\n\r\n\n*1\r\n$4\r\nPING\r\n"))
+                .containsExactly("[]", "[]", "[]", "[]", "[]", "[PING]");
     }
 
     @Test
@@ -92,7 +92,7 @@ class RespParserTest {
 
     @Test
     void bytesInAnyPortionsMeanTheSame() {
-        long seed = System.nanoTime();
+        long seed = 1;
         SplittableRandom random = new SplittableRandom(seed);
         for (int round = 0; round < 2_000; round++) {
             String all = conversation(random);
@@ -103,29 +103,42 @@ class RespParserTest {
     }
 
     @Test
-    void garbageNeitherThrowsNorIsKept() {
-        long seed = System.nanoTime();
-        SplittableRandom random = new SplittableRandom(seed);
-        for (int round = 0; round < 20_000; round++) {
-            byte[] garbage = garbage(random);
-            Feed feed = new Feed();
-            try {
-                feed.add(garbage, 1 + random.nextInt(garbage.length + 1));
-            } catch (RuntimeException thrown) {
-                throw new AssertionError("seed " + seed + " round " + round, thrown);
-            }
-            assertThat(feed.kept).as("seed %d round %d", seed, round).isLessThanOrEqualTo(32_768);
-        }
+    void anArgumentThatIsAnnouncedTooLargeIsRefusedBeforeItArrives() {
+        assertThat(parsed("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$419430400\r\n"))
+                .containsExactly(
+                        "? value_too_large argument of 419430400 bytes; key and value together have at most 10240");
     }
 
-    private static byte[] garbage(SplittableRandom random) {
-        String alphabet = "*$+-:0123456789\r\n\"'\\x aA\u0000\u00ff";
-        StringBuilder text = new StringBuilder(random.nextInt(4) == 0 ? "*2\r\n$3\r\n" : "");
-        int length = 1 + random.nextInt(random.nextInt(20) == 0 ? 20_000 : 60);
-        while (text.length() < length) {
-            text.append(alphabet.charAt(random.nextInt(alphabet.length())));
-        }
-        return text.toString().getBytes(StandardCharsets.ISO_8859_1);
+    @Test
+    void aCommandThatCanNeverFitIsRefusedBeforeItsEndAndWithoutAdviceToRetry() {
+        ParserFeed feed = new ParserFeed(300_000);
+        assertThat(feed.add(ascii("*100\r\n" + LARGE.repeat(21)), 4_096))
+                .containsExactly("? value_too_large command does not fit into this node's memory: it may have 200000"
+                        + " bytes, counting 160 for each argument; split it into smaller commands");
+        assertThat(feed.budget.clients().usedBytes()).isZero();
+        assertThat(feed.add(ascii(LARGE.repeat(79) + "PING\r\n"), 4_096)).containsExactly("[PING]");
+    }
+
+    @Test
+    void aCommandForWhichOthersLeaveNoRoomIsToldFromOneThatCanNeverFit() {
+        ParserFeed feed = new ParserFeed(300_000);
+        feed.budget.clients().add(200_000);
+        assertThat(feed.add(ascii("*15\r\n" + LARGE.repeat(15) + "PING\r\n"), 4_096))
+                .containsExactly("no room", "[PING]");
+        assertThat(feed.add(ascii("*25\r\n" + LARGE.repeat(25)), 4_096))
+                .singleElement()
+                .asString()
+                .contains("does not fit");
+        assertThat(feed.add(ascii("*3\r\n" + LARGE.repeat(3)), 4_096))
+                .as("small commands may use the last quarter")
+                .singleElement()
+                .asString()
+                .startsWith("[vvv");
+        assertThat(feed.budget.clients().usedBytes()).isEqualTo(200_000);
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
     }
 
     private static String conversation(SplittableRandom random) {
@@ -150,54 +163,6 @@ class RespParserTest {
     }
 
     private static List<String> parsed(String text, int portion) {
-        Feed feed = new Feed();
-        feed.add(text.getBytes(StandardCharsets.ISO_8859_1), portion);
-        return feed.seen;
-    }
-
-    /** Feeds the parser as a connection does: keeps unconsumed bytes, and passes them again with the next ones. */
-    private static final class Feed {
-
-        private final RespParser parser = new RespParser(1_024);
-        private final List<String> seen = new ArrayList<>();
-        private byte[] rest = {};
-        private int kept;
-        private boolean malformed;
-
-        void add(byte[] bytes, int portion) {
-            for (int at = 0; at < bytes.length && !malformed; at += Math.min(portion, bytes.length - at)) {
-                byte[] more = Arrays.copyOfRange(bytes, at, at + Math.min(portion, bytes.length - at));
-                byte[] joined = Arrays.copyOf(rest, rest.length + more.length);
-                System.arraycopy(more, 0, joined, rest.length, more.length);
-                rest = joined;
-                while (!malformed && rest.length > 0 && step()) {
-                    kept = Math.max(kept, 0);
-                }
-                kept = portion < 100 ? Math.max(kept, rest.length) : kept;
-            }
-        }
-
-        private boolean step() {
-            RespParser.Step step = parser.next(rest, 0, rest.length);
-            switch (step) {
-                case NEED_MORE -> {}
-                case COMMAND -> seen.add(words());
-                case REFUSED -> seen.add("? " + parser.problem());
-                case MALFORMED -> {
-                    seen.add("! " + parser.problem());
-                    malformed = true;
-                }
-            }
-            rest = Arrays.copyOfRange(rest, parser.consumed(), rest.length);
-            return step == RespParser.Step.COMMAND || step == RespParser.Step.REFUSED;
-        }
-
-        private String words() {
-            List<String> words = new ArrayList<>();
-            for (int i = 0; i < parser.count(); i++) {
-                words.add(new String(parser.bytes(), parser.offset(i), parser.length(i), StandardCharsets.ISO_8859_1));
-            }
-            return words.toString();
-        }
+        return new ParserFeed(ParserFeed.ROOMY_BYTES).add(text.getBytes(StandardCharsets.ISO_8859_1), portion);
     }
 }

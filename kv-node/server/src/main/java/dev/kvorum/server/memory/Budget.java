@@ -1,0 +1,52 @@
+package dev.kvorum.server.memory;
+
+/**
+ * The memory that clients and other nodes may take on this node. All event loops share it, so it does not grow with
+ * their number. May be used from any thread.
+ *
+ * @param clients the heap for connections, requests that are still arriving, commands that wait or run in portions, and
+ *     replies that wait for their turn
+ * @param replies the direct memory for replies that the clients' sockets have not taken yet
+ * @param peers the direct memory for messages that the sockets to other nodes have not taken yet
+ * @param loadedBytes the heap for the stored objects that requests in flight have loaded
+ * @param objects the size to expect of such an object
+ */
+public record Budget(Allowance clients, Allowance replies, Allowance peers, long loadedBytes, ObjectSize objects) {
+
+    /** What an open connection of a client is charged, with the objects of Netty and Vert.x. */
+    public static final int CONNECTION_BYTES = 4_096;
+
+    /**
+     * Shares out the memory of a process.
+     *
+     * @param clientBytes the size of {@link #clients}
+     * @param networkBytes the direct memory that the object cache leaves. Replies get only a quarter, because a buffer
+     *     can be twice as large as its content
+     */
+    public static Budget of(long clientBytes, long networkBytes) {
+        return new Budget(
+                new Allowance(clientBytes),
+                new Allowance(Math.min(networkBytes, clientBytes) / 4),
+                new Allowance(networkBytes / 2),
+                clientBytes / 3,
+                new ObjectSize());
+    }
+
+    /**
+     * The most heap that one command may take. It is less than what large holdings may take together, so that a command
+     * within this limit does fit when it is tried again on a quiet node.
+     */
+    public long commandBytes() {
+        return clients.mostBytes() / 3 * 2;
+    }
+
+    /** Whether so much is taken that clients get only small buffers for their replies. */
+    public boolean isTight() {
+        return !clients.hasSpare() || !replies.hasSpare();
+    }
+
+    /** Whether replies have exceeded the budget, so that clients which do not read them must be disconnected. */
+    public boolean isOverdrawn() {
+        return clients.isOverdrawn() || replies.isOverdrawn();
+    }
+}
