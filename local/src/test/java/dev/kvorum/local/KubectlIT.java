@@ -82,6 +82,12 @@ final class KubectlIT {
     }
 
     @Test
+    void aMisspeltKindIsNamed() {
+        Said said = cluster.tryApply(named(CLUSTER, "kind").replace("kind: KVCluster", "kind: KvCluster"));
+        assertThat(said.err()).contains("no matches for kind \"KvCluster\"");
+    }
+
+    @Test
     void aBrokenRuleIsRefusedWithItsMessageAndFieldPath() {
         Said said = cluster.tryApply(named(CLUSTER, "bad").replace("replicas: 3", "replicas: 2"));
         assertThat(said.code()).isEqualTo(1);

@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * Serves OpenAPI v3 documents. {@code kubectl explain} reads them, and {@code kubectl apply} learns from them that the
- * server validates fields itself. OpenAPI v2 is not served: clients since Kubernetes 1.24 do not need it.
+ * server validates fields itself.
  */
 final class OpenApi {
 
@@ -24,7 +24,15 @@ final class OpenApi {
         this.types = types;
     }
 
-    ObjectNode document(List<String> path) {
+    /**
+     * For a kind that v3 does not list, kubectl asks for v2, as protobuf. An empty body is a document without schemas.
+     * With it kubectl goes on and names the unknown kind, instead of failing on the download.
+     */
+    Reply answer(List<String> path) {
+        return path.equals(List.of("openapi", "v2")) ? new Reply.Text(200, "") : Reply.ok(document(path));
+    }
+
+    private ObjectNode document(List<String> path) {
         if (path.size() == 2 && path.get(1).equals("v3")) {
             return index();
         }

@@ -34,7 +34,7 @@ final class Router {
             case "version" -> Reply.ok(Discovery.version());
             case "api" -> path.size() == 1 ? Reply.ok(Discovery.coreVersions()) : core(request);
             case "apis" -> groups(request);
-            case "openapi" -> Reply.ok(openApi.document(path));
+            case "openapi" -> openApi.answer(path);
             default -> throw ApiProblem.noSuchPath(request.pathText());
         };
     }
