@@ -198,8 +198,9 @@ spec:
                       - messageExpression: "'spec.buckets[].read is ' + (type(self)\
                           \ == int ? (int(self) < 0 ? 'less than 0' : int(self) >\
                           \ 9 ? 'more than 9' : '0123456789'.substring(int(self) %\
-                          \ 10, int(self) % 10 + 1)) : self) + '; use one, quorum,\
-                          \ all or a number from 1 to the factor'"
+                          \ 10, int(self) % 10 + 1)) : '\"' + self + '\"') + '; use\
+                          \ one, quorum, all or, without quotes, a number from 1 to\
+                          \ the factor'"
                         rule: "type(self) == int ? int(self) >= 1 && int(self) <=\
                           \ 7 : self in {'one': 0, 'quorum': 0, 'all': 0}"
                     sloppy:
@@ -219,8 +220,9 @@ spec:
                       - messageExpression: "'spec.buckets[].write is ' + (type(self)\
                           \ == int ? (int(self) < 0 ? 'less than 0' : int(self) >\
                           \ 9 ? 'more than 9' : '0123456789'.substring(int(self) %\
-                          \ 10, int(self) % 10 + 1)) : self) + '; use one, quorum,\
-                          \ all or a number from 1 to the factor'"
+                          \ 10, int(self) % 10 + 1)) : '\"' + self + '\"') + '; use\
+                          \ one, quorum, all or, without quotes, a number from 1 to\
+                          \ the factor'"
                         rule: "type(self) == int ? int(self) >= 1 && int(self) <=\
                           \ 7 : self in {'one': 0, 'quorum': 0, 'all': 0}"
                   required:
@@ -466,9 +468,333 @@ spec:
                   affinity:
                     description: "Affinity as in a pod, beside the operator's own\
                       \ spreading over hosts."
-                    maxProperties: 3
+                    properties:
+                      nodeAffinity:
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                preference:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: "string"
+                                          operator:
+                                            type: "string"
+                                          values:
+                                            items:
+                                              type: "string"
+                                            type: "array"
+                                        type: "object"
+                                      type: "array"
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: "string"
+                                          operator:
+                                            type: "string"
+                                          values:
+                                            items:
+                                              type: "string"
+                                            type: "array"
+                                        type: "object"
+                                      type: "array"
+                                  type: "object"
+                                weight:
+                                  type: "integer"
+                              type: "object"
+                            type: "array"
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            properties:
+                              nodeSelectorTerms:
+                                items:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: "string"
+                                          operator:
+                                            type: "string"
+                                          values:
+                                            items:
+                                              type: "string"
+                                            type: "array"
+                                        type: "object"
+                                      type: "array"
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: "string"
+                                          operator:
+                                            type: "string"
+                                          values:
+                                            items:
+                                              type: "string"
+                                            type: "array"
+                                        type: "object"
+                                      type: "array"
+                                  type: "object"
+                                type: "array"
+                            type: "object"
+                        type: "object"
+                      podAffinity:
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                podAffinityTerm:
+                                  properties:
+                                    labelSelector:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: "string"
+                                              operator:
+                                                type: "string"
+                                              values:
+                                                items:
+                                                  type: "string"
+                                                type: "array"
+                                            type: "object"
+                                          type: "array"
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: "string"
+                                          type: "object"
+                                      type: "object"
+                                    matchLabelKeys:
+                                      items:
+                                        type: "string"
+                                      type: "array"
+                                    mismatchLabelKeys:
+                                      items:
+                                        type: "string"
+                                      type: "array"
+                                    namespaceSelector:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: "string"
+                                              operator:
+                                                type: "string"
+                                              values:
+                                                items:
+                                                  type: "string"
+                                                type: "array"
+                                            type: "object"
+                                          type: "array"
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: "string"
+                                          type: "object"
+                                      type: "object"
+                                    namespaces:
+                                      items:
+                                        type: "string"
+                                      type: "array"
+                                    topologyKey:
+                                      type: "string"
+                                  type: "object"
+                                weight:
+                                  type: "integer"
+                              type: "object"
+                            type: "array"
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                labelSelector:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: "string"
+                                          operator:
+                                            type: "string"
+                                          values:
+                                            items:
+                                              type: "string"
+                                            type: "array"
+                                        type: "object"
+                                      type: "array"
+                                    matchLabels:
+                                      additionalProperties:
+                                        type: "string"
+                                      type: "object"
+                                  type: "object"
+                                matchLabelKeys:
+                                  items:
+                                    type: "string"
+                                  type: "array"
+                                mismatchLabelKeys:
+                                  items:
+                                    type: "string"
+                                  type: "array"
+                                namespaceSelector:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: "string"
+                                          operator:
+                                            type: "string"
+                                          values:
+                                            items:
+                                              type: "string"
+                                            type: "array"
+                                        type: "object"
+                                      type: "array"
+                                    matchLabels:
+                                      additionalProperties:
+                                        type: "string"
+                                      type: "object"
+                                  type: "object"
+                                namespaces:
+                                  items:
+                                    type: "string"
+                                  type: "array"
+                                topologyKey:
+                                  type: "string"
+                              type: "object"
+                            type: "array"
+                        type: "object"
+                      podAntiAffinity:
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                podAffinityTerm:
+                                  properties:
+                                    labelSelector:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: "string"
+                                              operator:
+                                                type: "string"
+                                              values:
+                                                items:
+                                                  type: "string"
+                                                type: "array"
+                                            type: "object"
+                                          type: "array"
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: "string"
+                                          type: "object"
+                                      type: "object"
+                                    matchLabelKeys:
+                                      items:
+                                        type: "string"
+                                      type: "array"
+                                    mismatchLabelKeys:
+                                      items:
+                                        type: "string"
+                                      type: "array"
+                                    namespaceSelector:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: "string"
+                                              operator:
+                                                type: "string"
+                                              values:
+                                                items:
+                                                  type: "string"
+                                                type: "array"
+                                            type: "object"
+                                          type: "array"
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: "string"
+                                          type: "object"
+                                      type: "object"
+                                    namespaces:
+                                      items:
+                                        type: "string"
+                                      type: "array"
+                                    topologyKey:
+                                      type: "string"
+                                  type: "object"
+                                weight:
+                                  type: "integer"
+                              type: "object"
+                            type: "array"
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                labelSelector:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: "string"
+                                          operator:
+                                            type: "string"
+                                          values:
+                                            items:
+                                              type: "string"
+                                            type: "array"
+                                        type: "object"
+                                      type: "array"
+                                    matchLabels:
+                                      additionalProperties:
+                                        type: "string"
+                                      type: "object"
+                                  type: "object"
+                                matchLabelKeys:
+                                  items:
+                                    type: "string"
+                                  type: "array"
+                                mismatchLabelKeys:
+                                  items:
+                                    type: "string"
+                                  type: "array"
+                                namespaceSelector:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: "string"
+                                          operator:
+                                            type: "string"
+                                          values:
+                                            items:
+                                              type: "string"
+                                            type: "array"
+                                        type: "object"
+                                      type: "array"
+                                    matchLabels:
+                                      additionalProperties:
+                                        type: "string"
+                                      type: "object"
+                                  type: "object"
+                                namespaces:
+                                  items:
+                                    type: "string"
+                                  type: "array"
+                                topologyKey:
+                                  type: "string"
+                              type: "object"
+                            type: "array"
+                        type: "object"
                     type: "object"
-                    x-kubernetes-preserve-unknown-fields: true
                   annotations:
                     additionalProperties:
                       maxLength: 1024
@@ -677,8 +1003,8 @@ spec:
                     - messageExpression: "'spec.replication.read is ' + (type(self)\
                         \ == int ? (int(self) < 0 ? 'less than 0' : int(self) > 9\
                         \ ? 'more than 9' : '0123456789'.substring(int(self) % 10,\
-                        \ int(self) % 10 + 1)) : self) + '; use one, quorum, all or\
-                        \ a number from 1 to the factor'"
+                        \ int(self) % 10 + 1)) : '\"' + self + '\"') + '; use one,\
+                        \ quorum, all or, without quotes, a number from 1 to the factor'"
                       rule: "type(self) == int ? int(self) >= 1 && int(self) <= 7\
                         \ : self in {'one': 0, 'quorum': 0, 'all': 0}"
                   write:
@@ -693,8 +1019,8 @@ spec:
                     - messageExpression: "'spec.replication.write is ' + (type(self)\
                         \ == int ? (int(self) < 0 ? 'less than 0' : int(self) > 9\
                         \ ? 'more than 9' : '0123456789'.substring(int(self) % 10,\
-                        \ int(self) % 10 + 1)) : self) + '; use one, quorum, all or\
-                        \ a number from 1 to the factor'"
+                        \ int(self) % 10 + 1)) : '\"' + self + '\"') + '; use one,\
+                        \ quorum, all or, without quotes, a number from 1 to the factor'"
                       rule: "type(self) == int ? int(self) >= 1 && int(self) <= 7\
                         \ : self in {'one': 0, 'quorum': 0, 'all': 0}"
                 type: "object"
@@ -729,28 +1055,11 @@ spec:
                     description: "What the container may not exceed."
                     properties:
                       cpu:
-                        anyOf:
-                        - type: "integer"
-                        - type: "string"
-                        description: "Cores, such as 2, 500m or \"0.5\"; a fraction\
-                          \ needs the quotes."
-                        x-kubernetes-int-or-string: true
-                        x-kubernetes-validations:
-                        - messageExpression: "(type(self) == int ? (int(self) < 0\
-                            \ ? 'less than 0' : int(self) > 99999 ? 'more than 99999'\
-                            \ : (int(self) < 10000 ? '' : '0123456789'.substring(int(self)\
-                            \ / 10000 % 10, int(self) / 10000 % 10 + 1)) + (int(self)\
-                            \ < 1000 ? '' : '0123456789'.substring(int(self) / 1000\
-                            \ % 10, int(self) / 1000 % 10 + 1)) + (int(self) < 100\
-                            \ ? '' : '0123456789'.substring(int(self) / 100 % 10,\
-                            \ int(self) / 100 % 10 + 1)) + (int(self) < 10 ? '' :\
-                            \ '0123456789'.substring(int(self) / 10 % 10, int(self)\
-                            \ / 10 % 10 + 1)) + '0123456789'.substring(int(self) %\
-                            \ 10, int(self) % 10 + 1)) : '\"' + self + '\"') + ' is\
-                            \ no amount of cpu; use cores such as 2 or \"0.5\", or\
-                            \ thousandths such as 500m'"
-                          rule: "type(self) == int ? self >= 1 : self.matches('^([1-9][0-9]{0,5}m?|[0-9]{1,4}\\\
-                            \\.[0-9]{1,3})$')"
+                        description: "Cores as in a pod, such as 2, 0.5 or 500m."
+                        x-kubernetes-preserve-unknown-fields: true
+                        pattern: "^([1-9][0-9]{0,5}m?|[0-9]{1,4}[.][0-9]{1,3})$"
+                        minimum: 0
+                        exclusiveMinimum: true
                       memory:
                         anyOf:
                         - type: "integer"
@@ -779,28 +1088,11 @@ spec:
                     description: "What the scheduler sets aside."
                     properties:
                       cpu:
-                        anyOf:
-                        - type: "integer"
-                        - type: "string"
-                        description: "Cores, such as 2, 500m or \"0.5\"; a fraction\
-                          \ needs the quotes."
-                        x-kubernetes-int-or-string: true
-                        x-kubernetes-validations:
-                        - messageExpression: "(type(self) == int ? (int(self) < 0\
-                            \ ? 'less than 0' : int(self) > 99999 ? 'more than 99999'\
-                            \ : (int(self) < 10000 ? '' : '0123456789'.substring(int(self)\
-                            \ / 10000 % 10, int(self) / 10000 % 10 + 1)) + (int(self)\
-                            \ < 1000 ? '' : '0123456789'.substring(int(self) / 1000\
-                            \ % 10, int(self) / 1000 % 10 + 1)) + (int(self) < 100\
-                            \ ? '' : '0123456789'.substring(int(self) / 100 % 10,\
-                            \ int(self) / 100 % 10 + 1)) + (int(self) < 10 ? '' :\
-                            \ '0123456789'.substring(int(self) / 10 % 10, int(self)\
-                            \ / 10 % 10 + 1)) + '0123456789'.substring(int(self) %\
-                            \ 10, int(self) % 10 + 1)) : '\"' + self + '\"') + ' is\
-                            \ no amount of cpu; use cores such as 2 or \"0.5\", or\
-                            \ thousandths such as 500m'"
-                          rule: "type(self) == int ? self >= 1 : self.matches('^([1-9][0-9]{0,5}m?|[0-9]{1,4}\\\
-                            \\.[0-9]{1,3})$')"
+                        description: "Cores as in a pod, such as 2, 0.5 or 500m."
+                        x-kubernetes-preserve-unknown-fields: true
+                        pattern: "^([1-9][0-9]{0,5}m?|[0-9]{1,4}[.][0-9]{1,3})$"
+                        minimum: 0
+                        exclusiveMinimum: true
                       memory:
                         anyOf:
                         - type: "integer"
@@ -832,11 +1124,6 @@ spec:
                   rule: "!has(self.requests.memory) || !has(self.limits.memory) ||\
                     \ !isQuantity(string(self.requests.memory)) || !isQuantity(string(self.limits.memory))\
                     \ || !quantity(string(self.requests.memory)).isGreaterThan(quantity(string(self.limits.memory)))"
-                - fieldPath: ".requests"
-                  message: "spec.resources.requests.cpu is above limits.cpu; raise\
-                    \ the limit or lower the request"
-                  rule: "!has(self.requests.cpu) || !has(self.limits.cpu) || !isQuantity(string(self.requests.cpu))\
-                    \ || !isQuantity(string(self.limits.cpu)) || !quantity(string(self.requests.cpu)).isGreaterThan(quantity(string(self.limits.cpu)))"
               rolling:
                 default:
                   maxUnavailable: 1
@@ -936,17 +1223,18 @@ spec:
                 properties:
                   size:
                     default: "10Gi"
-                    description: "Size of each volume in whole Mi, Gi or Ti. Volumes\
-                      \ that are there stay as they are."
-                    maxLength: 9
+                    description: "Size of each volume, such as 10Gi, 1.5Ti or 2G.\
+                      \ Volumes that are there stay as they are."
+                    maxLength: 16
                     type: "string"
                     x-kubernetes-validations:
                     - messageExpression: "'spec.storage.size is \"' + self + '\";\
-                        \ use a whole number with Mi, Gi or Ti, such as 10Gi'"
-                      rule: "self.matches('^[1-9][0-9]{0,6}(Mi|Gi|Ti)$')"
+                        \ use bytes with a unit, such as 10Gi'"
+                      rule: "self.matches('^([0-9]{1,7}([.][0-9]{1,6})?([KMGT]i|[kMGT])|[0-9]{1,15})$')"
                     - messageExpression: "'spec.storage.size is ' + self + ', but\
                         \ a node keeps 256Mi free; use at least 512Mi'"
-                      rule: "!self.matches('^([1-9][0-9]?|[1-4][0-9]{2}|50[0-9]|51[01])Mi$')"
+                      rule: "!self.matches('^([0-9]{1,7}([.][0-9]{1,6})?([KMGT]i|[kMGT])|[0-9]{1,15})$')\
+                        \ || !quantity(self).isLessThan(quantity('512Mi'))"
                   storageClassName:
                     description: "Storage class of the volumes. Absent: the default\
                       \ class."

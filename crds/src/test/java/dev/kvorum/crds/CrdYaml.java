@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.kvorum.crds.spec.Resources;
 import io.fabric8.crdv2.generator.CRDGenerator;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.ByteArrayOutputStream;
@@ -32,6 +33,9 @@ final class CrdYaml {
     private static final Map<String, String> KEYED_LISTS =
             Map.of("/spec/zones", "name", "/spec/buckets", "name", "/status/conditions", "type");
 
+    /** This field has the schema of a pod's affinity, whose inner fields Kubernetes describes. */
+    static final String AFFINITY = "pod.affinity";
+
     private static final List<String> COLUMNS = List.of("Ready", "Nodes", "Zones", "Epoch", "Moving", "Version", "Age");
 
     private CrdYaml() {}
@@ -50,10 +54,9 @@ final class CrdYaml {
         useWholeNumbers(crd);
         sayRulesOnce(crd);
         spellOutNumbers(crd);
-        keepAffinityWhole((ObjectNode)
-                crd.at("/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/pod/properties/affinity"));
-        takeNamesAndReferences((ObjectNode) crd.at(
-                "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/pod/properties/imagePullSecrets"));
+        JsonNode spec = crd.at("/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties");
+        spec.get("resources").findValues("cpu").forEach(cpu -> takeFractions((ObjectNode) cpu));
+        takeNamesAndReferences((ObjectNode) spec.at("/pod/properties/imagePullSecrets"));
         orderColumns((ObjectNode) crd.at("/spec/versions/0"));
         var schema = (ObjectNode) crd.at("/spec/versions/0/schema/openAPIV3Schema");
         schema.put("description", "A sharded, replicated key-value store that the operator of Kvorum runs.");
@@ -95,11 +98,15 @@ final class CrdYaml {
     }
 
     /**
-     * Removes the generated schema for the values in {@code spec.pod.affinity}. With that schema, the API server would
-     * prune their nested fields.
+     * Lets {@code cpu} be any number or a string, as in a pod. A CRD schema can say that only by naming no type, which
+     * hides the field from CEL rules. So only the operator compares a request with its limit.
      */
-    private static void keepAffinityWhole(ObjectNode affinity) {
-        affinity.remove("additionalProperties");
+    private static void takeFractions(ObjectNode cpu) {
+        cpu.retain("description")
+                .put("x-kubernetes-preserve-unknown-fields", true)
+                .put("pattern", Resources.Amounts.CPU)
+                .put("minimum", 0)
+                .put("exclusiveMinimum", true);
     }
 
     /**

@@ -75,7 +75,9 @@ final class KVClusterReference {
                             standard(field),
                             limits(field, isRequired),
                             field.path("description").asText()));
-            rows(name + ".", field);
+            if (!name.equals(CrdYaml.AFFINITY)) {
+                rows(name + ".", field);
+            }
             rows(name + "[].", field.path("items"));
         });
     }
@@ -87,7 +89,7 @@ final class KVClusterReference {
         if (field.has("additionalProperties")) {
             return "map";
         }
-        return field.path("type").asText();
+        return field.path("type").asText("number or string");
     }
 
     private static String standard(JsonNode field) {

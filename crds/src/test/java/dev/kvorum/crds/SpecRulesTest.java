@@ -23,6 +23,18 @@ class SpecRulesTest {
     }
 
     @Test
+    void cpuIsAnyNumberAndNothingElse() {
+        assertThat(broken("resources: {requests: {cpu: 0.25}, limits: {cpu: 250m}}"))
+                .isEmpty();
+        assertThat(broken("resources: {requests: {cpu: 1.75}, limits: {cpu: 1500m}}"))
+                .singleElement()
+                .asString()
+                .contains("spec.resources.requests.cpu is 1.75", "1500m");
+        assertThat(broken("resources: {requests: {cpu: true}, limits: {cpu: {}}}"))
+                .hasSize(2);
+    }
+
+    @Test
     void boundsOfTheDefinitionHoldForSpecsThatCameInThroughAnOlderOne() {
         assertThat(broken("rolling: {maxUnavailable: 65}"))
                 .containsExactly("spec.rolling.maxUnavailable is 65; use at most 64");

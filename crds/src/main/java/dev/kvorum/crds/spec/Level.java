@@ -11,8 +11,8 @@ final class Level {
     static final String RULE =
             "type(self) == int ? int(self) >= 1 && int(self) <= 7 : self in {'one': 0, 'quorum': 0, 'all': 0}";
     static final String REMEDY =
-            " is ' + (type(self) == int ? digit(int(self)) : self) + '; use one, quorum, all or a number from 1 to the"
-                    + " factor'";
+            " is ' + (type(self) == int ? digit(int(self)) : '\"' + self + '\"') + '; use one, quorum, all or, without"
+                    + " quotes, a number from 1 to the factor'";
 
     private Level() {}
 }

@@ -3,12 +3,13 @@ package dev.kvorum.crds.spec;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
+import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.Affinity;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,8 +26,7 @@ public record PodSettings(
         List<Toleration> tolerations,
 
         @JsonPropertyDescription("Affinity as in a pod, beside the operator's own spreading over hosts.")
-        @PreserveUnknownFields
-        @Size(max = 3)
+        @SchemaFrom(type = Affinity.class)
         @Nullable
         Map<String, Object> affinity,
 

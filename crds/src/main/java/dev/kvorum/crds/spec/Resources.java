@@ -16,12 +16,6 @@ import org.jspecify.annotations.Nullable;
                 + " || !quantity(string(self.requests.memory)).isGreaterThan(quantity(string(self.limits.memory)))",
         fieldPath = ".requests",
         message = "spec.resources.requests.memory is above limits.memory; raise the limit or lower the request")
-@ValidationRule(
-        value = "!has(self.requests.cpu) || !has(self.limits.cpu)"
-                + " || !isQuantity(string(self.requests.cpu)) || !isQuantity(string(self.limits.cpu))"
-                + " || !quantity(string(self.requests.cpu)).isGreaterThan(quantity(string(self.limits.cpu)))",
-        fieldPath = ".requests",
-        message = "spec.resources.requests.cpu is above limits.cpu; raise the limit or lower the request")
 public record Resources(
         @JsonPropertyDescription("What the scheduler sets aside.") @Default("{}")
         Amounts requests,
@@ -39,19 +33,12 @@ public record Resources(
     /**
      * The CPU and memory of either requests or limits.
      *
-     * @param cpu cores, such as {@code 2}, {@code "0.5"} or {@code 500m}
+     * @param cpu cores, such as {@code 2}, {@code 0.5} or {@code 500m}; a fraction is read as a string
      * @param memory bytes, such as {@code 1Gi}
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Amounts(
-            @JsonPropertyDescription("Cores, such as 2, 500m or \"0.5\"; a fraction needs the quotes.")
-            @ValidationRule(
-                    value = "type(self) == int ? self >= 1"
-                            + " : self.matches('^([1-9][0-9]{0,5}m?|[0-9]{1,4}\\\\.[0-9]{1,3})$')",
-                    messageExpression =
-                            Amounts.GIVEN + " + ' is no amount of cpu; use cores such as 2 or \"0.5\", or thousandths"
-                                    + " such as 500m'")
-            @Nullable
+            @JsonPropertyDescription("Cores as in a pod, such as 2, 0.5 or 500m.") @Nullable
             IntOrString cpu,
 
             @JsonPropertyDescription("Bytes as in a pod, such as 1Gi, 1.5Gi or 1500M.")
@@ -62,6 +49,9 @@ public record Resources(
                             Amounts.GIVEN + " + ' is no amount of memory; use bytes with a unit, such as 1Gi'")
             @Nullable
             IntOrString memory) {
+
+        /** The pattern of an amount of cpu that is given as a string. */
+        public static final String CPU = "^([1-9][0-9]{0,5}m?|[0-9]{1,4}[.][0-9]{1,3})$";
 
         private static final String GIVEN = "(type(self) == int ? number(int(self)) : '\"' + self + '\"')";
 

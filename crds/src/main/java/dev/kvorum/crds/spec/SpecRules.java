@@ -22,7 +22,6 @@ public final class SpecRules {
 
     private static final String NAME = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
 
-    private static final String CPU = "([1-9][0-9]{0,5}m?|[0-9]{1,4}\\.[0-9]{1,3})";
     /** Matches any Kubernetes quantity. Amounts below one byte are refused later, by their value. */
     private static final String MEMORY =
             "[+]?([0-9]+([.][0-9]*)?|[.][0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]{1,2})?";
@@ -112,11 +111,11 @@ public final class SpecRules {
     }
 
     private void judgeAmounts() {
+        String size = spec.storage().size();
         unless(
-                spec.storage().size().matches("[1-9][0-9]{0,6}(Mi|Gi|Ti)")
-                        && !spec.storage().size().matches("([1-9][0-9]?|[1-4][0-9]{2}|50[0-9]|51[01])Mi"),
-                "spec.storage.size is " + spec.storage().size()
-                        + "; use a whole number with Mi, Gi or Ti, at least 512Mi");
+                size.matches(Storage.SIZE)
+                        && amount(new IntOrString(size)).compareTo(amount(new IntOrString(Storage.SMALLEST))) >= 0,
+                "spec.storage.size is " + size + "; use bytes with a unit, at least " + Storage.SMALLEST);
         unless(
                 spec.storage().storageClassName() == null
                         || Syntax.isSubdomain(spec.storage().storageClassName()),
@@ -136,13 +135,13 @@ public final class SpecRules {
     }
 
     private void judgeAmounts(Resources.Amounts amounts) {
-        judgeAmount(amounts.cpu(), CPU, "cpu", "cores such as 2 or \"0.5\", or 500m");
+        judgeAmount(amounts.cpu(), Resources.Amounts.CPU, "cpu", "cores such as 2, 0.5 or 500m");
         judgeAmount(amounts.memory(), MEMORY, "memory", "bytes with a unit, such as 1Gi");
     }
 
     private void judgeAmount(@Nullable IntOrString amount, String form, String what, String remedy) {
         unless(
-                amount == null || (isAmount(amount, form) && (form.equals(CPU) || isAByte(amount))),
+                amount == null || (isAmount(amount, form) && (!form.equals(MEMORY) || isAByte(amount))),
                 "spec.resources has " + what + " " + (amount == null ? "" : text(amount)) + "; use " + remedy);
     }
 

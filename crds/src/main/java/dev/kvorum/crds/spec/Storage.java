@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The persistent volume of each node.
  *
- * @param size a whole number of Mi, Gi or Ti; a change does not resize existing volumes
+ * @param size bytes as in a claim; a change does not resize existing volumes
  * @param storageClassName absent means the default class of the Kubernetes cluster
  * @param whenDeleted whether the volumes are kept or deleted when the KVCluster is deleted
  * @param whenScaled whether a node's volume is kept or deleted when a scale-down removes the node
@@ -26,17 +26,17 @@ import org.jspecify.annotations.Nullable;
                 + " self.storageClassName : 'the default class') + ', but a volume keeps its class; restore the old"
                 + " value, or make a new cluster'")
 public record Storage(
-        @JsonPropertyDescription("Size of each volume in whole Mi, Gi or Ti. Volumes that are there stay as they are.")
+        @JsonPropertyDescription(
+                "Size of each volume, such as 10Gi, 1.5Ti or 2G. Volumes that are there stay as they are.")
         @Default("10Gi")
-        @Size(max = 9)
+        @Size(max = 16)
         @ValidationRule(
-                value = "self.matches('^[1-9][0-9]{0,6}(Mi|Gi|Ti)$')",
-                messageExpression = "'spec.storage.size is \"' + self + '\"; use a whole number with Mi, Gi or"
-                        + " Ti, such as 10Gi'")
+                value = "self.matches('" + SIZE + "')",
+                messageExpression = "'spec.storage.size is \"' + self + '\"; use bytes with a unit, such as 10Gi'")
         @ValidationRule(
-                value = "!self.matches('^([1-9][0-9]?|[1-4][0-9]{2}|50[0-9]|51[01])Mi$')",
-                messageExpression =
-                        "'spec.storage.size is ' + self + ', but a node keeps 256Mi free; use at" + " least 512Mi'")
+                value = "!self.matches('" + SIZE + "') || !quantity(self).isLessThan(quantity('" + SMALLEST + "'))",
+                messageExpression = "'spec.storage.size is ' + self + ', but a node keeps 256Mi free; use at least "
+                        + SMALLEST + "'")
         String size,
 
         @JsonPropertyDescription("Storage class of the volumes. Absent: the default class.")
@@ -53,6 +53,8 @@ public record Storage(
         @JsonPropertyDescription("What becomes of the volume of a node that left for good.") @Default("Retain")
         Policy whenScaled) {
 
+    static final String SIZE = "^([0-9]{1,7}([.][0-9]{1,6})?([KMGT]i|[kMGT])|[0-9]{1,15})$";
+    static final String SMALLEST = "512Mi";
     static final Storage DEFAULT = new Storage("10Gi", null, Policy.RETAIN, Policy.RETAIN);
 
     public Storage {

@@ -114,9 +114,10 @@ public final class Validation {
         BigDecimal number = value.decimalValue();
         JsonNode minimum = schema.node().path("minimum");
         JsonNode maximum = schema.node().path("maximum");
-        if (minimum.isNumber() && number.compareTo(minimum.decimalValue()) < 0) {
-            errors.add(FieldError.invalid(
-                    path, value, path + " in body should be greater than or equal to " + minimum.asText()));
+        boolean exclusive = schema.node().path("exclusiveMinimum").asBoolean();
+        if (minimum.isNumber() && number.compareTo(minimum.decimalValue()) < (exclusive ? 1 : 0)) {
+            String bound = (exclusive ? "" : "or equal to ") + minimum.asText();
+            errors.add(FieldError.invalid(path, value, path + " in body should be greater than " + bound));
         }
         if (maximum.isNumber() && number.compareTo(maximum.decimalValue()) > 0) {
             errors.add(FieldError.invalid(
