@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 
 /**
  * The messages with which a node asks a replica for the keys of a shard, page by page. Older builds cannot read them,
- * so they are sent only when every node has registered with feature level 5 or higher.
+ * so they are sent only to nodes that have registered with feature level 5 or higher.
  */
 public sealed interface ScanMessage {
 

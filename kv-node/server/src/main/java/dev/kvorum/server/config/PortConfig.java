@@ -1,5 +1,7 @@
 package dev.kvorum.server.config;
 
+import java.util.List;
+
 /**
  * The ports on which a node listens. All five must differ. If one is in use, the node names it and does not start.
  *
@@ -35,6 +37,12 @@ public record PortConfig(
                             + "; give each door its own port");
                 }
             }
+        }
+    }
+
+    void requireOther(String name, int port) {
+        if (List.of(httpPort, respPort, peerPort, membershipPort, adminPort).contains(port)) {
+            throw new InvalidConfiguration(name + " is " + port + ", which another door has; give each its own port");
         }
     }
 }

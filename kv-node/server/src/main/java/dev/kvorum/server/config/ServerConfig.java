@@ -12,16 +12,22 @@ import org.jspecify.annotations.Nullable;
 public record ServerConfig(
         NodeConfig node,
         PortConfig ports,
+        EndpointConfig endpoint,
         DoorSettings doors,
         AdminConfig admin,
         ProbeConfig probe,
         StoreConfig store,
         RepairConfig repair) {
 
+    public ServerConfig {
+        ports.requireOther("endpointPort", endpoint.endpointPort());
+    }
+
     /** The record classes that define a node's settings. Each of their fields is a key of {@code kv-node.yaml}. */
     public static final List<Class<? extends Record>> COMPONENTS = List.of(
             NodeConfig.class,
             PortConfig.class,
+            EndpointConfig.class,
             DoorConfig.class,
             AdminConfig.class,
             ProbeConfig.class,
@@ -53,6 +59,7 @@ public record ServerConfig(
         return new ServerConfig(
                 node,
                 given.build(PortConfig.class),
+                given.build(EndpointConfig.class),
                 new DoorSettings(given, memory.budget(given.number("clientMemoryBytes"), store)),
                 given.build(AdminConfig.class),
                 given.build(ProbeConfig.class),

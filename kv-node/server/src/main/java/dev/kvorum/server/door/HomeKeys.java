@@ -6,8 +6,8 @@ import io.vertx.core.Future;
 import java.util.List;
 
 /**
- * Lists and counts the keys of the hash slots whose writes this node coordinates, for commands such as {@code SCAN} and
- * {@code DBSIZE}. Deleted and expired keys are left out. Called on an event loop, on which the futures also complete.
+ * Lists and counts the keys of the hash slots whose writes this node coordinates, for {@code DBSIZE}, {@code INFO} and
+ * the Java client's {@code SCAN}. Deleted and expired keys are left out. Called on an event loop, on which the futures also complete.
  * Another thread reads the local store, so other requests are not delayed.
  */
 public interface HomeKeys {
@@ -35,6 +35,12 @@ public interface HomeKeys {
 
     /** Counts the keys of the slots {@code first} to {@code last}. */
     Future<Answer> count(int bucket, int first, int last);
+
+    /** Like {@link #count} for all slots, but reads only a bounded sample: exact for few keys, else an estimate. */
+    Future<Answer> estimate(int bucket);
+
+    /** Estimates the keys of the whole cluster from a bounded sample of the slots that this node holds. */
+    Future<Answer> estimateCluster(int bucket);
 
     /**
      * A filter that selects the keys which a scan returns, such as those that match a pattern. Called on the thread

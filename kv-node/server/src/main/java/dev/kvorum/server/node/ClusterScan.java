@@ -2,6 +2,7 @@ package dev.kvorum.server.node;
 
 import dev.kvorum.core.authority.Command.Found;
 import dev.kvorum.core.node.ControlMessage;
+import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.ScanMessage;
 import dev.kvorum.core.node.ScanMessage.Ask;
 import dev.kvorum.core.node.ScanMessage.Listed;
@@ -115,28 +116,37 @@ final class ClusterScan implements ClusterKeys {
         int level =
                 founded.buckets().get(wanted.bucket()).read().of(founded.ring().factor());
         int needed = row.loss() == Loss.ACCEPTED ? Math.min(level, row.voters().size()) : level;
-        Round round = new Round(new HashSet<>(row.voters()), needed, new ArrayList<>(), Promise.promise());
+        List<NodeId> asked = row.voters().stream()
+                .filter(replica -> knowsScans(founded, replica))
+                .toList();
+        if (asked.size() < needed) {
+            return Future.failedFuture("not registered");
+        }
+        Round round = new Round(new HashSet<>(asked), needed, new ArrayList<>(), Promise.promise());
         long id = ++lastId;
         long timer = context.owner().setTimer(ANSWER_MS, late -> round.enough.tryFail("silent"));
         rounds.put(id, round);
-        row.voters().forEach(replica -> send(replica, new Ask(id, row.epoch(), wanted)));
+        asked.forEach(replica -> send(replica, new Ask(id, row.epoch(), wanted)));
         return round.enough.future().andThen(ended -> {
             rounds.remove(id);
             context.owner().cancelTimer(timer);
         });
     }
 
-    private @Nullable Failed refusal(Founded founded, Row row) {
+    private @Nullable Failed refusal(Row row) {
         if (row.loss() == Loss.POSSIBLE) {
             return Failed.notApplied(ErrorCode.POSSIBLE_LOSS, "shard " + row.shard() + " may have lost writes");
         }
-        // An older release cannot parse scan messages and would close the connection, which Raft uses too.
-        boolean allKnowScans = founded.state().nodes().values().stream()
-                .allMatch(each -> !each.isCurrent() || each.featureLevel() >= Feature.RING_CHANGES.level());
-        return allKnowScans
-                ? Refusals.of(node.standing())
-                : Failed.notApplied(
-                        ErrorCode.STARTING, "a scan needs all nodes to have started with a build that has it");
+        if (node.standing().state() == NodeStanding.State.RETIRED) {
+            return Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, "this node has left the cluster; ask another");
+        }
+        return Refusals.of(node.standing());
+    }
+
+    /** An older release cannot parse scan messages and would close the connection, which Raft uses too. */
+    private static boolean knowsScans(Founded founded, NodeId replica) {
+        var registered = founded.state().nodes().get(replica);
+        return registered != null && registered.featureLevel() >= Feature.RING_CHANGES.level();
     }
 
     /** Collects the keys for one reply to a client that lists the cluster's keys. It may read several shards. */
@@ -161,7 +171,7 @@ final class ClusterScan implements ClusterKeys {
             }
             Founded founded = Objects.requireNonNull(node.founded());
             Row row = founded.rowOf(reached.slot());
-            Failed refusal = refusal(founded, row);
+            Failed refusal = refusal(row);
             if (refusal != null) {
                 end(refusal);
             } else if (Clock.nowMs() - begunMs > PATIENCE_MS) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Scans the keys of the hash slots whose writes this node coordinates, slot by slot. One dedicated thread runs all
@@ -37,10 +38,12 @@ final class HomeScan implements HomeKeys {
      */
     private static final int VISITED_MOST = 5_000;
 
+    private static final int SAMPLE_MOST = 5_000;
     private static final int WAITING_MOST = 64;
 
     private final NodeStorage storage;
     private final IntPredicate isHome;
+    private final IntPredicate isHeld;
     private final WorkerExecutor worker;
     private final AtomicInteger waiting = new AtomicInteger();
     private final long seed;
@@ -50,6 +53,10 @@ final class HomeScan implements HomeKeys {
         this.isHome =
                 slot -> node.home(Objects.requireNonNull(node.founded()).ring().shardOf(slot))
                         .equals(storage.identity().nodeId());
+        this.isHeld = slot -> Objects.requireNonNull(node.founded())
+                .rowOf(slot)
+                .voters()
+                .contains(storage.identity().nodeId());
         this.worker = vertx.createSharedWorkerExecutor(
                 "kvorum-scans-" + storage.identity().nodeId(), 1);
         this.seed = storage.identity().volumeId().hashCode();
@@ -75,21 +82,46 @@ final class HomeScan implements HomeKeys {
 
     @Override
     public Future<Answer> count(int bucket, int first, int last) {
-        return onWorker(() -> {
-            HomeEntries entries = new HomeEntries(storage, isHome, first, last + 1);
-            long nowMs = Clock.wallMs();
-            long keys = 0;
-            long[] expiring = new long[1];
-            Wanted all = (key, newest) -> {
-                expiring[0] += newest.expiresAtMs() == 0 ? 0 : 1;
-                return true;
-            };
-            for (Scan.Entry entry = entries.peek(); entry != null; entry = entries.peek()) {
-                keys += isWanted(entry, bucket, nowMs, all) ? 1 : 0;
-                entries.skip();
-            }
-            return new Counted(keys, expiring[0]);
-        });
+        return onWorker(() -> count(new HomeEntries(storage, isHome, first, last + 1), bucket, Long.MAX_VALUE));
+    }
+
+    @Override
+    public Future<Answer> estimate(int bucket) {
+        return onWorker(() -> estimate(bucket, isHome, slots(isHome, Slots.COUNT)));
+    }
+
+    @Override
+    public Future<Answer> estimateCluster(int bucket) {
+        return onWorker(() -> estimate(bucket, isHeld, Slots.COUNT));
+    }
+
+    /** Counts the first objects of the sampled slots, and scales the result to so many slots. */
+    private Counted estimate(int bucket, IntPredicate isSampled, long slots) throws IOException {
+        HomeEntries entries = new HomeEntries(storage, isSampled, 0, Slots.COUNT);
+        Counted sample = count(entries, bucket, SAMPLE_MOST);
+        Scan.Entry unread = entries.peek();
+        long read = Math.max(1, slots(isSampled, unread == null ? Slots.COUNT : unread.slot() + 1));
+        return new Counted(sample.keys() * slots / read, sample.expiring() * slots / read);
+    }
+
+    private static long slots(IntPredicate chosen, int end) {
+        return IntStream.range(0, end).filter(chosen).count();
+    }
+
+    private static Counted count(HomeEntries entries, int bucket, long objectsMost) throws IOException {
+        long nowMs = Clock.wallMs();
+        long keys = 0;
+        long[] expiring = new long[1];
+        Wanted all = (key, newest) -> {
+            expiring[0] += newest.expiresAtMs() == 0 ? 0 : 1;
+            return true;
+        };
+        long objects = 0;
+        for (Scan.Entry entry = entries.peek(); entry != null && objects++ < objectsMost; entry = entries.peek()) {
+            keys += isWanted(entry, bucket, nowMs, all) ? 1 : 0;
+            entries.skip();
+        }
+        return new Counted(keys, expiring[0]);
     }
 
     private Future<Answer> onWorker(Reading reading) {

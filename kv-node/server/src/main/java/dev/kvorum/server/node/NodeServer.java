@@ -11,6 +11,7 @@ import dev.kvorum.server.metrics.SlotMeter;
 import dev.kvorum.server.net.Sockets;
 import dev.kvorum.server.resp.RespDoor;
 import io.netty.channel.epoll.Epoll;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -111,6 +112,7 @@ public final class NodeServer {
                 .compose(visible -> process.listen())
                 .compose(listening -> process.openStore())
                 .compose(opened -> openClientDoors())
+                .compose(open -> new EndpointOpening(vertx, process, this::openEndpoint).begin(config.endpoint()))
                 .onSuccess(open -> process.ownCluster().retired().onSuccess(retired -> dismissClients()));
     }
 
@@ -142,6 +144,22 @@ public final class NodeServer {
                 () -> Listening.named("httpPort", host, config.ports().httpPort(), http::listen)
                         .compose(open ->
                                 Listening.named("respPort", host, config.ports().respPort(), resp::listen)));
+    }
+
+    private Future<Void> openEndpoint(int port) {
+        Future<Void> opened = Future.succeededFuture();
+        for (int loop = 0; loop < respDoors.size(); loop++) {
+            RespDoor door = respDoors.get(loop);
+            Context context = process.loops().get(loop).context();
+            opened = opened.compose(ready -> Contexts.on(
+                    context,
+                    () -> Listening.named(
+                            "endpointPort",
+                            config.node().bindHost(),
+                            port,
+                            (host, same) -> door.listenAsEndpoint(host, same, config))));
+        }
+        return opened;
     }
 
     /**

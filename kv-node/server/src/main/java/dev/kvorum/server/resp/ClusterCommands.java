@@ -1,12 +1,14 @@
 package dev.kvorum.server.resp;
 
 import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.Slots;
 import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.door.Identity;
 import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.resp.SlotView.Master;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -14,7 +16,7 @@ import java.util.function.BiFunction;
 /**
  * The {@code CLUSTER} subcommands. They show each node as a Redis master without replicas, which owns the hash slots
  * whose writes it coordinates. So Redis Cluster clients send each command straight to the node that coordinates its
- * key.
+ * key. The single endpoint shows one virtual node with all slots instead.
  */
 final class ClusterCommands {
 
@@ -35,18 +37,26 @@ final class ClusterCommands {
     void cluster(RespConnection connection, Arguments arguments) {
         String subcommand = arguments.word(1);
         switch (subcommand + ' ' + (arguments.count() - 2)) {
-            case "slots 0" -> withView(connection, NOTHING, ClusterCommands::slots);
-            case "shards 0" -> withView(connection, NOTHING, ClusterCommands::shards);
-            case "nodes 0" -> withView(connection, Reply.bulk(""), ClusterCommands::nodes);
+            case "slots 0" -> map(connection, ClusterCommands::slots);
+            case "shards 0" -> map(connection, ClusterCommands::shards);
+            case "nodes 0" -> {
+                HomeWalkers.onClusterNodes(connection.client());
+                withView(connection, Reply.bulk(""), ClusterCommands::nodes);
+            }
             case "info 0" -> {
-                String text = info();
+                String text = info(connection.client());
                 connection.reply(out -> out.verbatim(text));
             }
-            case "myid 0" -> connection.reply(Reply.bulk(identity().id().toString()));
+            case "myid 0" -> connection.reply(Reply.bulk(id(connection.client()).toString()));
             case "keyslot 1" -> connection.reply(Reply.number(Slots.slotOf(arguments.bytes(2))));
             case "countkeysinslot 1" -> keyspace.countKeysInSlot(connection, arguments);
             default -> throw Refusal.subcommand("cluster", subcommand, SUBCOMMANDS);
         }
+    }
+
+    private void map(RespConnection connection, BiFunction<SlotView, Map<String, String>, Reply> shown) {
+        connection.client().routing().onAskedForSlots();
+        withView(connection, NOTHING, shown);
     }
 
     private void withView(
@@ -54,6 +64,11 @@ final class ClusterCommands {
         Founded founded = node.founded();
         if (founded == null) {
             connection.reply(unfounded);
+            return;
+        }
+        Endpoint endpoint = connection.client().endpoint();
+        if (endpoint != null) {
+            connection.reply(shown.apply(SlotView.single(founded.clusterId(), endpoint), Map.of()));
             return;
         }
         SlotView view = SlotView.of(founded.ring(), node);
@@ -74,7 +89,7 @@ final class ClusterCommands {
                 out.number(range.last());
                 out.array(4);
                 out.bulk(address(range.home(), addresses));
-                out.number(range.home().ports().resp());
+                out.number(range.home().port());
                 out.bulk(range.home().id().toString());
                 out.array(0);
             }
@@ -84,7 +99,7 @@ final class ClusterCommands {
     private static Reply shards(SlotView view, Map<String, String> addresses) {
         return out -> {
             out.array(view.nodes().size());
-            for (RingNode each : view.nodes()) {
+            for (Master each : view.nodes()) {
                 List<SlotView.Range> ranges = view.rangesOf(each);
                 out.map(2);
                 out.bulk("slots");
@@ -100,13 +115,13 @@ final class ClusterCommands {
         };
     }
 
-    private static void shardNode(RingNode each, SlotView view, Map<String, String> addresses, RespWriter out) {
+    private static void shardNode(Master each, SlotView view, Map<String, String> addresses, RespWriter out) {
         String address = address(each, addresses);
         out.map(7);
         out.bulk("id");
         out.bulk(each.id().toString());
         out.bulk("port");
-        out.number(each.ports().resp());
+        out.number(each.port());
         out.bulk("ip");
         out.bulk(address);
         out.bulk("endpoint");
@@ -121,9 +136,9 @@ final class ClusterCommands {
 
     private static Reply nodes(SlotView view, Map<String, String> addresses) {
         StringBuilder lines = new StringBuilder();
-        for (RingNode each : view.nodes()) {
+        for (Master each : view.nodes()) {
             lines.append(each.id()).append(' ').append(address(each, addresses)).append(':');
-            lines.append(each.ports().resp()).append('@').append(each.ports().peer());
+            lines.append(each.port()).append('@').append(each.peerPort());
             lines.append(view.isSelf(each) ? " myself,master" : " master").append(view.failFlag(each));
             lines.append(" - 0 0 ").append(view.epoch());
             lines.append(view.isAlive(each) ? " connected" : " disconnected");
@@ -139,22 +154,24 @@ final class ClusterCommands {
         return out -> out.verbatim(text);
     }
 
-    private String info() {
+    private String info(RespClient client) {
         Founded founded = node.founded();
         int assigned = founded == null ? 0 : Slots.COUNT;
         int served = founded == null ? 0 : servedSlots(founded);
         Ring ring = founded == null ? null : founded.ring();
+        int nodes = ring == null ? 0 : client.endpoint() == null ? ring.nodes().size() : 1;
+        long epoch = ring == null ? 0 : client.endpoint() == null ? ring.epoch() : 1;
         return "cluster_enabled:1\r\n"
                 + "cluster_state:" + (served == Slots.COUNT ? "ok" : "fail") + "\r\n"
                 + "cluster_slots_assigned:" + assigned + "\r\n"
                 + "cluster_slots_ok:" + served + "\r\n"
                 + "cluster_slots_pfail:0\r\n"
                 + "cluster_slots_fail:" + (assigned - served) + "\r\n"
-                + "cluster_known_nodes:" + (ring == null ? 1 : ring.nodes().size()) + "\r\n"
-                + "cluster_size:" + (ring == null ? 0 : ring.nodes().size()) + "\r\n"
+                + "cluster_known_nodes:" + Math.max(1, nodes) + "\r\n"
+                + "cluster_size:" + nodes + "\r\n"
                 + (ring == null ? "" : "cluster_id:" + ring.clusterId() + "\r\n")
-                + "cluster_current_epoch:" + (ring == null ? 0 : ring.epoch()) + "\r\n"
-                + "cluster_my_epoch:" + (ring == null ? 0 : ring.epoch()) + "\r\n";
+                + "cluster_current_epoch:" + epoch + "\r\n"
+                + "cluster_my_epoch:" + epoch + "\r\n";
     }
 
     /**
@@ -176,15 +193,19 @@ final class ClusterCommands {
         return served;
     }
 
-    private Identity identity() {
+    private NodeId id(RespClient client) {
+        Founded founded = node.founded();
+        if (founded != null && client.endpoint() != null) {
+            return Endpoint.id(founded.clusterId());
+        }
         Identity identity = node.identity();
         if (identity == null) {
             throw new Refusal("LOADING starting this node has not opened its store yet");
         }
-        return identity;
+        return identity.id();
     }
 
-    private static String address(RingNode each, Map<String, String> addresses) {
+    private static String address(Master each, Map<String, String> addresses) {
         return addresses.getOrDefault(each.host(), each.host());
     }
 }

@@ -3,6 +3,7 @@ package dev.kvorum.server.resp;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.resp.Command.Handler;
 import dev.kvorum.server.resp.Command.Keys;
+import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,15 +28,18 @@ final class Commands {
      */
     private static final Set<String> ALSO_IN_TRANSACTION = new TreeSet<>(List.of("quit", "reset"));
 
+    private final Redirects redirects;
     private final CommandTable table;
     private final CommandTable refused = new CommandTable(ofTransactions(new Transactions(), new Scripts()));
 
-    Commands(NodeView node, HostNames hosts, KeyspaceSize size) {
+    Commands(NodeView node, Vertx vertx) {
+        HostNames hosts = new HostNames(vertx);
+        this.redirects = new Redirects(node, hosts);
         KeyCommands keys = new KeyCommands(node);
         ExpiryCommands expiry = new ExpiryCommands(keys);
         KeyspaceCommands keyspace = new KeyspaceCommands(node, keys);
         List<Command> all = new ArrayList<>(ofConnection(new ConnectionCommands()));
-        all.addAll(ofServer(new ServerCommands(node, size, this::table), new ClusterCommands(node, hosts, keyspace)));
+        all.addAll(ofServer(new ServerCommands(node, vertx, this::table), new ClusterCommands(node, hosts, keyspace)));
         all.addAll(ofKeyspace(keyspace));
         all.addAll(reads(keys, expiry));
         all.addAll(writes(keys));
@@ -80,8 +84,8 @@ final class Commands {
 
     private static List<Command> ofKeyspace(KeyspaceCommands keyspace) {
         return List.of(
-                walk("dbsize", 1, "Counts the keys of this node's home slots.", keyspace::dbsize),
-                walk("scan", -2, "Walks over the keys of this node's home slots.", keyspace::scan));
+                walk("dbsize", 1, "Counts the keys of the slots that this node shows as its own.", keyspace::dbsize),
+                walk("scan", -2, "Walks over the keys of the whole cluster.", keyspace::scan));
     }
 
     private static List<Command> reads(KeyCommands keys, ExpiryCommands expiry) {
@@ -127,6 +131,10 @@ final class Commands {
                 write("persist", 2, Keys.ONE, "Lets a value never expire.", expiry::persist));
     }
 
+    Redirects redirects() {
+        return redirects;
+    }
+
     CommandTable table() {
         return table;
     }
@@ -141,7 +149,7 @@ final class Commands {
             throw new Refusal("ERR wrong number of arguments for '" + command.name() + "' command");
         } else if (connection.client().isInTransaction() && !mayRunInTransaction(command)) {
             throw Transactions.refusal();
-        } else {
+        } else if (command.keys().first() == 0 || !redirects.redirect(connection, arguments)) {
             command.handler().run(connection, arguments);
         }
     }

@@ -1,29 +1,25 @@
 package dev.kvorum.server.resp;
 
+import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Slots;
 import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.door.HomeKeys;
 import dev.kvorum.server.door.HomeKeys.Answer;
-import dev.kvorum.server.door.HomeKeys.Wanted;
 import dev.kvorum.server.door.NodeView;
 import io.vertx.core.Future;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Commands that list or count keys. They cover only the slots whose writes this node coordinates, as with a master in
- * Redis Cluster.
+ * Commands that list or count keys. {@code SCAN} covers the whole cluster, because a node cannot know which other nodes
+ * its client will ask (decision 0011). Counts cover the whole cluster at the single endpoint, and elsewhere the node's
+ * home slots, because cluster clients add them up.
  */
 final class KeyspaceCommands {
 
-    private static final int COUNT_BY_DEFAULT = 10;
-    private static final int COUNT_MOST = 100_000;
-    private static final Set<String> TYPES = new TreeSet<>(List.of("string", "list", "hash", "set", "zset", "stream"));
-
     private final NodeView node;
     private final KeyCommands keys;
+    private final ScanPages pages = new ScanPages();
 
     KeyspaceCommands(NodeView node, KeyCommands keys) {
         this.node = node;
@@ -44,34 +40,41 @@ final class KeyspaceCommands {
 
     private void count(RespConnection connection, int first, int last) {
         Founded.Bucket bucket = keys.bucket();
-        answer(connection, node.homeKeys().count(bucket.number(), first, last));
+        answer(
+                connection,
+                connection.client().endpoint() == null
+                        ? node.homeKeys().count(bucket.number(), first, last).map(KeyspaceCommands::reply)
+                        : walk(connection).count(first, last).map(Reply::number));
     }
 
     void scan(RespConnection connection, Arguments arguments) {
-        long cursor = cursor(arguments.text(1));
-        int count = COUNT_BY_DEFAULT;
-        Glob pattern = null;
-        String type = null;
-        for (int at = 2; at < arguments.count(); at += 2) {
-            if (at + 1 == arguments.count()) {
-                throw Refusal.syntax("nothing follows " + arguments.shown(at));
-            }
-            switch (arguments.word(at)) {
-                case "count" -> count = count(arguments.number(at + 1));
-                case "match" -> pattern = new Glob(arguments.bytes(at + 1));
-                case "type" -> type = type(arguments.word(at + 1));
-                default ->
-                    throw Refusal.syntax("option " + arguments.shown(at) + " is unknown; use MATCH, COUNT or TYPE");
-            }
+        RespClient client = connection.client();
+        long cursor = cursor(arguments.text(1), client);
+        ScanOptions options = ScanOptions.of(arguments);
+        boolean isOnTrial = cursor == 0
+                ? client.endpoint() == null && HomeWalkers.mayBeOne(client, options)
+                : HomeWalkers.isTrial(cursor) && HomeWalkers.hasChecked(client, cursor);
+        if (isOnTrial && HomeWalkers.isLast(cursor)) {
+            scanHome(connection, HomeKeys.START, options);
+        } else if (isOnTrial) {
+            connection.reply(page(HomeWalkers.next(client, cursor), List.of()));
+        } else if (cursor == 0 || HomeWalkers.isTrial(cursor)) {
+            scanCluster(connection, ScanCursor.before(0), options);
+        } else if (ScanCursor.isOne(cursor)) {
+            scanCluster(connection, ScanCursor.of(cursor), options);
+        } else if (HomeWalkers.mayBeOne(client, options)) {
+            scanHome(connection, cursor, options);
+        } else {
+            // A node of release 0.1.0 began this walk and has left out the slots of other nodes, so it begins again.
+            scanCluster(connection, ScanCursor.before(0), options);
         }
-        Founded.Bucket bucket = keys.bucket();
-        answer(connection, node.homeKeys().page(bucket.number(), cursor, count, wanted(pattern, type)));
     }
 
-    private static long cursor(String text) {
+    private static long cursor(String text, RespClient client) {
         try {
             long cursor = Long.parseUnsignedLong(text);
-            if (cursor >= 0 && cursor <= HomeKeys.CURSOR_MOST) {
+            boolean isOfHome = cursor > 0 && (cursor <= HomeKeys.CURSOR_MOST || HomeWalkers.isTrial(cursor));
+            if (cursor == 0 || ScanCursor.isOne(cursor) || (isOfHome && client.endpoint() == null)) {
                 return cursor;
             }
         } catch (NumberFormatException noNumber) {
@@ -80,43 +83,73 @@ final class KeyspaceCommands {
         throw new Refusal("ERR invalid cursor; begin with 0 and go on with what the last SCAN answered");
     }
 
-    private static int count(long wanted) {
-        if (wanted < 1) {
-            throw Refusal.syntax("COUNT is " + wanted + "; use 1 or more");
-        }
-        return (int) Math.min(wanted, COUNT_MOST);
+    private void scanHome(RespConnection connection, long cursor, ScanOptions options) {
+        int bucket = keys.bucket().number();
+        HomeKeys.Wanted wanted = (key, newest) -> options.wantsKey(key) && options.wantsValue(newest);
+        answer(
+                connection,
+                node.homeKeys().page(bucket, cursor, options.count(), wanted).map(KeyspaceCommands::reply));
     }
 
-    private static String type(String word) {
-        if (!TYPES.contains(word)) {
-            throw new Refusal("ERR unknown type name '" + word + "'; use one of " + String.join(", ", TYPES));
-        }
-        return word;
+    private void scanCluster(RespConnection connection, ScanCursor cursor, ScanOptions options) {
+        ClusterWalk walk = walk(connection);
+        answer(connection, pages.page(walk, cursor, options.listed()).compose(page -> chosen(page, options, walk)));
     }
 
-    private static Wanted wanted(@Nullable Glob pattern, @Nullable String type) {
-        return (key, newest) -> (pattern == null || pattern.matches(key))
-                && (type == null || KeyShape.typeOf(newest).equals(type));
+    private ClusterWalk walk(RespConnection connection) {
+        Founded.Bucket bucket = keys.bucket();
+        return new ClusterWalk(connection, node.clusterKeys(), bucket);
     }
 
-    private static void answer(RespConnection connection, Future<Answer> asked) {
+    private static Future<Reply> chosen(ScanPages.Page page, ScanOptions options, ClusterWalk walk) {
+        List<Key> matching = page.keys().stream()
+                .filter(key -> options.wantsKey(key.bytes()))
+                .toList();
+        List<Key> doubtful = options.type() != null
+                ? matching
+                : page.disputed().stream().filter(matching::contains).toList();
+        long next = page.next() == null ? 0 : page.next().number();
+        return walk.without(doubtful, options::wantsValue)
+                .map(unwanted -> page(
+                        next,
+                        matching.stream()
+                                .filter(key -> !unwanted.contains(key))
+                                .map(Key::bytes)
+                                .toList()));
+    }
+
+    private void answer(RespConnection connection, Future<Reply> asked) {
         PendingReply.Later pending = connection.replyLater();
-        asked.onSuccess(answer -> connection.answered(pending, reply(answer)))
-                .onFailure(failure -> connection.answered(
-                        pending, Reply.error("ERR this node cannot read its keys: " + failure.getMessage())));
+        asked.onSuccess(reply -> connection.answered(pending, reply)).onFailure(failure -> {
+            if (node.standing().state() == NodeStanding.State.RETIRED) {
+                // After an error the client would try again on this connection, and fail again.
+                connection.breakOff();
+            } else {
+                connection.answered(pending, Reply.error(line(failure)));
+            }
+        });
+    }
+
+    private static String line(Throwable failure) {
+        return failure instanceof Refusal refusal
+                ? refusal.line()
+                : "ERR this node cannot read its keys: " + failure.getMessage();
     }
 
     private static Reply reply(Answer answer) {
         return switch (answer) {
             case Answer.Counted counted -> Reply.number(counted.keys());
             case Answer.Refused(var failed) -> Reply.error(ErrorLines.of(failed));
-            case Answer.Page(List<byte[]> keys, long cursor) ->
-                out -> {
-                    out.array(2);
-                    out.bulk(Long.toString(cursor));
-                    out.array(keys.size());
-                    keys.forEach(out::bulk);
-                };
+            case Answer.Page(List<byte[]> keys, long cursor) -> page(cursor, keys);
+        };
+    }
+
+    private static Reply page(long cursor, List<byte[]> keys) {
+        return out -> {
+            out.array(2);
+            out.bulk(Long.toString(cursor));
+            out.array(keys.size());
+            keys.forEach(out::bulk);
         };
     }
 }

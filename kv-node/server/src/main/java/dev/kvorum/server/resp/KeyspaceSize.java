@@ -1,16 +1,17 @@
 package dev.kvorum.server.resp;
 
-import dev.kvorum.core.ring.Slots;
 import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.HomeKeys;
 import dev.kvorum.server.door.HomeKeys.Answer;
 import dev.kvorum.server.door.NodeView;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.util.function.BiFunction;
 
 /**
- * Caches the number of keys whose writes this node coordinates, for {@code INFO}. Monitors and connecting clients send
- * that command often, but counting reads all keys. So each count is reused for twenty times as long as it took, and a
+ * Caches an estimate of the number of keys, for {@code INFO}. Monitors and connecting clients send
+ * that command often, and an estimate reads some thousand objects. So each count is reused for twenty times as long as it took, and a
  * client waits at most half a second for the first one.
  */
 final class KeyspaceSize {
@@ -21,13 +22,15 @@ final class KeyspaceSize {
 
     private final Vertx vertx;
     private final NodeView node;
+    private final BiFunction<HomeKeys, Integer, Future<Answer>> estimate;
     private final Promise<String> counted = Promise.promise();
     private String line = "";
     private boolean counting;
     private boolean known;
     private long nextNs;
 
-    KeyspaceSize(Vertx vertx, NodeView node) {
+    KeyspaceSize(Vertx vertx, NodeView node, BiFunction<HomeKeys, Integer, Future<Answer>> estimate) {
+        this.estimate = estimate;
         this.vertx = vertx;
         this.node = node;
     }
@@ -53,7 +56,7 @@ final class KeyspaceSize {
     private void count(int bucket) {
         counting = true;
         long startNs = System.nanoTime();
-        node.homeKeys().count(bucket, 0, Slots.COUNT - 1).onComplete(done -> {
+        estimate.apply(node.homeKeys(), bucket).onComplete(done -> {
             counting = false;
             if (done.succeeded() && done.result() instanceof Answer.Counted(long keys, long expiring)) {
                 long endNs = System.nanoTime();

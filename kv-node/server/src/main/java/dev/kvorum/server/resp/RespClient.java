@@ -1,6 +1,7 @@
 package dev.kvorum.server.resp;
 
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** What a client has told about itself, as {@code CLIENT LIST} shows it, and the state of its connection. */
 final class RespClient {
@@ -15,11 +16,14 @@ final class RespClient {
     private final String address;
     private final String localAddress;
     private final long sinceMs;
+    private final Routing routing = new Routing();
     private int version = 2;
     private String name = "";
     private String library = "";
     private String libraryVersion = "";
     private boolean inTransaction;
+    private boolean introduced;
+    private @Nullable Endpoint endpoint;
 
     RespClient(String address, String localAddress, long nowMs) {
         this.address = address;
@@ -31,6 +35,30 @@ final class RespClient {
         return id;
     }
 
+    /** The virtual node that this client is shown; null unless it came through the single endpoint. */
+    @Nullable
+    Endpoint endpoint() {
+        return endpoint;
+    }
+
+    void cameThrough(Endpoint shown) {
+        endpoint = shown;
+    }
+
+    Routing routing() {
+        return routing;
+    }
+
+    /** Whether the client has sent {@code HELLO} or {@code CLIENT SETINFO}, as most libraries do when they connect. */
+    boolean isIntroduced() {
+        return introduced;
+    }
+
+    /** The same text for all connections from one host to this node. */
+    String hosts() {
+        return address.substring(0, address.lastIndexOf(':') + 1) + localAddress;
+    }
+
     /** The protocol version: 2 until the client asks for 3. */
     int version() {
         return version;
@@ -38,6 +66,7 @@ final class RespClient {
 
     void chooseVersion(int chosen) {
         version = chosen;
+        introduced = true;
     }
 
     String name() {
@@ -49,6 +78,7 @@ final class RespClient {
     }
 
     void setLibrary(String attribute, String text) {
+        introduced = true;
         switch (attribute) {
             case "lib-name" -> library = plain("lib-name", text);
             case "lib-ver" -> libraryVersion = plain("lib-ver", text);

@@ -159,7 +159,7 @@ final class RespConnection {
     }
 
     /** The node is stopping: closes the connection when everything that the client has sent is answered. */
-    private void leave() {
+    void leave() {
         leaving = true;
         flush();
     }

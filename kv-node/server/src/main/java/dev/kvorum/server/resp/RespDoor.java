@@ -2,6 +2,7 @@ package dev.kvorum.server.resp;
 
 import dev.kvorum.server.config.DoorConfig;
 import dev.kvorum.server.config.DoorSettings;
+import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.GatedRequests;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.memory.Budget;
@@ -14,11 +15,15 @@ import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +35,14 @@ public final class RespDoor {
 
     private static final long SWEEP_MS = 1_000;
 
+    /**
+     * A stopping node closes the connections of the single endpoint one by one within this time. If all connections of
+     * a client's pool ended together, a request that has failed on one would be tried again on another dead one.
+     */
+    private static final int SPREAD_MS = 1_000;
+
+    private static final int REDIRECT_LOOK_MS = 250;
+
     private final Vertx vertx;
     private final DoorSettings config;
     private final GatedRequests requests;
@@ -37,9 +50,9 @@ public final class RespDoor {
     private final Commands commands;
     private final InputBuffer.Shared shared = new InputBuffer.Shared();
     private final Set<RespConnection> connections = new LinkedHashSet<>();
+    private final List<NetServer> servers = new CopyOnWriteArrayList<>();
     private List<RespConnection> toFlush = new ArrayList<>();
     private List<RespConnection> flushing = new ArrayList<>();
-    private @Nullable NetServer server;
     private @Nullable Context context;
     private long sweepTimer;
     private long sweptRefusals;
@@ -55,7 +68,7 @@ public final class RespDoor {
         this.config = config;
         this.requests = requests;
         this.meter = meter;
-        this.commands = new Commands(node, new HostNames(vertx), new KeyspaceSize(vertx, node));
+        this.commands = new Commands(node, vertx);
     }
 
     /**
@@ -67,8 +80,38 @@ public final class RespDoor {
     public Future<Integer> listen(String host, int port) {
         context = vertx.getOrCreateContext();
         sweepTimer = vertx.setPeriodic(Math.min(SWEEP_MS, config.now().halfRequestTimeoutMs()), timer -> sweep());
-        NetServer opened = vertx.createNetServer(options()).connectHandler(this::onConnection);
-        server = opened;
+        return open(host, port, this::onNodeClient);
+    }
+
+    /** Starts to listen for clients of the single endpoint. Must be called after {@link #listen}, on the same loop. */
+    public Future<Integer> listenAsEndpoint(String host, int port, ServerConfig node) {
+        return open(host, port, (connection, socket) -> {
+            var local =
+                    (InetSocketAddress) socket.channelHandlerContext().channel().localAddress();
+            connection.client().cameThrough(Endpoint.of(node, local));
+            socket.shutdownHandler(stopping ->
+                    vertx.setTimer(ThreadLocalRandom.current().nextLong(1, SPREAD_MS), due -> connection.leave()));
+        });
+    }
+
+    private void onNodeClient(RespConnection connection, NetSocketInternal socket) {
+        socket.shutdownHandler(stopping -> leaveOnceRedirected(connection));
+    }
+
+    /** A node without shards keeps a cluster client until it has told it {@code MOVED}, or the grace time is over. */
+    private void leaveOnceRedirected(RespConnection connection) {
+        if (connections.contains(connection)
+                && connection.client().routing().awaitsRedirect()
+                && commands.redirects().holdsNoShard()) {
+            vertx.setTimer(REDIRECT_LOOK_MS, later -> leaveOnceRedirected(connection));
+        } else {
+            connection.leave();
+        }
+    }
+
+    private Future<Integer> open(String host, int port, BiConsumer<RespConnection, NetSocketInternal> prepare) {
+        NetServer opened = vertx.createNetServer(options()).connectHandler(socket -> onConnection(socket, prepare));
+        servers.add(opened);
         return opened.listen(port, host).map(NetServer::actualPort);
     }
 
@@ -78,8 +121,10 @@ public final class RespDoor {
      */
     public Future<Void> close(long graceMs) {
         vertx.cancelTimer(sweepTimer);
-        NetServer opened = server;
-        return opened == null ? Future.succeededFuture() : opened.shutdown(graceMs, TimeUnit.MILLISECONDS);
+        return Future.join(servers.stream()
+                        .map(server -> server.shutdown(graceMs, TimeUnit.MILLISECONDS))
+                        .toList())
+                .mapEmpty();
     }
 
     /**
@@ -157,7 +202,7 @@ public final class RespDoor {
         meter.connections(connections.size());
     }
 
-    private void onConnection(NetSocket socket) {
+    private void onConnection(NetSocket socket, BiConsumer<RespConnection, NetSocketInternal> prepare) {
         if (connections.size() >= config.now().connections()) {
             turnAway(socket, config.now().connections() + " connections are open");
             return;
@@ -174,7 +219,9 @@ public final class RespDoor {
             return;
         }
         meter.accepted();
-        connections.add(new RespConnection(this, opened));
+        RespConnection connection = new RespConnection(this, opened);
+        prepare.accept(connection, opened);
+        connections.add(connection);
         meter.connections(connections.size());
     }
 

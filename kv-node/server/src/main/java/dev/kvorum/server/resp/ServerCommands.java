@@ -2,9 +2,11 @@ package dev.kvorum.server.resp;
 
 import dev.kvorum.core.version.Limits;
 import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.HomeKeys;
 import dev.kvorum.server.door.Identity;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.metrics.RequestMeter;
+import io.vertx.core.Vertx;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,13 +23,15 @@ final class ServerCommands {
             List.of("server", "clients", "memory", "persistence", "stats", "replication", "cpu", "cluster", "keyspace");
 
     private final NodeView node;
-    private final KeyspaceSize size;
+    private final KeyspaceSize ofNode;
+    private final KeyspaceSize ofCluster;
     private final Supplier<CommandTable> table;
     private final long startedNs = System.nanoTime();
 
-    ServerCommands(NodeView node, KeyspaceSize size, Supplier<CommandTable> table) {
+    ServerCommands(NodeView node, Vertx vertx, Supplier<CommandTable> table) {
         this.node = node;
-        this.size = size;
+        this.ofNode = new KeyspaceSize(vertx, node, HomeKeys::estimate);
+        this.ofCluster = new KeyspaceSize(vertx, node, HomeKeys::estimateCluster);
         this.table = table;
     }
 
@@ -114,6 +118,7 @@ final class ServerCommands {
         }
         if (all || wanted.contains("keyspace")) {
             PendingReply.Later pending = connection.replyLater();
+            KeyspaceSize size = connection.client().endpoint() == null ? ofNode : ofCluster;
             size.line().onSuccess(line -> connection.answered(pending, verbatim(text + line)));
         } else {
             connection.reply(verbatim(text.toString()));
@@ -130,7 +135,7 @@ final class ServerCommands {
                 .append(section.substring(1))
                 .append("\r\n");
         switch (section) {
-            case "server" -> server(text);
+            case "server" -> server(connection.client(), text);
             case "clients" -> {
                 line(text, "connected_clients", connection.door().meter().onAllLoops(RequestMeter::connections));
                 line(text, "blocked_clients", 0);
@@ -148,7 +153,7 @@ final class ServerCommands {
         }
     }
 
-    private void server(StringBuilder text) {
+    private void server(RespClient client, StringBuilder text) {
         Identity identity = node.identity();
         Founded founded = node.founded();
         line(text, "redis_version", ConnectionCommands.REDIS_VERSION);
@@ -156,7 +161,8 @@ final class ServerCommands {
         line(text, "os", System.getProperty("os.name") + ' ' + System.getProperty("os.arch"));
         line(text, "arch_bits", 64);
         line(text, "process_id", ProcessHandle.current().pid());
-        line(text, "run_id", identity == null ? "" : identity.id().toString());
+        Object own = identity == null ? "" : identity.id();
+        line(text, "run_id", founded == null || client.endpoint() == null ? own : Endpoint.id(founded.clusterId()));
         line(text, "uptime_in_seconds", (System.nanoTime() - startedNs) / 1_000_000_000);
         line(text, "kvorum_state", node.standing().state().word());
         line(text, "kvorum_ring_epoch", founded == null ? 0 : founded.ring().epoch());
@@ -173,6 +179,7 @@ final class ServerCommands {
         Runtime runtime = Runtime.getRuntime();
         line(text, "used_memory", runtime.totalMemory() - runtime.freeMemory());
         line(text, "maxmemory", 0);
+        line(text, "maxmemory_policy", "noeviction");
     }
 
     private static void cpu(StringBuilder text) {

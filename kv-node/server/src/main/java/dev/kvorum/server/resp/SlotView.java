@@ -19,16 +19,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class SlotView {
 
-    private final Ring ring;
+    private final List<Master> nodes;
+    private final long epoch;
     private final @Nullable NodeId self;
     private final List<Range> ranges;
     private final Map<NodeId, String> states;
 
     /** The slots from {@code first} to {@code last}, both included. */
-    record Range(int first, int last, RingNode home) {}
+    record Range(int first, int last, Master home) {}
 
-    private SlotView(Ring ring, @Nullable NodeId self, List<Range> ranges, Map<NodeId, String> states) {
-        this.ring = ring;
+    /** A node as Redis clients are shown it. */
+    record Master(NodeId id, String host, int port, int peerPort) {
+        static Master of(RingNode node) {
+            return new Master(
+                    node.id(), node.host(), node.ports().resp(), node.ports().peer());
+        }
+    }
+
+    private SlotView(
+            List<Master> nodes, long epoch, @Nullable NodeId self, List<Range> ranges, Map<NodeId, String> states) {
+        this.nodes = nodes;
+        this.epoch = epoch;
         this.self = self;
         this.ranges = ranges;
         this.states = states;
@@ -40,7 +51,7 @@ final class SlotView {
             int shard = ring.shardOf(slot);
             RingNode home = ring.node(node.home(shard));
             if (home != null) {
-                addTo(ranges, new Range(ring.firstSlot(shard), ring.lastSlot(shard), home));
+                addTo(ranges, new Range(ring.firstSlot(shard), ring.lastSlot(shard), Master.of(home)));
             }
         }
         Map<NodeId, String> states = new HashMap<>();
@@ -48,7 +59,19 @@ final class SlotView {
             states.put(member.id(), member.state());
         }
         Identity identity = node.identity();
-        return new SlotView(ring, identity == null ? null : identity.id(), ranges, states);
+        return new SlotView(
+                ring.nodes().stream().map(Master::of).toList(),
+                ring.epoch(),
+                identity == null ? null : identity.id(),
+                ranges,
+                states);
+    }
+
+    /** One node with all slots, whatever the ring. */
+    static SlotView single(String clusterId, Endpoint endpoint) {
+        Master only = new Master(Endpoint.id(clusterId), endpoint.host(), endpoint.port(), 0);
+        return new SlotView(
+                List.of(only), 1, only.id(), List.of(new Range(0, Slots.COUNT - 1, only)), Map.of(only.id(), "alive"));
     }
 
     private static void addTo(List<Range> ranges, Range next) {
@@ -64,28 +87,28 @@ final class SlotView {
         return ranges;
     }
 
-    List<Range> rangesOf(RingNode node) {
+    List<Range> rangesOf(Master node) {
         return ranges.stream().filter(range -> range.home().equals(node)).toList();
     }
 
-    List<RingNode> nodes() {
-        return ring.nodes();
+    List<Master> nodes() {
+        return nodes;
     }
 
     long epoch() {
-        return ring.epoch();
+        return epoch;
     }
 
-    boolean isSelf(RingNode node) {
+    boolean isSelf(Master node) {
         return node.id().equals(self);
     }
 
-    boolean isAlive(RingNode node) {
+    boolean isAlive(Master node) {
         return failFlag(node).isEmpty();
     }
 
     /** The flag that {@code CLUSTER NODES} adds for a node that is not alive. */
-    String failFlag(RingNode node) {
+    String failFlag(Master node) {
         return switch (states.getOrDefault(node.id(), "unknown")) {
             case "alive" -> "";
             case "suspect" -> ",fail?";

@@ -1,6 +1,10 @@
 package dev.kvorum.server.door;
 
+import dev.kvorum.core.node.ScanMessage;
+import dev.kvorum.core.node.ScanPosition;
 import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.Slots;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Sibling;
@@ -8,6 +12,7 @@ import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +23,7 @@ public final class FakeKeys implements HomeKeys {
 
     private static final byte[] NOTHING = {};
 
+    private final AtomicInteger fullCounts = new AtomicInteger();
     private volatile List<String> keys = List.of();
     private volatile @Nullable Failed failure;
 
@@ -46,8 +52,38 @@ public final class FakeKeys implements HomeKeys {
         return Future.succeededFuture(new Answer.Page(page, end == keys.size() ? START : end));
     }
 
+    /** Lists all keys after the position at once, as the keys of the whole cluster. */
+    Future<ClusterKeys.Listing> list(ScanMessage.Wanted wanted) {
+        Failed failed = failure;
+        List<Key> rest = keys.stream()
+                .map(key -> new Key(0, key.getBytes(StandardCharsets.UTF_8)))
+                .filter(key -> ScanPosition.behind(key).compareTo(wanted.after()) > 0)
+                .sorted(Key.STORE_ORDER)
+                .toList();
+        return Future.succeededFuture(
+                failed == null
+                        ? new ClusterKeys.Found(rest, List.of(), ScanPosition.before(Slots.COUNT))
+                        : new ClusterKeys.Unavailable(failed));
+    }
+
+    /** How often all keys were counted, which on a real node reads them all. */
+    public int fullCounts() {
+        return fullCounts.get();
+    }
+
     @Override
     public Future<Answer> count(int bucket, int first, int last) {
+        fullCounts.incrementAndGet();
+        return estimate(bucket);
+    }
+
+    @Override
+    public Future<Answer> estimateCluster(int bucket) {
+        return estimate(bucket);
+    }
+
+    @Override
+    public Future<Answer> estimate(int bucket) {
         Failed failed = failure;
         return Future.succeededFuture(failed == null ? new Answer.Counted(keys.size(), 0) : new Answer.Refused(failed));
     }

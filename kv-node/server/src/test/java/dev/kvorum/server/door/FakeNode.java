@@ -10,7 +10,6 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
-import io.vertx.core.Future;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +23,7 @@ public final class FakeNode implements NodeView {
     public static final Bootstrap DOCUMENT = document();
     public static final Ring RING = ring(DOCUMENT);
 
+    private volatile Ring ring = RING;
     private volatile long stillForMs;
     private volatile long unlinkedMs;
     private volatile List<MemberRow> unlinked = List.of();
@@ -127,7 +127,20 @@ public final class FakeNode implements NodeView {
 
     @Override
     public NodeId home(int shard) {
-        return RING.entry(shard).replicas().getFirst();
+        return ring.entry(shard).replicas().getFirst();
+    }
+
+    public Ring ring() {
+        return ring;
+    }
+
+    /** Changes to a ring of 256 shards with one replica each, which these nodes hold in turn. */
+    public void placeOn(int... nodes) {
+        List<List<NodeId>> sets = IntStream.range(0, 256)
+                .mapToObj(shard -> List.of(id(nodes[shard % nodes.length])))
+                .toList();
+        ring = Ring.founded(DOCUMENT.clusterId(), 1, DOCUMENT.nodes(), sets);
+        founded = new Founded(AuthorityState.of(DOCUMENT), ring);
     }
 
     /** Behaves from now on as if these nodes had stopped answering. */
@@ -138,7 +151,7 @@ public final class FakeNode implements NodeView {
     @Override
     public int liveReplicas(int shard) {
         List<NodeId> silent = gone;
-        return (int) RING.entry(shard).replicas().stream()
+        return (int) ring.entry(shard).replicas().stream()
                 .filter(replica -> !silent.contains(replica))
                 .count();
     }
@@ -189,6 +202,6 @@ public final class FakeNode implements NodeView {
 
     @Override
     public ClusterKeys clusterKeys() {
-        return wanted -> Future.failedFuture("ScanIT asks real nodes");
+        return keys::list;
     }
 }

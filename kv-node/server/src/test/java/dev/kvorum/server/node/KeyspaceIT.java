@@ -16,11 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests listing and counting keys on three real nodes. */
 class KeyspaceIT {
 
+    private static final int ENDPOINT = 6380;
+    private static final String[] AS_JAVA_CLIENT = {"MATCH", "*", "COUNT", "500"};
+
     @TempDir
     Path directory;
 
     @Test
-    void everyKeyIsFoundOnceOnTheNodesTogether() throws Exception {
+    void everyKindOfClientFindsEveryKeyOnce() throws Exception {
         try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
             nodes.foundAll();
             nodes.awaitFirstHomes();
@@ -30,15 +33,38 @@ class KeyspaceIT {
             Redis.call(nodes.host(1), "DEL", "gone");
             Redis.call(nodes.host(1), "SET", "over", "v", "PX", "1");
 
-            List<String> met = new ArrayList<>();
             int counted = 0;
+            List<String> ofJavaClient = new ArrayList<>();
             for (int node = 0; node < 3; node++) {
-                met.addAll(scan(nodes.host(node), () -> {}));
-                counted += number(Redis.call(nodes.host(node), "DBSIZE"));
+                String host = nodes.host(node);
+                counted += number(Redis.call(host, "DBSIZE"));
+                ofJavaClient.addAll(scan(host, () -> Redis.call(host, "CLUSTER", "NODES"), AS_JAVA_CLIENT));
             }
-            assertThat(met).containsExactlyInAnyOrderElementsOf(keys);
             assertThat(counted).isEqualTo(keys.size());
+            assertThat(ofJavaClient).containsExactlyInAnyOrderElementsOf(keys);
+            assertThat(scan(nodes.host(0), () -> {})).containsExactlyInAnyOrderElementsOf(keys);
+            assertThat(scan(nodes.host(1), () -> {}, AS_JAVA_CLIENT)).containsExactlyInAnyOrderElementsOf(keys);
+            endpointCoversTheCluster(nodes, keys);
+            scanGivesAllOrAnErrorWhileNodesStop(nodes, keys);
         }
+    }
+
+    private static void endpointCoversTheCluster(LoopbackNodes nodes, SortedSet<String> keys) throws IOException {
+        int[] calls = {0};
+        assertThat(scan(words -> Redis.call(nodes.host(calls[0]++ % 3), ENDPOINT, words)))
+                .containsExactlyInAnyOrderElementsOf(keys);
+        assertThat(number(Redis.call(nodes.host(2), ENDPOINT, "DBSIZE"))).isEqualTo(keys.size());
+        assertThat(Redis.call(nodes.host(0), ENDPOINT, "INFO")).contains("db0:keys=" + keys.size() + ",");
+        assertThat(Redis.call(nodes.host(0), ENDPOINT, "CLUSTER", "MYID"))
+                .isEqualTo(Redis.call(nodes.host(1), ENDPOINT, "CLUSTER", "MYID"));
+    }
+
+    private static void scanGivesAllOrAnErrorWhileNodesStop(LoopbackNodes nodes, SortedSet<String> keys)
+            throws Exception {
+        nodes.stop(2);
+        assertThat(scan(nodes.host(0), () -> {})).containsExactlyInAnyOrderElementsOf(keys);
+        LoopbackNodes.await(nodes.server(1).process().drain());
+        assertThat(Redis.call(nodes.host(0), "SCAN", "0")).startsWith("-CLUSTERDOWN");
     }
 
     private static SortedSet<String> spreadAndInOneSlot() {
@@ -64,14 +90,11 @@ class KeyspaceIT {
             }
             set(nodes.host(0), keys);
             int[] written = new int[1];
-            List<String> met = new ArrayList<>();
-            for (int node = 0; node < 3; node++) {
-                met.addAll(scan(nodes.host(node), () -> {
-                    String key = (written[0] % 2 == 0 ? "{one}new-" : "new-") + written[0]++;
-                    Redis.call(nodes.host(1), "SET", key, "v");
-                    Redis.call(nodes.host(2), "SET", "stay-" + written[0] % 1_500, "again");
-                }));
-            }
+            List<String> met = scan(nodes.host(0), () -> {
+                String key = (written[0] % 2 == 0 ? "{one}new-" : "new-") + written[0]++;
+                Redis.call(nodes.host(1), "SET", key, "v");
+                Redis.call(nodes.host(2), "SET", "stay-" + written[0] % 1_500, "again");
+            });
             met.removeIf(key -> key.contains("new-"));
             assertThat(met).containsExactlyInAnyOrderElementsOf(keys);
         }
@@ -85,17 +108,16 @@ class KeyspaceIT {
             set(nodes.host(0), List.of("{a}1", "{a}2", "{a}x", "{b}1"));
             int slot = Slots.slotOf("{a}".getBytes(StandardCharsets.US_ASCII));
             int counted = 0;
-            List<String> met = new ArrayList<>();
-            List<String> lists = new ArrayList<>();
             for (int node = 0; node < 3; node++) {
                 String host = nodes.host(node);
                 counted += number(Redis.call(host, "CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)));
-                met.addAll(scan(host, () -> {}, "MATCH", "{a}[0-9]"));
-                lists.addAll(scan(host, () -> {}, "TYPE", "list"));
+                assertThat(Redis.call(host, ENDPOINT, "CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)))
+                        .isEqualTo(":3\r\n");
             }
             assertThat(counted).isEqualTo(3);
-            assertThat(met).containsExactlyInAnyOrder("{a}1", "{a}2");
-            assertThat(lists).isEmpty();
+            assertThat(scan(nodes.host(0), () -> {}, "MATCH", "{a}[0-9]", "TYPE", "string"))
+                    .containsExactlyInAnyOrder("{a}1", "{a}2");
+            assertThat(scan(nodes.host(1), () -> {}, "TYPE", "list")).isEmpty();
         }
     }
 
@@ -106,18 +128,33 @@ class KeyspaceIT {
     }
 
     private static List<String> scan(String host, Meanwhile meanwhile, String... options) throws IOException {
+        return scan(
+                words -> {
+                    String reply = Redis.call(host, words);
+                    meanwhile.happens();
+                    return reply;
+                },
+                options);
+    }
+
+    /** Sends one command to some node. */
+    @FunctionalInterface
+    private interface Caller {
+        String call(String... words) throws IOException;
+    }
+
+    private static List<String> scan(Caller caller, String... options) throws IOException {
         List<String> keys = new ArrayList<>();
         String cursor = "0";
         do {
             List<String> words = new ArrayList<>(List.of("SCAN", cursor, "COUNT", "100"));
             words.addAll(List.of(options));
-            String[] lines = Redis.call(host, words.toArray(String[]::new)).split("\r\n", -1);
+            String[] lines = caller.call(words.toArray(String[]::new)).split("\r\n", -1);
             assertThat(lines[0]).isEqualTo("*2");
             cursor = lines[2];
             for (int line = 5; line < lines.length - 1; line += 2) {
                 keys.add(lines[line]);
             }
-            meanwhile.happens();
         } while (!cursor.equals("0"));
         return keys;
     }

@@ -13,10 +13,14 @@ final class Redis {
     private Redis() {}
 
     static String call(String host, String... words) throws IOException {
+        return call(host, PORT, words);
+    }
+
+    static String call(String host, int port, String... words) throws IOException {
         StringBuilder request = new StringBuilder();
         append(request, words);
         append(request, "QUIT");
-        try (Socket socket = new Socket(host, PORT)) {
+        try (Socket socket = new Socket(host, port)) {
             socket.setSoTimeout(TIMEOUT_MS);
             socket.getOutputStream().write(request.toString().getBytes(StandardCharsets.UTF_8));
             String all = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -1,6 +1,7 @@
 package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.Slots;
@@ -33,7 +34,9 @@ class RingChangesIT {
     private final LoopbackNodes nodes;
     private final Administrator admin;
     private final List<Object> scanned = new ArrayList<>();
+    private final List<String> respScanned = new ArrayList<>();
     private String cursor = "";
+    private String respCursor = "0";
     private int scans;
     private int rounds;
 
@@ -127,9 +130,11 @@ class RingChangesIT {
         for (int node = 0; node < 2; node++) {
             assertThat(nodes.server(node).process().store().count(0, Slots.COUNT))
                     .isEqualTo(new Count.Counted(0));
-            try (Socket client = new Socket(nodes.host(node), 6379)) {
+            try (Socket client = new Socket(nodes.host(node), 6379);
+                    RedisTalk atEndpoint = new RedisTalk(new InetSocketAddress(nodes.host(node), 6380))) {
                 client.setSoTimeout(20_000);
                 admin.retire(3, admin.id(node));
+                assertThatExceptionOfType(IOException.class).isThrownBy(() -> writeUntilClosed(atEndpoint));
                 assertThat(client.getInputStream().read()).isEqualTo(-1);
             }
             nodes.awaitState(node, NodeStanding.State.RETIRED);
@@ -146,6 +151,14 @@ class RingChangesIT {
         nodes.startAgain(2);
         nodes.awaitEndAndRestart(2);
         nodes.awaitState(2, NodeStanding.State.EMPTY);
+    }
+
+    /** An error would not do: the client would try again on the same connection. */
+    private static void writeUntilClosed(RedisTalk talk) throws IOException {
+        for (int write = 0; write < 100_000; write++) {
+            assertThat(talk.ask(List.of(List.of("SET", "last-" + write % 64, "v"))))
+                    .containsOnly("+OK");
+        }
     }
 
     private void rejoin() throws Exception {
@@ -172,6 +185,23 @@ class RingChangesIT {
         rounds++;
         assertThat(ask(at, COUNTERS, key -> List.of("INCR", "count-" + key))).containsOnly(":" + rounds);
         scanOn(at);
+        scanEndpointOf(at);
+    }
+
+    private void scanEndpointOf(int at) {
+        try (RedisTalk talk = new RedisTalk(new InetSocketAddress(nodes.host(at), 6380))) {
+            String page = talk.ask(List.of(List.of("SCAN", respCursor))).getFirst();
+            assertThat(page).startsWith("*2 ");
+            List<String> words = List.of(page.split(" ", -1));
+            words.stream().filter(word -> word.startsWith("old-")).forEach(respScanned::add);
+            respCursor = words.get(2);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        if (respCursor.equals("0")) {
+            assertThat(respScanned).hasSize(KEYS).doesNotHaveDuplicates();
+            respScanned.clear();
+        }
     }
 
     private void scanOn(int at) {

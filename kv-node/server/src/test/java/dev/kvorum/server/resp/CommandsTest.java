@@ -24,7 +24,8 @@ class CommandsTest {
     @Test
     void theReferencePageNamesEveryCommandAndNoOther() throws IOException {
         Set<String> onThePage = new TreeSet<>();
-        for (String line : Files.readAllLines(PAGE)) {
+        String commands = Files.readString(PAGE).split("\n## ", -1)[1];
+        for (String line : commands.lines().toList()) {
             Matcher name = NAME.matcher(line.startsWith("| ") ? line.replaceAll("\\(`[^)]*`\\)", "") : "");
             while (name.find()) {
                 onThePage.add(name.group(1).toLowerCase(Locale.ROOT));
@@ -52,7 +53,7 @@ class CommandsTest {
         Vertx vertx = Vertx.vertx();
         try {
             FakeNode node = new FakeNode();
-            return new Commands(node, new HostNames(vertx), new KeyspaceSize(vertx, node)).table();
+            return new Commands(node, vertx).table();
         } finally {
             vertx.close().toCompletionStage().toCompletableFuture().join();
         }

@@ -8,11 +8,10 @@ import org.junit.jupiter.api.Test;
 class KeyspaceCommandsIT extends RespTalk {
 
     @Test
-    void aScanGoesOnFromItsCursorOnAnyConnection() {
+    void aScanListsTheClusterAndCountsCoverTheNode() {
         fixture.node.keys().become(List.of("a", "b", "c"));
-        says("SCAN 0 COUNT 2", "*2\r\n$1\r\n2\r\n*2\r\n$1\r\na\r\n$1\r\nb\r\n");
-        says("SCAN 2 COUNT 2", "*2\r\n$1\r\n0\r\n*1\r\n$1\r\nc\r\n");
-        says("SCAN 0", "*2\r\n$1\r\n0\r\n*3\r\n$1\r\na\r\n$1\r\nb\r\n$1\r\nc\r\n");
+        says("MSET a 1 b 2 c 3", "+OK\r\n");
+        says("SCAN 0", "*2\r\n$1\r\n0\r\n*3\r\n$1\r\nb\r\n$1\r\nc\r\n$1\r\na\r\n");
         says("SCAN 0 MATCH [bc] TYPE string COUNT 10", "*2\r\n$1\r\n0\r\n*2\r\n$1\r\nb\r\n$1\r\nc\r\n");
         says("SCAN 0 TYPE hash", "*2\r\n$1\r\n0\r\n*0\r\n");
         says("DBSIZE", ":3\r\n");

@@ -13,18 +13,10 @@ import org.junit.jupiter.api.AfterEach;
 class RespTalk {
 
     final DoorFixture fixture = new DoorFixture();
-    final int port = opened();
+    final RespDoor door = new RespDoor(
+            fixture.vertx, DoorFixture.doors(), fixture.gated(Map.of()), fixture.node, fixture.metrics.meter("resp"));
+    final int port = fixture.on(() -> door.listen("127.0.0.1", 0));
     final RawSocket socket = new RawSocket(port);
-
-    private int opened() {
-        RespDoor door = new RespDoor(
-                fixture.vertx,
-                DoorFixture.doors(),
-                fixture.gated(Map.of()),
-                fixture.node,
-                fixture.metrics.meter("resp"));
-        return fixture.on(() -> door.listen("127.0.0.1", 0));
-    }
 
     @AfterEach
     void close() {

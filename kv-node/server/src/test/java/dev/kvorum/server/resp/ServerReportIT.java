@@ -25,6 +25,13 @@ class ServerReportIT extends RespTalk {
     }
 
     @Test
+    void infoDoesNotReadAllKeys() {
+        fixture.node.keys().become(List.of("a", "b", "c"));
+        assertThat(socket.send("INFO\r\nQUIT\r\n").readAll()).contains("db0:keys=3,");
+        assertThat(fixture.node.keys().fullCounts()).isZero();
+    }
+
+    @Test
     void commandsConnectionsAndFindsAreCounted() {
         says("SET k v", "+OK\r\n");
         says("MGET k nope k", "*3\r\n$1\r\nv\r\n$-1\r\n$1\r\nv\r\n");
