@@ -114,16 +114,10 @@ class SeedsSimTest {
     void freshSeedsOfEveryScenarioAreSound() {
         long first = System.currentTimeMillis() * 1_000;
         long endNs = System.nanoTime() + Long.getLong(FRESH_SECONDS) * 1_000_000_000L;
+        Scenario[] scenarios = Scenario.values();
         long seed = first;
-        for (; seed == first || System.nanoTime() - endNs < 0; seed++) {
-            requireSound(seed, Bug.NONE.scenarioOf(seed));
-            requireSound(seed, Scenario.ROWS);
-            requireSound(seed, Scenario.RING);
-            requireSound(seed, Scenario.TAKEOVER);
-            requireSound(seed, Scenario.QUIET);
-            requireSound(seed, Scenario.CONSENSUS);
-            requireSound(seed, Scenario.ADVERSARY);
-            requireSound(seed, Scenario.AUTHORITY);
+        for (; seed < first + scenarios.length || System.nanoTime() - endNs < 0; seed++) {
+            requireSound(seed, scenarios[(int) (seed % scenarios.length)]);
         }
         System.out.printf("simulator: %d fresh seeds from %d on are sound%n", seed - first, first);
     }

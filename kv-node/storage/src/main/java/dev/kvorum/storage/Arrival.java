@@ -24,9 +24,7 @@ public sealed interface Arrival {
     /**
      * Identifies the earlier content of the data directory, which an empty store has replaced.
      *
-     * @param boot one more than the number of times that the node started on the old data. The cluster would accept
-     *     this count as proof that the new store may replace the old one. The server does not send it, because anybody
-     *     with a copy of the old files could do the same
+     * @param boot one more than the number of times that the node started on the old data.
      */
     record FormerVolume(String volumeId, long boot) {}
 }

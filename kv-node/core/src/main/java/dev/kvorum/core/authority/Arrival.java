@@ -15,5 +15,5 @@ public sealed interface Arrival {
     /**
      * The node starts with an empty data directory, because its former one was wiped, damaged or found to be outdated.
      */
-    record Anew(Start start, Proof proof) implements Arrival {}
+    record Anew(Start start) implements Arrival {}
 }

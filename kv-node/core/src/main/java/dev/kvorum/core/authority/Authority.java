@@ -138,6 +138,14 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         return isLeader() ? duties.members(state(), configuration) : null;
     }
 
+    /**
+     * Shows this object a log entry that an earlier process has applied, so that it learns which builds have run in the
+     * cluster. Call it before the first {@link #step}, for the entries in their order.
+     */
+    public void recall(Agreed entry) {
+        duties.onApplied(entry);
+    }
+
     @Override
     public void step(long stepNowMs, AuthorityInput input, Consumer<? super AuthorityEffect> sink) {
         nowMs = stepNowMs;
@@ -191,7 +199,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         }
         TreeSet<NodeId> answering = new TreeSet<>(alive);
         answering.add(self);
-        LeaderDuties.Due due = duties.due(nowMs, state(), configuration, answering);
+        LeaderDuties.Due due = duties.due(nowMs, keeper.newest(), configuration, answering);
         if (due != null && !submissions.has(due.purpose())) {
             trace(new AuthorityTrace.Asked(due.command()));
             ask(due.command(), due.purpose());
@@ -225,8 +233,9 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         }
         each.sent = true;
         each.nextTryMs = nowMs + config.retryMs();
-        if (!proofs.asks(nowMs, state(), each.submission, out)) {
-            propose(each.submission);
+        Submission asked = PlaceProofs.withoutProof(each.submission);
+        if (!proofs.asks(nowMs, state(), asked, out)) {
+            propose(asked);
         }
     }
 
@@ -239,7 +248,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         if (!isLeader() || proposals.containsValue(submission.id())) {
             return;
         }
-        Answer veto = LeaderDuties.veto(submission, state(), configuration);
+        Answer veto = LeaderDuties.veto(submission, keeper.newest(), configuration);
         if (veto != null) {
             answered(submission.id(), 0, veto);
             return;
@@ -315,6 +324,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
     private Snapshot after(Snapshot before, Agreed entry) {
         Invariants.check(
                 entry.index() == before.index() + 1, "entry %s was committed after %s", entry.index(), before.index());
+        duties.onApplied(entry);
         Submission submission = entry.submission();
         AuthorityState state = before.state();
         if (submission != null) {

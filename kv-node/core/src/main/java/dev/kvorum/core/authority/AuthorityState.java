@@ -129,9 +129,16 @@ public record AuthorityState(
     /**
      * Whether this node has lost data of its shards and is copying it back from other replicas. Meanwhile no other node
      * should be stopped, because too few replicas with all the data would be left.
+     *
+     * <p>False while a node runs the first release, beside which nothing can be copied back. Only the rest of the update
+     * helps then, and that must not wait for this node.
      */
     public boolean rebuilds(NodeId node) {
-        return featureLevel >= FeatureLevels.REBUILDS && shards.stream().anyMatch(shard -> shard.isLackedBy(node));
+        boolean awaitsUpdate = nodes.values().stream()
+                .anyMatch(other -> other.isCurrent()
+                        && other.registered() != null
+                        && other.featureLevel() < FeatureLevels.REBUILDS);
+        return !awaitsUpdate && shards.stream().anyMatch(shard -> shard.isLackedBy(node));
     }
 
     /**

@@ -1,12 +1,14 @@
 package dev.kvorum.core.authority;
 
 import dev.kvorum.core.authority.Command.RaiseFeatureLevel;
+import dev.kvorum.core.ring.Feature;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the Raft leader raises the cluster's feature level, the protocol version that all nodes use. After a
  * raise, builds that do not support the new level are refused. So the leader waits for an hour after the last node was
- * updated, and until then the update can be rolled back. In a new cluster it does not wait.
+ * updated, and until then the update can be rolled back. It does not wait for a level that every build in the
+ * cluster's past supported, as in a new cluster.
  */
 final class FeatureLevels {
 
@@ -24,6 +26,28 @@ final class FeatureLevels {
     private int known;
     private long sinceMs;
 
+    /** This node has seen every entry of the Raft log from the first one up to this index. */
+    private long seenIndex;
+
+    /** The lowest level with which a process has asked to register in the entries up to {@link #seenIndex}. */
+    private int oldestBuild = Integer.MAX_VALUE;
+
+    /**
+     * Called for each applied entry of the Raft log, in order. The replicated state has only the present build of each
+     * node, so only the log can tell whether there was an older one.
+     */
+    void onApplied(AuthorityInput.Agreed entry) {
+        if (entry.index() != seenIndex + 1) {
+            return;
+        }
+        seenIndex++;
+        Command command = entry.submission() == null ? null : entry.submission().command();
+        Start start = command == null ? null : Registration.startOf(command);
+        if (start != null) {
+            oldestBuild = Math.min(oldestBuild, start.featureLevel());
+        }
+    }
+
     /**
      * Called when this node becomes the Raft leader. It cannot know how long ago the nodes were updated, so it restarts
      * the one-hour wait before the feature level is raised.
@@ -37,7 +61,8 @@ final class FeatureLevels {
      * regularly, to notice when nodes have been updated.
      */
     @Nullable
-    RaiseFeatureLevel due(long nowMs, AuthorityState state) {
+    RaiseFeatureLevel due(long nowMs, StateForm.Snapshot applied) {
+        AuthorityState state = applied.state();
         int lowest = state.nodes().values().stream()
                 .filter(NodeEntry::isCurrent)
                 .mapToInt(NodeEntry::featureLevel)
@@ -48,7 +73,20 @@ final class FeatureLevels {
             sinceMs = nowMs;
         }
         boolean isDue = nowMs - sinceMs >= WAY_BACK_MS || isNew(state);
-        return lowest > state.featureLevel() && isDue ? new RaiseFeatureLevel(lowest) : null;
+        int level = isDue ? lowest : Math.min(lowest, withoutWaiting(applied));
+        return level > state.featureLevel() && (isDue || level >= REBUILDS) ? new RaiseFeatureLevel(level) : null;
+    }
+
+    /**
+     * The level up to which the hour does not apply. One that all builds in the log support shuts none of them out. And
+     * a node that has lost its data cannot get them back below {@link #REBUILDS}, which is worse than losing the way
+     * back to the first release. The level then goes on to that of ring changes, because only there do volumes get a
+     * format that the first release refuses instead of taking it for damage.
+     */
+    private int withoutWaiting(StateForm.Snapshot applied) {
+        AuthorityState state = applied.state();
+        boolean isNeeded = state.nodes().values().stream().anyMatch(node -> node.state() == NodeState.PENDING);
+        return Math.max(seenIndex == applied.index() ? oldestBuild : 0, isNeeded ? Feature.RING_CHANGES.level() : 0);
     }
 
     /**

@@ -33,6 +33,11 @@ final class LeaderDuties {
         this.document = document;
     }
 
+    /** Called for each applied entry of the Raft log, also while this node does not lead. */
+    void onApplied(AuthorityInput.Agreed entry) {
+        levels.onApplied(entry);
+    }
+
     /** Called when this node becomes the leader. */
     void begin() {
         levels.begin();
@@ -44,7 +49,8 @@ final class LeaderDuties {
      * @param answering the nodes that the failure detector considers alive, the leader among them
      */
     @Nullable
-    Due due(long nowMs, AuthorityState state, @Nullable ConfigurationChanged log, SortedSet<NodeId> answering) {
+    Due due(long nowMs, StateForm.Snapshot applied, @Nullable ConfigurationChanged log, SortedSet<NodeId> answering) {
+        AuthorityState state = applied.state();
         if (!state.isFounded()) {
             return document == null ? null : new Due(Purpose.FOUNDING, new Found(document));
         }
@@ -57,7 +63,7 @@ final class LeaderDuties {
         if (!chosen.isEmpty() && !chosen.equals(state.voters())) {
             return new Due(Purpose.VOTERS, new ChooseVoters(state.voters(), chosen));
         }
-        RaiseFeatureLevel raise = levels.due(nowMs, state);
+        RaiseFeatureLevel raise = levels.due(nowMs, applied);
         return raise == null ? null : new Due(Purpose.FEATURE_LEVEL, raise);
     }
 
@@ -80,7 +86,9 @@ final class LeaderDuties {
     }
 
     /** The refusal for a command that the leader must not even append to the Raft log; null if it may be appended. */
-    static @Nullable Answer veto(Submission submission, AuthorityState state, @Nullable ConfigurationChanged log) {
+    static @Nullable Answer veto(
+            Submission submission, StateForm.Snapshot applied, @Nullable ConfigurationChanged log) {
+        AuthorityState state = applied.state();
         int sizeBytes = submission.encode().length;
         if (sizeBytes > Submission.MOST_BYTES) {
             return Submissions.tooLong(sizeBytes);
@@ -95,7 +103,26 @@ final class LeaderDuties {
             return new Answer.Refused(
                     RefusalCode.NODE_VOTES, "the node is handing over its vote; ask again in a moment");
         }
-        return null;
+        return isForgotten(submission, applied)
+                ? new Answer.Refused(
+                        RefusalCode.NODE_RETIRED, "this node was retired long ago; give it an empty volume")
+                : null;
+    }
+
+    /**
+     * Whether this is the registration of a retired node that was forgotten to make room for another. It would count as
+     * a new node, although its volume may hold deleted values. A process names a generation only if its own state lists
+     * it. If the leader has applied all that the process had, and does not know it, it must have been forgotten.
+     */
+    private static boolean isForgotten(Submission submission, StateForm.Snapshot applied) {
+        AuthorityState state = applied.state();
+        Start start = Registration.startOf(submission.command());
+        return start != null
+                && state.nodes().size() >= AuthorityState.MOST_NODES
+                && start.clusterId().equals(state.charter().clusterId())
+                && start.generation() == state.charter().generation()
+                && submission.basis() <= applied.index()
+                && state.node(start.node().id()) == null;
     }
 
     /**

@@ -54,30 +54,27 @@ final class PlaceProofs {
     /**
      * The node whose identity must be checked before this command is proposed; null if no check is needed. It is needed
      * when a process with an empty disk asks to join as an existing node ({@link NewVolume}), while that node's former
-     * process may still run. It is skipped if the command carries a valid {@link Proof} that the former process is
-     * gone.
+     * process may still run.
      */
     private static @Nullable NodeEntry doubted(AuthorityState state, Command command) {
-        if (!(command instanceof NewVolume(Start start, Proof proof)) || proof instanceof Proof.Place) {
+        if (!(command instanceof NewVolume(Start start, Proof ignored))) {
             return null;
         }
         NodeEntry byId = state.node(start.node().id());
         NodeEntry node =
                 byId != null ? byId : new Draft(state).named(start.node().name());
         VolumeStart last = node == null || !node.isCurrent() ? null : node.registered();
-        return last == null || last.isSameProcess(start.volume()) || counts(proof, last) ? null : node;
+        return last == null || last.isSameProcess(start.volume()) ? null : node;
     }
 
     /**
-     * Whether a process that joins with an empty disk has shown that the node's former process has stopped. Each start
-     * of a process increments a counter in its data directory. So {@code proof} must name the former directory, with a
-     * higher count than the cluster has recorded: then that directory was opened again since. The count of any other
-     * directory proves nothing.
+     * The command without any proof that its sender has put in. Only the leader's own question shows that a node's
+     * former process is gone: anybody with a copy of the node's data directory could make up the rest.
      */
-    private static boolean counts(Proof proof, VolumeStart last) {
-        return proof instanceof Proof.Counter(VolumeId former, long boot)
-                && last.volume().equals(former)
-                && boot > last.boot();
+    static Submission withoutProof(Submission asked) {
+        return asked.command() instanceof NewVolume(Start start, Proof ignored)
+                ? new Submission(asked.id(), asked.basis(), asked.session(), new NewVolume(start, new Proof.None()))
+                : asked;
     }
 
     /**

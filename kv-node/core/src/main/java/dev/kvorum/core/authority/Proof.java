@@ -15,8 +15,8 @@ public sealed interface Proof {
     /**
      * Evidence that a node's former process has stopped: its successor names the node's former, damaged data directory
      * with a higher count of process starts than the cluster has recorded. That suggests that the successor has opened
-     * the directory. Only tests and the simulator send this to the Raft group, because somebody with a copy of a
-     * running node's directory could do the same.
+     * the directory. No leader proposes this, because somebody with a copy of a running node's directory could
+     * do the same. The rules still apply it, because every build must get the same state from a stored log.
      */
     record Counter(VolumeId former, long boot) implements Proof {}
 

@@ -41,6 +41,14 @@ final class Registration {
         return arrival.start();
     }
 
+    /** What a process says about itself in this command; null if the command is no registration. */
+    static @Nullable Start startOf(Command command) {
+        if (command instanceof NewVolume anew) {
+            return anew.start();
+        }
+        return command instanceof Register register ? register.start() : null;
+    }
+
     private boolean isAnew() {
         return arrival instanceof Arrival.Anew;
     }
@@ -55,12 +63,13 @@ final class Registration {
             return null;
         }
         Start start = arrival.start();
+        boolean isListed = known.node(start.node().id()) != null;
         long generation =
-                known.isFounded() ? Math.max(start.generation(), known.charter().generation()) : Start.NO_GENERATION;
+                isListed ? Math.max(start.generation(), known.charter().generation()) : Start.NO_GENERATION;
         Start present = new Start(start.clusterId(), generation, start.node(), start.volume(), start.featureLevel());
         return switch (arrival) {
             case Arrival.Kept ignored -> new Register(present);
-            case Arrival.Anew(Start ignored, Proof proof) -> new NewVolume(present, proof);
+            case Arrival.Anew ignored -> new NewVolume(present, new Proof.None());
         };
     }
 

@@ -24,7 +24,7 @@ public record Start(String clusterId, long generation, RingNode node, VolumeStar
     }
 
     /**
-     * The generation that a node registers with while it has none of the state that Raft replicates. A generation tells
+     * The generation that a node registers with until its copy of the replicated state lists it. A generation tells
      * apart the cluster's Raft groups from before and after a disaster recovery. A node without that state cannot know
      * the present generation, and holds nothing that a recovery could have invalidated.
      */

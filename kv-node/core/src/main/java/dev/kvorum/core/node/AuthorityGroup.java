@@ -35,7 +35,6 @@ import dev.kvorum.core.step.Invariants;
 import dev.kvorum.core.step.Machine;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -136,6 +135,9 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
         out = sink;
         toldApplied = saved.applied().index();
         marks.put(saved.applied().index(), saved.applied());
+        saved.entries().stream()
+                .takeWhile(entry -> entry.index() <= toldApplied && entry.isIntact())
+                .forEach(entry -> authority.recall(agreed(entry)));
         toLog.add(new ConsensusInput.Recovered(saved, damage));
         exchange(nowMs);
     }
@@ -247,12 +249,13 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
 
     private void apply(List<Entry> entries, Mark mark) {
         marks.put(mark.index(), mark);
-        List<Agreed> agreed = new ArrayList<>(entries.size());
-        for (Entry entry : entries) {
-            boolean ours = entry.kind() == Entry.Kind.COMMAND;
-            agreed.add(new Agreed(entry.index(), entry.term(), ours ? Submission.decode(entry.payload()) : null));
-        }
-        toAuthority.add(new AuthorityInput.Committed(agreed));
+        toAuthority.add(new AuthorityInput.Committed(
+                entries.stream().map(AuthorityGroup::agreed).toList()));
+    }
+
+    private static Agreed agreed(Entry entry) {
+        boolean ours = entry.kind() == Entry.Kind.COMMAND;
+        return new Agreed(entry.index(), entry.term(), ours ? Submission.decode(entry.payload()) : null);
     }
 
     private void collect(long offset, byte[] bytes) {

@@ -136,16 +136,45 @@ class AuthorityTest {
     }
 
     @Test
-    void theCountOfAVolumeThatIsNotRegisteredIsNoProofSoThePlaceIsAsked() {
-        Authority leader = leading();
+    void aProofThatTheSenderOffersDoesNotReachTheLog() {
         Start empty = start(2, 900, 1);
-        Submission claim =
-                new Submission(new CommandId(5, 5), 4, 0, new NewVolume(empty, new Proof.Counter(volume(77), 9)));
-        take(leader, new Received(id(2), new Forward(claim)));
-        long question = ((WhoAreYou) of(Call.class).getFirst().message()).question();
-        take(leader, new Received(id(2), new IAm(question, id(2), empty.volume())));
-        assertThat(proposed(claim.id()))
-                .isEqualTo(new NewVolume(empty, new Proof.Place(start(2, 102, 1).volume())));
+        for (Proof offered : List.of(
+                new Proof.Counter(volume(102), 9),
+                new Proof.Place(start(2, 102, 1).volume()))) {
+            effects.clear();
+            Authority leader = leading();
+            Submission claim = new Submission(new CommandId(5, 5), 4, 0, new NewVolume(empty, offered));
+            take(leader, new Received(id(2), new Forward(claim)));
+            assertThat(of(Call.class)).hasSize(1);
+            nowMs += 1_000;
+            take(leader, new Tick());
+            assertThat(proposed(claim.id())).isEqualTo(new NewVolume(empty, new Proof.None()));
+        }
+    }
+
+    @Test
+    void aRetiredNodeThatWasForgottenIsNotTakenForANewOne() {
+        Cluster cluster = Cluster.running(3);
+        for (int node = 3; node < AuthorityState.MOST_NODES; node++) {
+            cluster.apply(new Register(start(node, 100 + node, 1)));
+        }
+        Authority leader = leading(cluster.state);
+        Start forgotten = start(2_000, 2_100, 2);
+        Start fresh = new Start(Cluster.ID, Start.NO_GENERATION, forgotten.node(), forgotten.volume(), 1);
+
+        assertThat(isProposed(leader, 1, 4, fresh)).isTrue();
+        assertThat(isProposed(leader, 2, 5, forgotten))
+                .as("the leader may lag behind it")
+                .isTrue();
+        assertThat(isProposed(leader, 3, 4, forgotten)).isFalse();
+        Answer answer = ((Reply) of(Send.class).getLast().message()).answer();
+        assertThat(((Answer.Refused) answer).code()).isEqualTo(RefusalCode.NODE_RETIRED);
+    }
+
+    private boolean isProposed(Authority leader, int number, long basis, Start start) {
+        Submission asked = new Submission(new CommandId(5, number), basis, 0, new Register(start));
+        take(leader, new Received(start.node().id(), new Forward(asked)));
+        return proposed(asked.id()) != null;
     }
 
     @Test
@@ -171,7 +200,10 @@ class AuthorityTest {
     }
 
     private Authority leading() {
-        AuthorityState state = Cluster.running(3).state;
+        return leading(Cluster.running(3).state);
+    }
+
+    private Authority leading(AuthorityState state) {
         StoredState stored = StoredState.EMPTY.with(
                 StateForm.batch(StoredState.EMPTY.sections(), new StateForm.Snapshot(4, 1, state)));
         Authority leader = new Authority(

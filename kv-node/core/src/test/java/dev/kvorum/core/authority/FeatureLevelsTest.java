@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.Command.RaiseFeatureLevel;
 import dev.kvorum.core.authority.Command.Register;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class FeatureLevelsTest {
@@ -20,16 +21,16 @@ class FeatureLevelsTest {
         cluster.apply(new RaiseFeatureLevel(1));
         start(0, 2, 2);
         start(1, 2, 2);
-        assertThat(levels.due(0, cluster.state)).isNull();
-        assertThat(levels.due(2 * HOUR, cluster.state)).isNull();
+        assertThat(due(0)).isNull();
+        assertThat(due(2 * HOUR)).isNull();
 
         start(2, 2, 2);
-        assertThat(levels.due(2 * HOUR, cluster.state)).isNull();
-        assertThat(levels.due(3 * HOUR - 1, cluster.state)).isNull();
-        assertThat(levels.due(3 * HOUR, cluster.state)).isEqualTo(new RaiseFeatureLevel(2));
+        assertThat(due(2 * HOUR)).isNull();
+        assertThat(due(3 * HOUR - 1)).isNull();
+        assertThat(due(3 * HOUR)).isEqualTo(new RaiseFeatureLevel(2));
 
         cluster.apply(new RaiseFeatureLevel(2));
-        assertThat(levels.due(4 * HOUR, cluster.state)).isNull();
+        assertThat(due(4 * HOUR)).isNull();
     }
 
     /**
@@ -41,7 +42,7 @@ class FeatureLevelsTest {
         for (int node = 0; node < 3; node++) {
             start(node, 1, 2);
         }
-        assertThat(levels.due(0, cluster.state)).isEqualTo(new RaiseFeatureLevel(2));
+        assertThat(due(0)).isEqualTo(new RaiseFeatureLevel(2));
     }
 
     @Test
@@ -50,26 +51,93 @@ class FeatureLevelsTest {
         for (int node = 0; node < 3; node++) {
             start(node, 2, 2);
         }
-        levels.due(0, cluster.state);
+        due(0);
         start(1, 3, 1);
-        assertThat(levels.due(HOUR, cluster.state)).isNull();
+        assertThat(due(HOUR)).isNull();
         start(1, 4, 2);
-        assertThat(levels.due(HOUR + 1, cluster.state)).isNull();
-        assertThat(levels.due(2 * HOUR + 1, cluster.state)).isEqualTo(new RaiseFeatureLevel(2));
+        assertThat(due(HOUR + 1)).isNull();
+        assertThat(due(2 * HOUR + 1)).isEqualTo(new RaiseFeatureLevel(2));
     }
 
     @Test
     void aNewLeaderWaitsAnHourOfItsOwn() {
         start(0, 2, 1);
-        levels.due(0, cluster.state);
+        due(0);
         levels.begin();
-        assertThat(levels.due(HOUR, cluster.state)).isNull();
-        assertThat(levels.due(2 * HOUR, cluster.state)).isEqualTo(new RaiseFeatureLevel(1));
+        assertThat(due(HOUR)).isNull();
+        assertThat(due(2 * HOUR)).isEqualTo(new RaiseFeatureLevel(1));
+    }
+
+    @Test
+    void aNodeThatLostItsDataIsNotReadyAndEndsTheWayBackToTheFirstReleaseOnly() {
+        Start empty = new Start(Cluster.ID, 1, place(2), new VolumeStart(volume(900), 1, 1, 0), 6);
+        cluster.apply(new Command.DeclareLost(Cluster.id(2), volume(102), Cause.VOLUME_GONE));
+        cluster.apply(new Command.NewVolume(empty, new Proof.None()));
+        start(0, 2, 6);
+        assertThat(due(0)).isNull();
+        assertThat(cluster.state.rebuilds(Cluster.id(2)))
+                .as("the update of node 1 waits for it")
+                .isFalse();
+
+        start(1, 2, 6);
+        assertThat(cluster.state.featureLevel()).isZero();
+        assertThat(cluster.state.rebuilds(Cluster.id(2))).isTrue();
+        assertThat(due(0)).isEqualTo(new RaiseFeatureLevel(5));
+        cluster.apply(new RaiseFeatureLevel(5));
+        assertThat(due(HOUR - 1)).isNull();
+        assertThat(due(HOUR)).isEqualTo(new RaiseFeatureLevel(6));
+    }
+
+    @Test
+    void restartsDoNotDelayALevelThatAllBuildsInTheLogKnew() {
+        Cluster young = foundedBy(5);
+        assertThat(levels.due(0, applied(young))).isEqualTo(new RaiseFeatureLevel(5));
+
+        log(young, new RaiseFeatureLevel(5));
+        for (int node = 0; node < 3; node++) {
+            log(young, registration(node, 3, 6));
+        }
+        assertThat(levels.due(0, applied(young))).isNull();
+        assertThat(levels.due(HOUR, applied(young))).isEqualTo(new RaiseFeatureLevel(6));
+    }
+
+    @Test
+    void aLeaderThatMissedEntriesCannotRuleOutAnOlderBuild() {
+        Cluster young = foundedBy(5);
+        young.apply(registration(0, 3, 1));
+        log(young, registration(0, 4, 5));
+        assertThat(levels.due(0, applied(young))).isNull();
+    }
+
+    /** A cluster whose nodes all register for the first time at their second start. */
+    private Cluster foundedBy(int knows) {
+        Cluster young = new Cluster(3);
+        log(young, new Command.Found(Cluster.document(3)));
+        for (int node = 0; node < 3; node++) {
+            log(young, registration(node, 2, knows));
+        }
+        return young;
+    }
+
+    private void log(Cluster of, Command command) {
+        of.apply(command);
+        levels.onApplied(new AuthorityInput.Agreed(of.index(), 1, new Submission(new CommandId(1, 1), 0, 0, command)));
+    }
+
+    private @Nullable RaiseFeatureLevel due(long nowMs) {
+        return levels.due(nowMs, applied(cluster));
+    }
+
+    private static StateForm.Snapshot applied(Cluster of) {
+        return new StateForm.Snapshot(of.index(), 1, of.state);
     }
 
     private void start(int node, long boot, int knows) {
+        assertThat(cluster.apply(registration(node, boot, knows))).isInstanceOf(Answer.Registered.class);
+    }
+
+    private static Register registration(int node, long boot, int knows) {
         var volume = new VolumeStart(volume(100 + node), boot, boot * 31, 10 * boot);
-        assertThat(cluster.apply(new Register(new Start(Cluster.ID, 1, place(node), volume, knows))))
-                .isInstanceOf(Answer.Registered.class);
+        return new Register(new Start(Cluster.ID, 1, place(node), volume, knows));
     }
 }

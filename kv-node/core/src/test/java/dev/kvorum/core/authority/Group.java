@@ -196,7 +196,7 @@ final class Group {
                     disk.read().state().equals(log.stateAt(disk.index())),
                     "node " + number + " stored index " + disk.index() + " with another state");
             Start start = new Start(Cluster.ID, 1, place(number), new VolumeStart(volume, boot, nonce, 0), 1);
-            Arrival arrival = anew ? new Arrival.Anew(start, new Proof.None()) : new Arrival.Kept(start);
+            Arrival arrival = anew ? new Arrival.Anew(start) : new Arrival.Kept(start);
             machine = new Authority(
                     arrival, Cluster.document(hosts.size()), disk, config, new SplittableRandom(random.nextLong()));
             registered = false;

@@ -141,7 +141,10 @@ class RingChangesTest {
     }
 
     private @Nullable RefusalCode veto(Command command, AuthorityInput.ConfigurationChanged log) {
-        Answer answer = LeaderDuties.veto(new Submission(new CommandId(0, 0), 0, 0, command), cluster.state, log);
+        Answer answer = LeaderDuties.veto(
+                new Submission(new CommandId(0, 0), 0, 0, command),
+                new StateForm.Snapshot(cluster.index(), 1, cluster.state),
+                log);
         return answer instanceof Answer.Refused refused ? refused.code() : null;
     }
 

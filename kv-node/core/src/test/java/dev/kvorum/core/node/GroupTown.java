@@ -10,7 +10,6 @@ import dev.kvorum.core.authority.AuthorityEffect;
 import dev.kvorum.core.authority.AuthorityMessage;
 import dev.kvorum.core.authority.AuthorityState;
 import dev.kvorum.core.authority.Command;
-import dev.kvorum.core.authority.Proof;
 import dev.kvorum.core.authority.Seat;
 import dev.kvorum.core.authority.ShardState;
 import dev.kvorum.core.authority.Start;
@@ -203,7 +202,7 @@ final class GroupTown {
             boot++;
             registered = false;
             Start start = new Start("c-1", 1, place(node), new VolumeStart(volume, boot, random.nextLong(), 0), 1);
-            Arrival arrival = anew ? new Arrival.Anew(start, new Proof.None()) : new Arrival.Kept(start);
+            Arrival arrival = anew ? new Arrival.Anew(start) : new Arrival.Kept(start);
             AuthorityGroup begun = new AuthorityGroup(
                     new Consensus(
                             0,

@@ -3,7 +3,6 @@ package dev.kvorum.server.node;
 import dev.kvorum.core.authority.Arrival;
 import dev.kvorum.core.authority.Authority;
 import dev.kvorum.core.authority.AuthorityConfig;
-import dev.kvorum.core.authority.Proof;
 import dev.kvorum.core.authority.Seat;
 import dev.kvorum.core.authority.Start;
 import dev.kvorum.core.authority.StateForm;
@@ -120,9 +119,9 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
                 place(),
                 new VolumeStart(volumeId(), started.boot(), started.nonce(), started.syncedCommit()));
         return switch (store.arrival()) {
-            case dev.kvorum.storage.Arrival.Anew(var former) -> new Arrival.Anew(start, new Proof.None());
+            case dev.kvorum.storage.Arrival.Anew(var former) -> new Arrival.Anew(start);
             case dev.kvorum.storage.Arrival.Kept() ->
-                isNamedUnderAnotherId() ? new Arrival.Anew(start, new Proof.None()) : new Arrival.Kept(start);
+                isNamedUnderAnotherId() ? new Arrival.Anew(start) : new Arrival.Kept(start);
         };
     }
 

@@ -1,7 +1,6 @@
 package dev.kvorum.sim.authority;
 
 import dev.kvorum.core.authority.NodeEntry;
-import dev.kvorum.core.authority.Proof;
 import dev.kvorum.core.authority.VolumeStart;
 import dev.kvorum.core.consensus.Damage;
 import dev.kvorum.core.consensus.HardState;
@@ -126,7 +125,7 @@ final class AuthorityChaos {
 
     private void empty(AuthorityNode node) {
         NodeId id = dice.chance(500) ? world.mintNode(node.address()) : node.volume().node;
-        node.replace(Volume.anew(id, world.mintVolume(), new Proof.None()));
+        node.replace(Volume.anew(id, world.mintVolume()));
     }
 
     /**

@@ -147,6 +147,10 @@ final class AuthorityChecker {
      * same answer as the first attempt, as long as the Raft state machine still keeps that answer.
      */
     boolean onAnswered(long ticket, long index, Answer answer) {
+        if (index == 0 && answer instanceof Answer.Refused refused && refused.code() == RefusalCode.NODE_VOTES) {
+            // The leader refuses to retire a node that Raft still counts as a voter without asking the log.
+            return false;
+        }
         boolean isForgotten =
                 answer instanceof Answer.Refused(RefusalCode code, String ignored) && code == RefusalCode.TOO_LATE;
         Told now = new Told(index, answer);

@@ -7,7 +7,6 @@ import dev.kvorum.core.authority.AuthorityMessage;
 import dev.kvorum.core.authority.AuthorityState;
 import dev.kvorum.core.authority.AuthorityTrace;
 import dev.kvorum.core.authority.Command;
-import dev.kvorum.core.authority.Proof;
 import dev.kvorum.core.authority.RefusalCode;
 import dev.kvorum.core.consensus.Consensus;
 import dev.kvorum.core.consensus.ConsensusPacket;
@@ -41,7 +40,6 @@ final class AuthorityNode implements Victim {
     private @Nullable AuthorityGroup group;
     private @Nullable Enrolment enrolment;
     private boolean registered;
-    private boolean logLost;
     private boolean away;
     private long clockAheadMs;
     private long settledEpoch;
@@ -107,11 +105,10 @@ final class AuthorityNode implements Victim {
         volume.boot++;
         if (world.highestSeenOf(volume) > volume.syncedCommit) {
             world.tell(this + " is an older copy than others have seen");
-            becomeAnew(new Proof.None());
+            volume = emptyVolume();
             volume.boot++;
         }
         registered = false;
-        logLost = false;
         settledEpoch = 0;
         enrolment = volume.enrolment(world.checker().latest());
         world.checker().onStart(toString(), volume);
@@ -192,8 +189,8 @@ final class AuthorityNode implements Victim {
         volume = other;
     }
 
-    private void becomeAnew(Proof because) {
-        volume = Volume.anew(volume.node, world.mintVolume(), because);
+    private Volume emptyVolume() {
+        return Volume.anew(volume.node, world.mintVolume());
     }
 
     private void comeAgain(Volume other) {
@@ -273,7 +270,6 @@ final class AuthorityNode implements Victim {
             }
             case AuthorityGroupEffect.LogLost(String what) -> {
                 world.tell(this + " lost its log: " + what);
-                logLost = true;
                 hear(new EnrolmentInput.Forgotten(what));
             }
             case AuthorityGroupEffect.LogTrace ignored -> {}
@@ -353,8 +349,7 @@ final class AuthorityNode implements Victim {
                 volume.anew = false;
                 registered = true;
             }
-            case EnrolmentEffect.Forsake(String why) ->
-                comeAgain(Volume.anew(volume.node, world.mintVolume(), proof()));
+            case EnrolmentEffect.Forsake(String why) -> comeAgain(emptyVolume());
             case EnrolmentEffect.Rename(NodeId id) -> comeAgain(volume.of(id));
             case EnrolmentEffect.Stay() -> throw new Violation(this + " is refused for good");
             case EnrolmentEffect.Supersede ignored -> throw new Violation(this + " is given up without a recovery");
@@ -370,19 +365,6 @@ final class AuthorityNode implements Victim {
     private void onServes(AuthorityState state) {
         AuthorityChecker.law(
                 !volume.replaces || volume.isKnownTo(state), "%s serves before its new volume is known", this);
-    }
-
-    /**
-     * Builds the evidence with which this node asks the cluster to register a new disk for its damaged one. The node
-     * names the count of process starts on the damaged disk; a count above the registered one suggests that it holds
-     * that disk. It offers no evidence unless its Raft log was lost. If the damaged disk was itself an unregistered
-     * replacement, the evidence about the disk before it is used again.
-     */
-    private Proof proof() {
-        if (!logLost) {
-            return new Proof.None();
-        }
-        return volume.anew ? volume.proof : new Proof.Counter(volume.id, volume.boot);
     }
 
     /** Describes the state of the node, to find out why a run is stuck. */

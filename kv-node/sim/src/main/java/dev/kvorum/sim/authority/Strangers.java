@@ -2,7 +2,6 @@ package dev.kvorum.sim.authority;
 
 import dev.kvorum.core.authority.Arrival;
 import dev.kvorum.core.authority.NodeEntry;
-import dev.kvorum.core.authority.Proof;
 import dev.kvorum.core.authority.Start;
 import dev.kvorum.core.authority.VolumeStart;
 import dev.kvorum.core.ring.NodeId;
@@ -41,7 +40,7 @@ final class Strangers {
         if (known != null && known.isCurrent() && known.registered() != null && !node.isAway()) {
             claimed.add(node.address());
             VolumeStart start = new VolumeStart(world.mintVolume(), 1, dice.any(), 0);
-            appear(new Arrival.Anew(start(known.node(), AuthorityWorld.CLUSTER, start), new Proof.None()));
+            appear(new Arrival.Anew(start(known.node(), AuthorityWorld.CLUSTER, start)));
         }
     }
 
@@ -67,7 +66,7 @@ final class Strangers {
         RingNode foreign = new RingNode(id, name, place.zone(), 1, ELSEWHERE, place.ports());
         VolumeStart start = new VolumeStart(world.mintVolume(), 1, dice.any(), 0);
         Start arriving = start(foreign, "c-2", start);
-        appear(dice.chance(500) ? new Arrival.Kept(arriving) : new Arrival.Anew(arriving, new Proof.None()));
+        appear(dice.chance(500) ? new Arrival.Kept(arriving) : new Arrival.Anew(arriving));
     }
 
     private static Start start(RingNode place, String clusterId, VolumeStart volume) {

@@ -3,7 +3,6 @@ package dev.kvorum.sim.authority;
 import dev.kvorum.core.authority.Arrival;
 import dev.kvorum.core.authority.AuthorityState;
 import dev.kvorum.core.authority.NodeEntry;
-import dev.kvorum.core.authority.Proof;
 import dev.kvorum.core.authority.Seat;
 import dev.kvorum.core.authority.Start;
 import dev.kvorum.core.authority.StoredState;
@@ -36,16 +35,12 @@ final class Volume {
     final VolumeId id;
     final VolumeId seat;
 
-    /**
-     * Whether this disk replaces a lost one, and the cluster has not registered it yet. The node sends {@link #proof}
-     * with its registration, as evidence that the former disk is gone.
-     */
+    /** Whether this disk replaces a lost one, and the cluster has not registered it yet. */
     boolean anew;
 
     /** Whether this disk replaces an earlier disk of the node. Stays true after the cluster has registered the disk. */
     boolean replaces;
 
-    Proof proof = new Proof.None();
     long boot;
     long syncedCommit;
     HardState hardState = HardState.NEW;
@@ -76,11 +71,10 @@ final class Volume {
     }
 
     /** An empty disk for a node that lost its former one. */
-    static Volume anew(NodeId node, VolumeId id, Proof proof) {
+    static Volume anew(NodeId node, VolumeId id) {
         Volume empty = new Volume(node, id, id, Configuration.NONE);
         empty.anew = true;
         empty.replaces = true;
-        empty.proof = proof;
         return empty;
     }
 
@@ -117,7 +111,6 @@ final class Volume {
         Volume copy = new Volume(node, id, seat, Configuration.NONE);
         copy.anew = anew;
         copy.replaces = replaces;
-        copy.proof = proof;
         copy.boot = boot;
         copy.syncedCommit = syncedCommit;
         copy.hardState = hardState;
@@ -134,7 +127,7 @@ final class Volume {
     Arrival arrival(RingNode place, long session) {
         RingNode self = new RingNode(node, place.name(), place.zone(), place.weight(), place.host(), place.ports());
         Start start = new Start(AuthorityWorld.CLUSTER, 1, self, new VolumeStart(id, boot, session, syncedCommit), 1);
-        return anew ? new Arrival.Anew(start, proof) : new Arrival.Kept(start);
+        return anew ? new Arrival.Anew(start) : new Arrival.Kept(start);
     }
 
     ReplicaId replica() {

@@ -120,7 +120,7 @@ final class VolumeLaws {
     private static boolean proves(Proof proof, VolumeStart former) {
         return switch (proof) {
             case Proof.None() -> false;
-            case Proof.Counter(VolumeId volume, long boot) -> volume.equals(former.volume()) && boot > former.boot();
+            case Proof.Counter ignored -> false;
             case Proof.Place(VolumeStart against) -> isSameProcess(against, former);
         };
     }

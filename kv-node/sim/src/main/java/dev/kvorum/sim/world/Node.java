@@ -203,8 +203,8 @@ public final class Node implements Victim {
 
     @Override
     public void pause() {
+        pausedUs = life.isPaused() ? pausedUs : world.schedule().nowUs();
         life.pause();
-        pausedUs = world.schedule().nowUs();
         world.tell(this, () -> "paused");
     }
 
