@@ -2,6 +2,7 @@ package dev.kvorum.crds.spec;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -38,7 +39,9 @@ public record Resources(
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Amounts(
-            @JsonPropertyDescription("Cores as in a pod, such as 2, 0.5 or 500m.") @Nullable
+            @JsonPropertyDescription("Cores as in a pod, such as 2, 0.5 or 500m.")
+            @JsonDeserialize(using = AnyAmount.class)
+            @Nullable
             IntOrString cpu,
 
             @JsonPropertyDescription("Bytes as in a pod, such as 1Gi, 1.5Gi or 1500M.")
