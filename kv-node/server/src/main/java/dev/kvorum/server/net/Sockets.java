@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * The Vert.x network transport of all event loops: epoll, or Java NIO where there is no epoll. With epoll it adds
  * {@link KeptInEpoll}, which stops Netty from cutting off answers to clients that have closed their sending side.
  *
- * <p>It also installs {@link NewConnections}, which reports each connection as soon as it is accepted. That needs
- * Netty's server bootstrap, which Vert.x exposes only to a transport.
+ * <p>It also installs {@link NewConnections}, which reports each connection as soon as it is accepted, and {@link
+ * LateConnections}. Both need Netty's server bootstrap, which Vert.x exposes only to a transport.
  */
 public final class Sockets implements Transport, io.vertx.core.transport.Transport {
 
@@ -61,6 +61,7 @@ public final class Sockets implements Transport, io.vertx.core.transport.Transpo
     @Override
     public void configure(NetServerOptions options, boolean domainSocket, ServerBootstrap bootstrap) {
         plain.configure(options, domainSocket, bootstrap);
+        bootstrap.handler(new LateConnections(bootstrap.config().childGroup()));
         bootstrap.childHandler(new NewConnections(bootstrap.config().childHandler()));
     }
 
