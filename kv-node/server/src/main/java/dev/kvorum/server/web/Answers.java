@@ -7,7 +7,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 
-/** Sends complete HTTP answers. */
+/** Sends complete HTTP answers. {@link #json} and {@link #problem} never throw, so any callback may call them. */
 public final class Answers {
 
     private static final String JSON = "application/json";
@@ -15,10 +15,14 @@ public final class Answers {
     private Answers() {}
 
     public static void json(HttpServerRequest request, byte[] document) {
-        send(request, 200, JSON, document);
+        new Guard(request).run(() -> send(request, 200, JSON, document));
     }
 
     public static void problem(HttpServerRequest request, Problem problem) {
+        new Guard(request).run(() -> sendProblem(request, problem));
+    }
+
+    private static void sendProblem(HttpServerRequest request, Problem problem) {
         if (problem.retryAfterMs() > 0) {
             request.response()
                     .putHeader(HttpHeaders.RETRY_AFTER, Integer.toString((problem.retryAfterMs() + 999) / 1_000));

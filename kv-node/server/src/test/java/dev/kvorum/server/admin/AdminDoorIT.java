@@ -10,6 +10,7 @@ import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.FakeAuthority;
 import dev.kvorum.server.door.FakeNode;
+import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.door.RepairControl;
 import dev.kvorum.server.json.BootstrapJson;
 import io.vertx.core.Future;
@@ -110,6 +111,18 @@ class AdminDoorIT {
     void close() {
         client.close();
         fixture.close();
+    }
+
+    @Test
+    void anExceptionCostsOnlyItsConnection() {
+        try (RawSocket broken = new RawSocket(port);
+                RawSocket other = new RawSocket(port)) {
+            // The fake node throws when it is asked about repair.
+            broken.send("GET /admin/v1/repair HTTP/1.1\r\nHost: x\r\n\r\n");
+            assertThat(broken.readUntilGone()).isTrue();
+            other.send("GET /health/live HTTP/1.1\r\nHost: x\r\n\r\n");
+            assertThat(other.readThrough("\r\n")).startsWith("HTTP/1.1 200 ");
+        }
     }
 
     @Test

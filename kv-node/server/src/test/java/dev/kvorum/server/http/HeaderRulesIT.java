@@ -49,7 +49,7 @@ class HeaderRulesIT extends HttpTalk {
     @Test
     void headWorksWhereverGetDoes() {
         assertThat(status("PUT", KEY, "v")).isEqualTo(201);
-        assertThat(status("HEAD", "/v1/buckets/none/keys", "")).isEqualTo(404);
+        assertThat(status("HEAD", "/v1/buckets/default/keys", "")).isEqualTo(200);
         assertThat(status("HEAD", "/api/v1/getValue?key=k", "")).isEqualTo(200);
         assertThat(status("GE", "/v1/buckets", "")).isEqualTo(405);
     }

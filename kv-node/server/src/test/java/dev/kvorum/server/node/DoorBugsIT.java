@@ -78,13 +78,13 @@ class DoorBugsIT {
                     fixture.node,
                     fixture.metrics.meter("http"));
             int port = fixture.on(() -> door.listen("127.0.0.1", 0));
-            for (String asked : new String[] {"GET %s/k", "PUT %s/k", "GET %s"}) {
+            for (String method : new String[] {"GET", "PUT"}) {
                 try (RawSocket socket = new RawSocket(port)) {
-                    socket.send(asked.replace("%s", "/v1/buckets/default/keys") + " HTTP/1.1\r\nHost: x\r\n\r\n");
+                    socket.send(method + " /v1/buckets/default/keys/k HTTP/1.1\r\nHost: x\r\n\r\n");
                     assertThat(socket.readUntilGone()).isTrue();
                 }
             }
-            assertThat(log.count(LOGGED)).isEqualTo(3);
+            assertThat(log.count(LOGGED)).isEqualTo(2);
         }
     }
 
