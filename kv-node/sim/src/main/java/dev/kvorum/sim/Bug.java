@@ -38,7 +38,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
     /** Every bug that the simulator looks for. */
     static List<Bug> planted() {
         List<Bug> planted = new ArrayList<>();
-        for (String directory : List.of("replication", "loop", "consensus", "authority", "ring")) {
+        for (String directory : List.of("replication", "loop", "consensus", "authority", "ring", "clock")) {
             Patch.namesIn(directory).forEach(name -> planted.add(ofPatch(name)));
         }
         for (ShellFlaw flaw : ShellFlaw.values()) {
@@ -81,7 +81,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
     static Healing healing(Flaws flaws, Dice dice) {
         return switch (flaws.area()) {
             case NONE -> Healing.any(dice);
-            case REMOVAL -> Healing.all(dice);
+            case REMOVAL, CLOCK -> Healing.all(dice);
             case HINTS -> Healing.hintsAlone(dice);
             case TREES -> Healing.antiEntropyAlone(dice);
             case GATE, OTHER -> Healing.LEAST;

@@ -12,6 +12,7 @@ import dev.kvorum.sim.check.Violation;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.load.Clients;
 import dev.kvorum.sim.swarm.Chaos;
+import dev.kvorum.sim.swarm.WildClocks;
 import dev.kvorum.sim.world.Decided;
 import dev.kvorum.sim.world.Dice;
 import dev.kvorum.sim.world.Node;
@@ -54,8 +55,9 @@ final class Recovery {
         this.dice = dice;
     }
 
-    void run() {
+    void run(WildClocks clocks) {
         chaos.stop();
+        clocks.end();
         patience = new Patience(world.schedule(), LIMIT_US, () -> {});
         clients.forgive();
         killSome();
@@ -73,9 +75,14 @@ final class Recovery {
         requireSettledRows();
         world.nodes().forEach(this::requireNoLeftovers);
         if (world.nodes().stream().allMatch(Node::answers)) {
-            world.nodes().forEach(node -> node.rows().adopt(chaos.newest()));
-            unread.awaitCleanDisks(checker);
+            awaitWholeCluster(clocks, unread);
         }
+    }
+
+    private void awaitWholeCluster(WildClocks clocks, Convergence unread) {
+        world.nodes().forEach(node -> node.rows().adopt(chaos.newest()));
+        until("all nodes go by the true time (I17)", clocks::areFollowed);
+        unread.awaitCleanDisks(checker);
     }
 
     private void requireNoLeftovers(Node node) {

@@ -6,6 +6,8 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.sim.check.Checkers;
+import dev.kvorum.sim.check.ClockChecker;
 import dev.kvorum.sim.check.DotChecker;
 import dev.kvorum.sim.course.Course;
 import dev.kvorum.sim.load.Clients;
@@ -14,6 +16,7 @@ import dev.kvorum.sim.swarm.Draw;
 import dev.kvorum.sim.swarm.Fault;
 import dev.kvorum.sim.swarm.RunSettings;
 import dev.kvorum.sim.swarm.Scenario;
+import dev.kvorum.sim.swarm.WildClocks;
 import dev.kvorum.sim.world.Decided;
 import dev.kvorum.sim.world.Healing;
 import dev.kvorum.sim.world.Luck;
@@ -39,6 +42,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private final UpkeepChecker upkeep = new UpkeepChecker();
     private final boolean nothingFails;
     private final Clients clients;
+    private final WildClocks clocks;
     private final Chaos chaos;
     private final Recovery recovery;
 
@@ -53,7 +57,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
                 : Bug.healing(flaws, luck.settings());
         world = new World(settings.world(), healing, luck, trail, this);
         checker = new DotChecker(settings.world().factor(), this);
-        clients = new Clients(world, settings.load(), luck.load(), checker, seed);
+        clocks = new WildClocks(world, scenario, settings, luck.clocks());
+        clients =
+                new Clients(world, settings.load(), luck.load(), new Checkers(checker, new ClockChecker(clocks)), seed);
         chaos = new Chaos(world, settings, luck.chaos());
         recovery = new Recovery(world, clients, chaos, checker, luck.chaos().split());
     }
@@ -74,11 +80,12 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     }
 
     private void whole() {
+        clocks.begin();
         world.nodes().forEach(Node::start);
         clients.begin();
         world.schedule().after(500_000, chaos::begin);
         world.schedule().runUntil(settings.unsafeMs() * 1_000L);
-        recovery.run();
+        recovery.run(clocks);
     }
 
     long refused() {
@@ -100,11 +107,17 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
 
     @Override
     public void onRemove(Node node, Key key, KvObject object) {
-        long shownMs = world.nodes().stream()
-                .mapToLong(any -> any.clock().latestMs(world.schedule().nowMs()))
-                .max()
-                .orElseThrow();
-        checker.onRemoved(key, object, shownMs);
+        checker.onRemoved(key, object, clocks.latestMs());
+    }
+
+    @Override
+    public void onUnsure(long clusterMs, long runsForMs) {
+        clocks.onUnsure(clusterMs, runsForMs);
+    }
+
+    @Override
+    public boolean hadOneClock() {
+        return clocks.isTimeKnownSince(0);
     }
 
     @Override

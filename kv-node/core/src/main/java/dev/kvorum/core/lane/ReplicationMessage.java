@@ -190,7 +190,7 @@ public sealed interface ReplicationMessage {
 
     /**
      * The answer to a {@link Probe}. Says whether the answering node may serve, whether it has recently started or
-     * paused, and what its wall clock shows.
+     * paused, and which time it goes by: see {@code Clocks}.
      */
     record ProbeAnswer(long id, Standing standing, Pace pace, long wallMs) implements ReplicationMessage {}
 

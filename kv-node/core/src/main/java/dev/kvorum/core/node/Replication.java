@@ -40,6 +40,7 @@ import dev.kvorum.core.replication.Coordinator;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.Claims;
+import dev.kvorum.core.shard.Clocks;
 import dev.kvorum.core.shard.Links;
 import dev.kvorum.core.shard.LiveView;
 import dev.kvorum.core.shard.LocalObjects;
@@ -119,6 +120,11 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     /** The number of objects that were handed to the store and are not durable yet. */
     public int pendingStores() {
         return objects.pendingStores();
+    }
+
+    /** The cluster's clock as this lane sees it. */
+    public Clocks clocks() {
+        return here.clocks;
     }
 
     /** The hinted handoff: writes that this node keeps for replicas that missed them. */
@@ -222,7 +228,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     // ---- changes of time, ring, live nodes, and what this node may do with its data
 
     private void onTick(long wallMs) {
-        here.clocks.own(here.nowMs(), wallMs);
+        here.clocks.onTick(here.nowMs(), wallMs);
         links.onTick();
         claims.onTick();
         coordinator.retryWaiting();

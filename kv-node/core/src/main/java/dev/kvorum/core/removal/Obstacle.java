@@ -14,7 +14,7 @@ public enum Obstacle {
     REPLICA_FULL,
     /**
      * A replica refuses to purge tombstones up to the requested time, because its own clock has not reached that time.
-     * So its clock is behind by more than {@code removeAfterMs}, the least time for which tombstones are kept.
+     * So it is behind by more than {@code removeAfterMs}, or has not yet learned the cluster's time after its start.
      */
     CLOCK_BEHIND,
     /** A replica refused the last attempt to remove tombstones, or did not answer. */

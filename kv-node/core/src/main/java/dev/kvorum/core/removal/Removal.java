@@ -66,7 +66,8 @@ public final class Removal {
         if (deadSinceMs != Long.MAX_VALUE) {
             int shard = here.shardOf(key);
             if (leads(shard)) {
-                plan(shard).onWritten(deadSinceMs, key.bytes().length + object.sizeBytes(), horizonMs());
+                long deathMs = Sweep.deathMs(object, here.wallMs(), leadMs(shard));
+                plan(shard).onWritten(deathMs, key.bytes().length + object.sizeBytes(), horizonMs());
             }
         }
     }
@@ -77,6 +78,13 @@ public final class Removal {
 
     private long horizonMs() {
         return here.wallMs() - removeAfterMs();
+    }
+
+    /** A replica that lacks this node's far horizon refuses one beyond it, so the next attempt has no lead. */
+    private long leadMs(int shard) {
+        return plan(shard).lastFailure == Obstacle.CLOCK_BEHIND
+                ? 0
+                : here.horizons.sweepLeadMs(shard, here.wallMs(), removeAfterMs());
     }
 
     private long removeAfterMs() {
@@ -114,7 +122,7 @@ public final class Removal {
         oldestDeadMs = here.wallMs() - oldestMs;
         if (sweep == null && next >= 0) {
             plan(next).onBegun(here.nowMs(), horizonMs);
-            sweep = new Sweep(here, steps, settling, new Sweep.Task(next, horizonMs, plan(next)));
+            sweep = new Sweep(here, steps, settling, new Sweep.Task(next, horizonMs, leadMs(next), plan(next)));
         }
     }
 

@@ -81,7 +81,7 @@ public final class Steps {
         Step step = new Step(here.nextId(), leader, asked);
         if (!mayGoOn(asked)) {
             refuse(step, Refused.Reason.NOT_COMPLETE);
-        } else if (here.wallMs() < asked.horizonMs()) {
+        } else if (!here.clocks.isSure() || !here.horizons.hasPassed(asked.shard(), here.wallMs(), asked.horizonMs())) {
             refuse(step, Refused.Reason.CLOCK_BEHIND);
         } else {
             steps.put(step.id, step);

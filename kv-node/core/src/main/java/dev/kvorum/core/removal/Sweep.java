@@ -11,6 +11,8 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Settling;
+import dev.kvorum.core.version.Hlc;
+import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,14 +30,19 @@ final class Sweep {
     /** Each replica reads all objects of a batch at once, so large objects make for smaller batches. */
     private static final int BATCH_BYTES = 8 << 20;
 
-    /** @param plan is told of each dead or expiring key that the sweep leaves on the disk */
-    record Task(int shard, long horizonMs, SweepPlan plan) {}
+    /**
+     * @param horizonMs by the cluster's clock
+     * @param leadMs how far the shard's timestamps are ahead of that clock; the replicas store the sum as the horizon
+     * @param plan is told of each dead or expiring key that the sweep leaves on the disk
+     */
+    record Task(int shard, long horizonMs, long leadMs, SweepPlan plan) {}
 
     final int shard;
     private final MachineContext here;
     private final Steps own;
     private final Settling settling;
     private final long horizonMs;
+    private final long leadMs;
     private final SweepPlan plan;
     private final List<DeadKey> batch = new ArrayList<>();
     private final List<NodeId> awaited = new ArrayList<>();
@@ -66,7 +73,13 @@ final class Sweep {
         this.earlierWork = settling.watch(task.shard);
         this.shard = task.shard;
         this.horizonMs = task.horizonMs;
+        this.leadMs = task.leadMs;
         this.plan = task.plan;
+    }
+
+    /** When the object is dead by the cluster's clock, if timestamps that are ahead of it have this lead. */
+    static long deathMs(KvObject object, long wallMs, long leadMs) {
+        return object.deadSinceMs(Hlc.millis(object.highestHlc()) > wallMs ? leadMs : 0);
     }
 
     boolean isDone() {
@@ -98,7 +111,7 @@ final class Sweep {
     }
 
     private void sort(StoredObject stored) {
-        long deadSinceMs = stored.object().deadSinceMs();
+        long deadSinceMs = deathMs(stored.object(), here.wallMs(), leadMs);
         int bytes = stored.key().bytes().length + stored.object().sizeBytes();
         if (deadSinceMs <= horizonMs) {
             batch.add(new DeadKey(stored.key(), stored.object().digest()));
@@ -115,7 +128,7 @@ final class Sweep {
     private void ask(SweepStep.Stage next) {
         stage = next;
         List<DeadKey> keys = next == SweepStep.Stage.FENCE ? List.of() : List.copyOf(batch);
-        var step = new SweepStep(nextQuestion(), here.entry(shard).epoch(), shard, next, horizonMs, keys);
+        var step = new SweepStep(nextQuestion(), here.entry(shard).epoch(), shard, next, horizonMs + leadMs, keys);
         awaited.addAll(here.entry(shard).replicas());
         for (NodeId replica : List.copyOf(awaited)) {
             if (replica.equals(here.self)) {

@@ -86,6 +86,8 @@ final class Fetch extends Exchange {
         if (!awaits(answer.id())) {
             return;
         }
+        // A wrong clock may have left the peer's horizon far ahead of this node's, and it refuses writes before that.
+        here.horizons.announce(here.ring().shardOf(range.first()), answer.horizonMs());
         after = answer.through();
         bytes += StoredObject.sizeBytes(answer.objects());
         unmerged = answer.objects().size();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A node that has just started or paused can reach few other replicas yet, so it would refuse requests that succeed
  * a moment later. It lets them wait until enough replicas are reachable, and refuses them only if that takes longer
- * than {@link #PATIENCE_MS}.
+ * than {@link #PATIENCE_MS}. After a start they also wait for a second clock, because this node's may be wrong.
  */
 final class Admission {
 
@@ -57,7 +57,7 @@ final class Admission {
             origin.answer(here, refusal);
             return false;
         }
-        if (here.sinceFallMs() < PATIENCE_MS && !meetsEnough(request)) {
+        if ((here.sinceFallMs() < PATIENCE_MS && !meetsEnough(request)) || here.clocks.isInDoubt(here.nowMs())) {
             hold(origin, request, here.nowMs() + request.timeoutMs());
             return false;
         }

@@ -36,8 +36,8 @@ final class Mutations {
     private static final Result CONDITION_FAILED = new Result.ConditionFailed();
 
     /**
-     * How far the timestamp in a client's causal context may be ahead of the cluster's clock. No node of this cluster
-     * can have issued one that is further ahead, so such a write is refused.
+     * How far the timestamp in a client's causal context may be ahead of the cluster's clock, if the key has none that
+     * high. A write takes on that timestamp, and its tombstone would not be removed before that time.
      */
     private static final long MAX_AHEAD_MS = 3_600_000L * 3;
 
@@ -58,16 +58,24 @@ final class Mutations {
                 };
     }
 
+    /** Whether the time of the write's context is hours ahead, and neither the key nor the horizon has reached it. */
+    static boolean hasUnknownTime(MachineContext here, WriteOperation write) {
+        long shownHlc = write.request.contextHlc();
+        return Hlc.millis(shownHlc) > here.wallMs() + MAX_AHEAD_MS
+                && Long.compareUnsigned(shownHlc, write.base.highestHlc()) > 0
+                && Long.compareUnsigned(shownHlc, here.horizons.leastHlc(write.shard)) > 0;
+    }
+
     Result apply(WriteOperation write) {
         if (here.remainingMs(write.deadlineMs) == 0) {
             // The deadline timer may fire late, and an expired write could replace a newer one from the same client.
             return refused(ErrorCode.TIMEOUT, "the deadline passed before the write's turn");
         }
-        long shownHlc = write.request.contextHlc();
-        if (Hlc.millis(shownHlc) > here.wallMs() + MAX_AHEAD_MS) {
-            return refused(ErrorCode.BAD_REQUEST, "context: its time is hours ahead of this cluster's");
+        if (hasUnknownTime(here, write)) {
+            return refused(
+                    ErrorCode.BAD_REQUEST, "context: its time is hours ahead of this cluster's: read the key again");
         }
-        long nowMs = here.nowHlcMs(shownHlc);
+        long nowMs = here.wallMs();
         write.judgedByMs = nowMs;
         Sibling current = write.base.newest(nowMs);
         if (!holds(write.operation.condition(), write.base, current, nowMs)) {
@@ -85,7 +93,7 @@ final class Mutations {
     }
 
     private Result put(WriteOperation write, Operation.Put put, @Nullable Sibling current, long hlc) {
-        long expiresAtMs = expiresAtMs(put.expiry(), current, hlc);
+        long expiresAtMs = expiresAtMs(put.expiry(), current, write.judgedByMs);
         Dot dot = nextDot(write);
         var fresh = new Sibling(dot, put.kind(), put.contentType(), expiresAtMs, hlc, NOTHING, put.value());
         return written(write, fresh, write.request.context());
@@ -100,12 +108,12 @@ final class Mutations {
         if (current == null) {
             return CONDITION_FAILED;
         }
-        long expiresAtMs = expiresAtMs(expire.expiry(), current, hlc);
+        long expiresAtMs = expiresAtMs(expire.expiry(), current, write.judgedByMs);
         if (!expire.rule().allows(current.expiresAtMs(), expiresAtMs)) {
             return CONDITION_FAILED;
         }
         Dot dot = nextDot(write);
-        if (expiresAtMs != 0 && expiresAtMs <= Hlc.millis(hlc)) {
+        if (expiresAtMs != 0 && expiresAtMs <= write.judgedByMs) {
             return written(write, Sibling.tombstone(dot, hlc, NOTHING), withRead(write, current));
         }
         var fresh = new Sibling(
@@ -160,10 +168,10 @@ final class Mutations {
      * When the new value expires, in milliseconds since 1970; 0 for never. A time that has passed already is kept, so
      * that the value counts as deleted from the start.
      */
-    private static long expiresAtMs(Expiry expiry, @Nullable Sibling current, long hlc) {
+    private static long expiresAtMs(Expiry expiry, @Nullable Sibling current, long nowMs) {
         return switch (expiry) {
             case Expiry.Never() -> 0;
-            case Expiry.After(long ttlMs) -> Math.max(1, Hlc.millis(hlc) + Math.min(ttlMs, Expiry.MOST_MS));
+            case Expiry.After(long ttlMs) -> Math.max(1, nowMs + Math.min(ttlMs, Expiry.MOST_MS));
             case Expiry.At(long epochMs) -> Math.max(1, epochMs);
             case Expiry.Keep() -> current == null ? 0 : current.expiresAtMs();
         };

@@ -348,12 +348,7 @@ final class Reads {
 
     private void answer(ReadOperation read, KvObject object, List<NodeId> nodes, Repair repair) {
         ShardEntry entry = here.entry(read.shard);
-        end(
-                read,
-                new ClientReply.Value(
-                        object,
-                        here.nowHlcMs(read.request.contextHlc()),
-                        here.achieved(nodes, Durability.FSYNC, entry, repair)));
+        end(read, new ClientReply.Value(object, here.wallMs(), here.achieved(nodes, Durability.FSYNC, entry, repair)));
     }
 
     private void end(ReadOperation read, ClientReply reply) {

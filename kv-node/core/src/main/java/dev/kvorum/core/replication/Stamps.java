@@ -1,6 +1,7 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.shard.MachineContext;
+import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 
@@ -12,6 +13,9 @@ import dev.kvorum.core.version.Sibling;
  * those of its successor, the counter would go back when the two nodes meet again. So an increment raises the value's
  * timestamp only by one. The successor's first write raises it by more than all unacknowledged increments together can,
  * and so wins whatever the clocks say.
+ *
+ * <p>If a wrong clock has left the key or the shard's horizon far ahead, both timestamps get a lead ({@link
+ * Hlc#leadMs}). The lead orders the writes of this key, and touches neither the lane's clock nor expiry.
  *
  * @param now for a write that replaces the value: the time of the cluster's clock
  * @param derived for an increment, an append or a new expiry: the timestamp after that of the present value. If the
@@ -30,10 +34,12 @@ record Stamps(long now, long derived) {
     static Stamps of(MachineContext here, WriteOperation write) {
         long least = Math.max(write.request.contextHlc(), here.horizons.leastHlc(write.shard));
         long after = Math.max(least, lastOf(write.base, here));
-        long now = here.nextHlc(after);
+        long leadMs = Hlc.leadMs(here.wallMs(), Hlc.millis(after));
+        long now = Math.max(Hlc.plus(here.nextHlc(after), leadMs), after + 1);
+        long asked = write.askedHlc == 0 ? 0 : Hlc.plus(write.askedHlc, leadMs);
         boolean isExclusive =
                 here.table().row(write.shard).isExclusive(write.levels().write());
-        return new Stamps(now, isExclusive ? Math.max(write.askedHlc, after + 1) : now);
+        return new Stamps(now, isExclusive ? Math.max(asked, after + 1) : now);
     }
 
     private static long lastOf(KvObject object, MachineContext here) {

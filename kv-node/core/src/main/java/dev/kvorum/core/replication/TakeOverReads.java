@@ -23,12 +23,14 @@ final class TakeOverReads {
      * last-write-wins bucket, the missed value could even have a later timestamp and win.
      *
      * <p>No read is needed if this node has read the key since another node could last have coordinated it. Nor is one
-     * needed for an unconditional write whose causal context says what it replaces, except in a last-write-wins bucket.
+     * needed for an unconditional write whose causal context says what it replaces, except in a last-write-wins bucket,
+     * or if the context's time is far ahead and only a value on another replica can justify it.
      */
     int needed(WriteOperation write) {
         boolean saysWhatItOverwrites = write.request.context() != null
                 && Mutations.isUnconditional(write.operation)
-                && !here.table().keepsLastWrite(write.key());
+                && !here.table().keepsLastWrite(write.key())
+                && !Mutations.hasUnknownTime(here, write);
         boolean knowsNewest =
                 here.homes.isSelf(write.shard) && here.votes() && readKeys.contains(write.key(), write.takeOver);
         write.askedHlc = knowsNewest ? 0 : here.nextHlc(0);

@@ -9,7 +9,7 @@ public sealed interface Expiry {
     /** The value never expires. */
     record Never() implements Expiry {}
 
-    /** The value expires {@code ttlMs} milliseconds after the timestamp that the coordinator gives the write. */
+    /** The value expires {@code ttlMs} milliseconds after the home applies the write. */
     record After(long ttlMs) implements Expiry {}
 
     /** The value expires at this wall-clock time, in milliseconds since 1970. */

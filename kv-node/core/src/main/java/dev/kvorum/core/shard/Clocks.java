@@ -1,67 +1,238 @@
 package dev.kvorum.core.shard;
 
 import dev.kvorum.core.ring.NodeId;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster's clock as this node sees it. The node compares its own wall clock with those that other nodes report,
- * and follows the one that is furthest ahead.
+ * The cluster's clock as this node sees it, by which expiry is set and judged and writes are stamped. It runs on the
+ * monotonic clock, and follows only wall clocks that are within a minute of it. So a wall clock that jumps far, this
+ * node's included, changes nothing until a majority of the nodes have shown the new time for ten seconds. A process
+ * that starts has no time to go on from, and takes that of its peers.
  *
- * <p>Of two concurrent values, a plain read returns the one with the later timestamp. Suppose each node stamped writes
- * with its own clock. A shard's write coordinator dies and leaves a write on its disk. Its successor, whose clock is
- * behind, acknowledges a newer write. When the first node returns, clients would be shown its older write. A value
- * could also expire at once on a node whose clock is ahead. So all nodes follow the same clock, and keep following the
- * last report of a node that is gone.
+ * <p>Of the wall clocks within that minute, all nodes follow the one that is furthest ahead, and keep following the
+ * last report of a node that is gone. Suppose each node stamped writes with its own clock. A home dies and leaves a
+ * write on its disk. Its successor, whose clock is behind, acknowledges a newer write. When the first node returns,
+ * clients would be shown its older write.
  */
 public final class Clocks {
 
-    /**
-     * A peer whose wall clock is more than this ahead of the own one is ignored, because its clock is probably broken.
-     * If the other nodes followed it, all values with an expiry time would expire too early.
-     */
-    public static final int MOST_AHEAD_MS = 60_000;
+    /** What a node answers to a probe while it is not sure of the cluster's time. */
+    static final long UNSURE = 0;
 
-    /** For each peer: its wall clock minus this node's monotonic clock, taken when the peer's last report arrived. */
-    private final TreeMap<NodeId, Long> told = new TreeMap<>();
+    /** How long after its start, or after meeting a peer, a process waits for a second clock that confirms its time. */
+    public static final int DOUBT_MS = 2_000;
 
-    private long ownMs;
-    private long aheadMs;
+    private static final class Peer {
+        /** The peer's wall clock. */
+        final ClockReading shown;
 
-    /** Records this node's wall clock, {@code wallMs}, as an offset from its monotonic clock, {@code nowMs}. */
-    public void own(long nowMs, long wallMs) {
-        ownMs = wallMs - nowMs;
-        findAhead();
-    }
+        /** The time that the peer goes by; null while it is not sure. */
+        @Nullable
+        ClockReading used;
 
-    /**
-     * Records the wall clock that a peer reported. The report's time in transit is ignored, so the peer's clock is
-     * slightly underestimated.
-     */
-    void told(NodeId peer, long nowMs, long wallMs) {
-        Long former = told.put(peer, wallMs - nowMs);
-        if (former == null || former != wallMs - nowMs) {
-            findAhead();
+        boolean hasAnswered;
+
+        Peer(ClockReading shown) {
+            this.shown = shown;
         }
     }
 
-    private void findAhead() {
-        aheadMs = 0;
-        for (long offsetMs : told.values()) {
-            long apartMs = offsetMs - ownMs;
-            aheadMs = apartMs <= MOST_AHEAD_MS ? Math.max(aheadMs, apartMs) : aheadMs;
-        }
+    private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
+    private @Nullable ClockReading own;
+    private int ringNodes = Integer.MAX_VALUE;
+    private boolean isSure;
+    private boolean isConfirmed;
+    private long doubtsUntilMs = Long.MIN_VALUE;
+
+    /** The cluster's time minus the monotonic clock. */
+    private volatile long offsetMs;
+
+    /** The cluster's time in milliseconds since 1970, at {@code nowMs} of the monotonic clock. For any thread. */
+    public long clusterMs(long nowMs) {
+        return nowMs + offsetMs;
     }
 
-    /** What this node's own wall clock shows, in milliseconds since 1970. */
+    /** Whether this process has its time from a majority of the nodes, or from a peer that has. */
+    public boolean isSure() {
+        return isSure;
+    }
+
+    /** Whether requests should wait, because no second clock confirms the time yet and one may soon report. */
+    public boolean isInDoubt(long nowMs) {
+        return !isSure && !isConfirmed && nowMs < doubtsUntilMs;
+    }
+
+    void onRing(long nowMs, int nodes) {
+        ringNodes = nodes;
+        update(nowMs);
+    }
+
+    /** Takes this node's wall clock, at each tick. */
+    public void onTick(long nowMs, long wallMs) {
+        if (own == null) {
+            own = new ClockReading(nowMs, wallMs);
+            offsetMs = own.offsetMs();
+            doubtsUntilMs = nowMs + DOUBT_MS;
+        }
+        own.read(nowMs, wallMs);
+        if (!own.isNear(offsetMs) && hearsNearClock(nowMs)) {
+            // A late report looks like a clock that was set back. So peers alone take the time back only slowly.
+            long formerMs = offsetMs;
+            offsetMs = formerMs - 1;
+        }
+        update(nowMs);
+    }
+
+    /** Takes a peer's wall clock. The time in transit is ignored, so the clock is slightly underestimated. */
+    void onProbe(NodeId from, long nowMs, long wallMs) {
+        peer(from, nowMs, wallMs).shown.read(nowMs, wallMs);
+        update(nowMs);
+    }
+
+    /** Takes what {@link #answerMs} returned on a peer. */
+    void onAnswer(NodeId from, long nowMs, long usedMs) {
+        Peer peer = usedMs == UNSURE ? peers.get(from) : peer(from, nowMs, usedMs);
+        if (peer == null) {
+            return;
+        }
+        peer.hasAnswered = true;
+        peer.used = usedMs == UNSURE ? null : new ClockReading(nowMs, usedMs);
+        if (usedMs != UNSURE && peer.shown.isNear(usedMs - nowMs)) {
+            peer.shown.read(nowMs, usedMs);
+        }
+        update(nowMs);
+    }
+
+    private Peer peer(NodeId node, long nowMs, long wallMs) {
+        Peer peer = peers.get(node);
+        if (peer == null) {
+            peer = new Peer(new ClockReading(nowMs, wallMs));
+            peers.put(node, peer);
+            doubtsUntilMs = nowMs + DOUBT_MS;
+        }
+        return peer;
+    }
+
+    /** What this node's wall clock shows, in milliseconds since 1970. */
     long ownMs(long nowMs) {
-        return nowMs + ownMs;
+        return own == null ? nowMs : nowMs + own.offsetMs();
     }
 
     /**
-     * The cluster's time in milliseconds since 1970: the furthest ahead of this node's and its peers' plausible wall
-     * clocks.
+     * The time with which this node answers a probe: its wall clock if that is near the cluster's time, otherwise the
+     * cluster's time. Nodes that always answered with the cluster's time would keep each other ahead for ever.
      */
-    long clusterMs(long nowMs) {
-        return nowMs + ownMs + aheadMs;
+    long answerMs(long nowMs) {
+        if (!isSure) {
+            return UNSURE;
+        }
+        return own().isNear(offsetMs) ? ownMs(nowMs) : clusterMs(nowMs);
+    }
+
+    private ClockReading own() {
+        return Objects.requireNonNull(own);
+    }
+
+    private boolean hearsNearClock(long nowMs) {
+        return peers.values().stream().anyMatch(peer -> peer.shown.isFresh(nowMs) && peer.shown.isNear(offsetMs));
+    }
+
+    private void update(long nowMs) {
+        if (own == null) {
+            return;
+        }
+        if (!isSure) {
+            findFirstTime(nowMs);
+        } else {
+            follow(allAgree() ? offsetMs : agreedMs(nowMs));
+        }
+    }
+
+    private boolean allAgree() {
+        for (Peer peer : peers.values()) {
+            if (!peer.shown.isNear(offsetMs)) {
+                return false;
+            }
+        }
+        return own().isNear(offsetMs);
+    }
+
+    /** Goes by the clock that is furthest ahead among those near {@code agreedMs}. */
+    private void follow(long agreedMs) {
+        long goesOnMs = ClockReading.areNear(offsetMs, agreedMs) ? offsetMs : agreedMs;
+        long aheadMs = own().isNear(agreedMs) ? own().offsetMs() : goesOnMs;
+        for (Peer peer : peers.values()) {
+            if (peer.shown.isNear(agreedMs)) {
+                aheadMs = Math.max(aheadMs, peer.shown.offsetMs());
+            }
+        }
+        offsetMs = aheadMs;
+    }
+
+    /**
+     * The time of a majority of steady wall clocks. Failing that, the time that a majority of the nodes go by: this
+     * node's monotonic clock may have stood still in a suspended machine. Failing that, the time so far.
+     */
+    private long agreedMs(long nowMs) {
+        ClockVotes steady = new ClockVotes();
+        if (own().isSteady(nowMs)) {
+            steady.add(own());
+        }
+        peers.values().stream().filter(peer -> peer.shown.isSteady(nowMs)).forEach(peer -> steady.add(peer.shown));
+        if (steady.hasMajority(nodes(steady))) {
+            return steady.medianMs();
+        }
+        ClockVotes used = usedByPeers(nowMs);
+        // Answers that waited through a pause of this process look like an earlier time, so that needs the own clock.
+        boolean follows =
+                used.hasMajority(nodes(used)) && (used.medianMs() > offsetMs || own().isNear(used.medianMs()));
+        return follows ? used.medianMs() : offsetMs;
+    }
+
+    /** Takes the time of a majority; failing that, of peers that are sure; failing that, the median of the clocks. */
+    private void findFirstTime(long nowMs) {
+        ClockVotes all = firstVotes(nowMs);
+        ClockVotes used = usedByPeers(nowMs);
+        boolean hasHeardAll = all.size() >= ringNodes;
+        if (all.hasMajority(nodes(all)) || used.size() == 0) {
+            follow(all.size() == 0 ? offsetMs : all.medianMs());
+            isSure = hasHeardAll || all.hasMajority(nodes(all));
+        } else {
+            // A node of release 0.1.0 answers with its wall clock even if that is wrong, so wait for further answers.
+            follow(used.medianMs());
+            isSure = hasHeardAll || own().isNear(offsetMs) || nowMs >= doubtsUntilMs;
+        }
+        isConfirmed = all.near(offsetMs) >= 2;
+    }
+
+    private ClockVotes firstVotes(long nowMs) {
+        ClockVotes votes = new ClockVotes();
+        if (!own().hasJustJumped(nowMs)) {
+            votes.add(own());
+        }
+        for (Peer peer : peers.values()) {
+            ClockReading vote = peer.used == null ? peer.shown : peer.used;
+            if (peer.hasAnswered && vote.isFresh(nowMs) && !vote.hasJustJumped(nowMs)) {
+                votes.add(vote);
+            }
+        }
+        return votes;
+    }
+
+    private ClockVotes usedByPeers(long nowMs) {
+        ClockVotes votes = new ClockVotes();
+        for (Peer peer : peers.values()) {
+            if (peer.used != null && peer.used.isFresh(nowMs)) {
+                votes.add(peer.used);
+            }
+        }
+        return votes;
+    }
+
+    /** The number of nodes of which a majority must agree. Nodes that are about to join the ring vote too. */
+    private int nodes(ClockVotes votes) {
+        return Math.max(ringNodes, votes.size());
     }
 }

@@ -39,6 +39,25 @@ public final class Horizons {
     }
 
     /**
+     * What a sweep that keeps tombstones for {@code keepMs} adds to its horizon; normally 0. If a wrong clock has left
+     * the shard's horizon far ahead, its writes get timestamps with a lead, and a horizon without it would not reach
+     * them. That lead shrinks after an hour without a sweep, so such tombstones are kept for at most half an hour.
+     */
+    public long sweepLeadMs(int shard, long wallMs, long keepMs) {
+        long leadMs = leadMs(shard, wallMs);
+        return leadMs == 0 ? 0 : leadMs + Math.max(0, keepMs - Hlc.LEAD_STEP_MS / 2);
+    }
+
+    /** Whether the timestamps that the shard's writes get now have reached {@code horizonMs}. */
+    public boolean hasPassed(int shard, long wallMs, long horizonMs) {
+        return wallMs + leadMs(shard, wallMs) >= horizonMs;
+    }
+
+    private long leadMs(int shard, long wallMs) {
+        return Hlc.leadMs(wallMs, Hlc.millis(leastHlc(shard)));
+    }
+
+    /**
      * Makes new writes of the shard get timestamps after {@code horizonMs}. Tombstones up to that time are about to be
      * purged, and replicas will then refuse unknown values that are older.
      */
@@ -84,15 +103,18 @@ public final class Horizons {
         raise(new WireReader(note.name(), 1, Short.BYTES).getShort(), new WireReader(note.content()).getLong());
     }
 
-    /** Whether merging the incoming object might bring back a value whose tombstone is removed. */
-    boolean mayRevive(int shard, KvObject local, KvObject incoming) {
+    /**
+     * Whether merging the incoming object might bring back a value whose tombstone is removed. A horizon may lie ahead
+     * of the cluster's time, {@code wallMs}, so a value that expires before the horizon may still be live.
+     */
+    boolean mayRevive(int shard, KvObject local, KvObject incoming, long wallMs) {
         long horizonMs = ms(shard);
         if (horizonMs == 0) {
             return false;
         }
         for (Sibling sibling : incoming.siblings()) {
             if (Hlc.millis(sibling.hlc()) < horizonMs
-                    && sibling.isLive(horizonMs)
+                    && sibling.isLive(Math.min(horizonMs, wallMs))
                     && !local.version().covers(sibling.dot())) {
                 return true;
             }

@@ -88,9 +88,9 @@ public final class Links {
     }
 
     public void onProbe(NodeId from, Probe probe) {
-        here.clocks.told(from, here.nowMs(), probe.wallMs());
+        here.clocks.onProbe(from, here.nowMs(), probe.wallMs());
         become(peer(from), probe.standing(), probe.pace());
-        here.send(from, new ProbeAnswer(probe.id(), here.standing(), here.pace(), ownWallMs()));
+        here.send(from, new ProbeAnswer(probe.id(), here.standing(), here.pace(), here.clocks.answerMs(here.nowMs())));
         if (here.isDiskFull()) {
             // A refusal, because older releases could not read another field in the answer. They ignore this one.
             here.send(from, new Refused(probe.id(), Refused.Reason.STORAGE_FULL, null));
@@ -98,12 +98,8 @@ public final class Links {
     }
 
     public void onProbeAnswer(NodeId from, ProbeAnswer answer) {
-        here.clocks.told(from, here.nowMs(), answer.wallMs());
+        here.clocks.onAnswer(from, here.nowMs(), answer.wallMs());
         become(peer(from), answer.standing(), answer.pace());
-    }
-
-    private long ownWallMs() {
-        return here.clocks.ownMs(here.nowMs());
     }
 
     private void become(Peer peer, Standing standing, Pace pace) {
@@ -201,7 +197,7 @@ public final class Links {
         if (peer.waitingSinceMs < 0) {
             peer.waitingSinceMs = here.nowMs();
         }
-        here.send(node, new Probe(here.nextId(), here.standing(), here.pace(), ownWallMs()));
+        here.send(node, new Probe(here.nextId(), here.standing(), here.pace(), here.clocks.ownMs(here.nowMs())));
     }
 
     private Peer peer(NodeId node) {

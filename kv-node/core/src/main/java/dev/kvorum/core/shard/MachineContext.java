@@ -130,23 +130,22 @@ public final class MachineContext implements ShardOutlook {
         return (int) Math.max(0, Math.min(Integer.MAX_VALUE, deadlineMs - nowMs));
     }
 
-    /** The cluster's common wall-clock time ({@link Clocks}), in milliseconds since 1970. */
+    /** The time of the cluster's clock ({@link Clocks}), in milliseconds since 1970. Expiry is set and judged by it. */
     public long wallMs() {
         return clocks.clusterMs(nowMs);
     }
 
     /**
-     * The time by which expiry is judged: the cluster's wall clock, but no earlier than this node's last timestamp or
-     * the client's. So a clock that steps back does not revive an expired value.
+     * A new timestamp of the lane's clock, later than {@code above} and all that the lane has issued. Timestamps far
+     * ahead of the cluster's clock are left out: they come from a wrong clock, and would spread to every key.
      */
-    public long nowHlcMs(long shownHlc) {
-        return Math.max(wallMs(), Math.max(Hlc.millis(lastHlc), Hlc.millis(shownHlc)));
+    public long nextHlc(long above) {
+        lastHlc = Hlc.next(wallMs(), Math.max(unlessFarAhead(lastHlc), unlessFarAhead(above)));
+        return lastHlc;
     }
 
-    /** A new hybrid logical clock timestamp, later than {@code above} and all that this object has issued. */
-    public long nextHlc(long above) {
-        lastHlc = Hlc.next(wallMs(), Math.max(lastHlc, above));
-        return lastHlc;
+    private long unlessFarAhead(long hlc) {
+        return Hlc.leadMs(wallMs(), Hlc.millis(hlc)) == 0 ? hlc : 0;
     }
 
     public boolean isOwn(Dot dot) {
@@ -273,6 +272,7 @@ public final class MachineContext implements ShardOutlook {
     public void becomeTable(Table next) {
         Table former = table;
         table = next;
+        clocks.onRing(nowMs, next.ring().nodes().size());
         homes.resize(next.ring().shards());
         List<Note> inherited = horizons.inherit(next.ring().layout(), lane);
         if (!inherited.isEmpty()) {

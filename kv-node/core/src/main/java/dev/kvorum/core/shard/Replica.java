@@ -96,7 +96,7 @@ public final class Replica {
         } else if (isTooLarge(merged, object) && merge.after() instanceof AfterStore.AckTo ack) {
             refuse(ack.node(), ack.id(), Reason.TOO_LARGE);
         } else if (merge.after() instanceof AfterStore.AckTo ack
-                && here.horizons.mayRevive(ack.shard(), object, merge.incoming())) {
+                && here.horizons.mayRevive(ack.shard(), object, merge.incoming(), here.wallMs())) {
             refuse(ack.node(), ack.id(), Reason.BEFORE_HORIZON);
         } else {
             store(merge, object, merged);

@@ -11,6 +11,12 @@ public final class Hlc {
 
     private static final int COUNTER_BITS = 16;
 
+    /** The clocks that nodes follow differ by at most this, so a timestamp further ahead comes from a wrong clock. */
+    private static final long NEAR_MS = 120_000;
+
+    /** The unit of {@link #leadMs}. */
+    public static final long LEAD_STEP_MS = 3_600_000;
+
     private Hlc() {}
 
     /**
@@ -23,6 +29,20 @@ public final class Hlc {
      */
     public static long next(long nowWallMs, long last) {
         return Math.max(Math.max(0, nowWallMs) << COUNTER_BITS, last + 1);
+    }
+
+    /**
+     * What to add to the clock so that it has about reached {@code stampMs}; 0 unless that is far ahead. The lead is a
+     * whole number of hours, so that nodes compute the same one at different moments. Their timestamps after a far one
+     * then still tell which write was later.
+     */
+    public static long leadMs(long nowWallMs, long stampMs) {
+        return Math.max(0, Math.ceilDiv(stampMs - nowWallMs - NEAR_MS, LEAD_STEP_MS)) * LEAD_STEP_MS;
+    }
+
+    /** The timestamp that is {@code ms} milliseconds later. */
+    public static long plus(long hlc, long ms) {
+        return hlc + (ms << COUNTER_BITS);
     }
 
     /** The wall-clock part of a timestamp, in milliseconds since 1970. */

@@ -79,12 +79,17 @@ public final class KvObject {
      * the future. {@link Long#MAX_VALUE} if a value never expires, or if the key has neither values nor tombstones.
      */
     public long deadSinceMs() {
+        return deadSinceMs(0);
+    }
+
+    /** The same for a key whose timestamps are {@code leadMs} ahead of the clock by which its values expire. */
+    public long deadSinceMs(long leadMs) {
         long sinceMs = siblings.length == 0 ? Long.MAX_VALUE : 0;
         for (Sibling sibling : siblings) {
             if (sibling.isLive(Long.MAX_VALUE)) {
                 return Long.MAX_VALUE;
             }
-            sinceMs = Math.max(sinceMs, Math.max(sibling.expiresAtMs(), Hlc.millis(sibling.hlc()) + 1));
+            sinceMs = Math.max(sinceMs, Math.max(sibling.expiresAtMs(), Hlc.millis(sibling.hlc()) - leadMs + 1));
         }
         return sinceMs;
     }

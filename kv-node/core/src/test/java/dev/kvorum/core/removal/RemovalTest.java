@@ -23,6 +23,7 @@ import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.shard.Horizons;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Kind;
@@ -53,6 +54,9 @@ class RemovalTest {
     private int written;
     private long scanned;
     private boolean scansFail;
+
+    /** How far a wrong clock has left the horizon, and with it the timestamps of writes, ahead. */
+    private long leadMs;
 
     @ParameterizedTest
     @CsvSource({"5000, 0, 120", "300000, 0, 4200", "5000, 2000, 2700"})
@@ -102,6 +106,19 @@ class RemovalTest {
         assertThat(disk).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"5000", "300000", "7200000"})
+    void shardWhoseHorizonIsAYearAheadLosesItsDeadKeysAndKeepsTheLiving(int removeAfterMs) {
+        leadMs = 365 * 86_400_000L;
+        start(removeAfterMs);
+        write(nowMs + 86_400_000);
+        mostKeysDuring(10);
+        run(removeAfterMs - 2_000);
+        assertThat(disk.size()).isGreaterThan(1);
+        run(Math.min(removeAfterMs, 1_800_000) + 30_000);
+        assertThat(disk.values()).singleElement().matches(object -> object.newest(nowMs) != null);
+    }
+
     private int mostKeysDuring(int seconds) {
         int most = 0;
         for (int tenth = 0; tenth < 10 * seconds; tenth++) {
@@ -119,6 +136,9 @@ class RemovalTest {
 
     private void start(int removeAfterMs) {
         machine = machine(removeAfterMs);
+        if (leadMs > 0) {
+            machine.restore(List.of(new Horizons().raise(0, nowMs + leadMs)));
+        }
         var entry = new ShardEntry(0, 1, List.of(SELF));
         var node = new RingNode(SELF, "n", "z", 1, "h", new Ports(1, 2, 3, 4, 5));
         step(new ReplicationInput.RingChanged(
@@ -133,8 +153,8 @@ class RemovalTest {
 
     private void write(long expiresAtMs) {
         Key key = new Key(0, ("session:" + ++written).getBytes(StandardCharsets.UTF_8));
-        var value =
-                new Sibling(new Dot(7, written), Kind.BYTES, "", expiresAtMs, Hlc.next(nowMs, 0), new byte[0], VALUE);
+        var value = new Sibling(
+                new Dot(7, written), Kind.BYTES, "", expiresAtMs, Hlc.next(nowMs + leadMs, 0), new byte[0], VALUE);
         var write = new WriteReplica(written, 1, key, KvObject.ABSENT.overwriteAll(value), Durability.FSYNC, 1_000);
         step(new ReplicationInput.Received(new NodeId(1, 0, 1), write));
     }

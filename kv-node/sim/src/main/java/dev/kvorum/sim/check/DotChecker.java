@@ -63,6 +63,14 @@ public final class DotChecker {
             return 0;
         }
 
+        /**
+         * Whether all nodes have always gone by about the same time. Otherwise an unacknowledged increment with a
+         * timestamp far ahead may set a counter back.
+         */
+        default boolean hadOneClock() {
+            return true;
+        }
+
         /** How many nodes have lost unsynced data since this virtual time. */
         int lostSince(long us);
 
@@ -160,8 +168,8 @@ public final class DotChecker {
         }
     }
 
-    /** Called when a client is told that its write is stored. */
-    public void onWritten(Attempt attempt, ClientReply.Written reply, long nowUs) {
+    /** Called when a client is told that its write is stored. Returns the value or tombstone that it wrote. */
+    public Sibling onWritten(Attempt attempt, ClientReply.Written reply, long nowUs) {
         KeyLedger ledger = ledger(attempt.key());
         Issued written = find(ledger, attempt, reply);
         Dot dot = written.sibling.dot();
@@ -185,6 +193,7 @@ public final class DotChecker {
                 requireNewCount(attempt, Values.countOf(written.sibling.value()), promise);
             }
         }
+        return written.sibling;
     }
 
     private void note(Key key, Promise promise) {
@@ -211,7 +220,7 @@ public final class DotChecker {
     private void requireNewCount(Attempt attempt, long count, Promise promise) {
         Promise former = ledger(attempt.key()).giveCount(count, promise);
         Violation.unless(
-                former == null || isVoid(attempt.key(), former),
+                former == null || isVoid(attempt.key(), former) || !terms.hadOneClock(),
                 "I15: %s was given %s, like the client of %s",
                 attempt,
                 count,

@@ -29,7 +29,7 @@ final class Removed {
     void add(KvObject object, long clocksMs) {
         deadSinceMs = Math.max(deadSinceMs, clocksMs);
         Violation.unless(
-                object.isAbsent() || object.deadSinceMs() <= clocksMs, "I7: %s is removed but not dead", object);
+                object.isAbsent() || object.live(clocksMs).isEmpty(), "I7: %s is removed but not dead", object);
         object.siblings().forEach(sibling -> dots.add(sibling.dot()));
         version = version.merge(object.version());
         steps.add(version);

@@ -9,6 +9,8 @@ import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.check.Attempt;
+import dev.kvorum.sim.check.Checkers;
+import dev.kvorum.sim.check.ClockChecker;
 import dev.kvorum.sim.check.DotChecker;
 import dev.kvorum.sim.check.Violation;
 import dev.kvorum.sim.world.Dice;
@@ -107,6 +109,7 @@ public final class Clients {
             asked = node;
             inFlight++;
             checker.onAsked(attempt);
+            clocks.onAsked(attempt);
             world.tellClient(
                     () -> attempt + " to " + node + " with " + attempt.request().context());
             world.schedule().after(dice.between(50L, 300L), () -> arriveAt(node));
@@ -179,6 +182,9 @@ public final class Clients {
 
         /** Reports the answer to the checkers. Returns whether the request was carried out. */
         private boolean judge(@Nullable ClientReply reply) {
+            if (reply != null) {
+                clocks.onReply(attempt, reply, nowUs());
+            }
             boolean done = switch (reply) {
                 case ClientReply.Value value -> onShown(value);
                 case ClientReply.Written written -> onWritten(written);
@@ -198,7 +204,7 @@ public final class Clients {
         }
 
         private boolean onWritten(ClientReply.Written written) {
-            checker.onWritten(attempt, written, nowUs());
+            clocks.onWritten(attempt, checker.onWritten(attempt, written, nowUs()), nowUs());
             client.remember(attempt.key(), new Session(written.context(), written.contextHlc(), written.digest()));
             return true;
         }
@@ -220,6 +226,7 @@ public final class Clients {
     private final LoadSettings settings;
     private final Dice dice;
     private final DotChecker checker;
+    private final ClockChecker clocks;
     private final Requests requests;
     private final List<Client> clients = new ArrayList<>();
     private final List<Door> doors = new ArrayList<>();
@@ -229,11 +236,12 @@ public final class Clients {
     private int succeeded;
     private long attempts;
 
-    public Clients(World world, LoadSettings settings, Dice dice, DotChecker checker, long seed) {
+    public Clients(World world, LoadSettings settings, Dice dice, Checkers checkers, long seed) {
         this.world = world;
         this.settings = settings;
         this.dice = dice;
-        this.checker = checker;
+        this.checker = checkers.dots();
+        this.clocks = checkers.clocks();
         this.forgiving = settings.again() == LoadSettings.Again.AT_ONCE;
         this.requests = new Requests(world.settings(), settings, dice);
         GateConfig gates = Door.configOf(seed, settings, world.settings().flaws());

@@ -39,6 +39,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     private final Lanes lanes;
     private final LaneLoop data;
     private final FrameWriter[] frames;
+    private final long begunMs;
     private long[] homeSinceUs;
     private Decided known;
     private long lastHandedUs;
@@ -48,6 +49,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         this.world = world;
         this.number = number;
         this.lanes = lanes;
+        this.begunMs = node.nowMs();
         this.data = new LaneLoop(number, lanes, machines, this);
         this.frames = new FrameWriter[world.nodes().size()];
         for (int i = 0; i < frames.length; i++) {
@@ -78,6 +80,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
 
     /** Called when a request of a client arrives on this event loop. */
     void ask(long requestId, ClientRequest request) {
+        showDoubts();
         data.ask(node.nowMs(), requestId, request);
         flush();
     }
@@ -93,8 +96,18 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             case ReplicationInput.Tick ignored -> {}
             default -> world.tell(node, () -> "<- " + input);
         }
+        showDoubts();
         data.take(node.nowMs(), input);
+        showDoubts();
         flush();
+    }
+
+    private void showDoubts() {
+        for (Replication machine : data.machines()) {
+            if (!machine.clocks().isSure()) {
+                world.witness().onUnsure(machine.clocks().clusterMs(node.nowMs()), node.nowMs() - begunMs);
+            }
+        }
     }
 
     // ---- other loops of the node

@@ -13,12 +13,14 @@ import java.util.SplittableRandom;
  * @param disks for the duration of syncs, and which unsynced writes survive
  * @param chaos for which fault hits which node, and when
  * @param load for the requests of clients
+ * @param clocks for clocks that are wrong by days and years
  */
-public record Luck(Dice settings, Dice nodes, Dice network, Dice disks, Dice chaos, Dice load) {
+public record Luck(Dice settings, Dice nodes, Dice network, Dice disks, Dice chaos, Dice load, Dice clocks) {
 
     public static Luck of(long seed) {
         SplittableRandom root = new SplittableRandom(seed);
         return new Luck(
+                new Dice(root.split()),
                 new Dice(root.split()),
                 new Dice(root.split()),
                 new Dice(root.split()),

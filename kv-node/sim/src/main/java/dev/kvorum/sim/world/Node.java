@@ -180,7 +180,7 @@ public final class Node implements Victim {
     }
 
     /** The time of the node's monotonic clock. */
-    long nowMs() {
+    public long nowMs() {
         return startedMs + world.schedule().nowMs();
     }
 

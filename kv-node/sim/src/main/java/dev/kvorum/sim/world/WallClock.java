@@ -11,10 +11,14 @@ public final class WallClock {
     private final int driftPerMillion;
     private long offsetMs;
     private long mostOffsetMs;
+    private long leastOffsetMs;
+    private long wildMs;
+    private long mostWildMs;
 
     private WallClock(long offsetMs, int driftPerMillion) {
         this.offsetMs = offsetMs;
         this.mostOffsetMs = Math.max(0, offsetMs);
+        this.leastOffsetMs = Math.min(0, offsetMs);
         this.driftPerMillion = driftPerMillion;
     }
 
@@ -25,12 +29,28 @@ public final class WallClock {
     }
 
     long wallMs(long nowMs) {
-        return STARTED_MS + nowMs + offsetMs + nowMs * driftPerMillion / 1_000_000;
+        return STARTED_MS + nowMs + offsetMs + wildMs + nowMs * driftPerMillion / 1_000_000;
     }
 
-    /** An upper bound of all times that this clock has shown so far. */
+    /** An upper bound of all times that this clock has shown so far, apart from {@link #goWild}. */
     public long latestMs(long nowMs) {
         return STARTED_MS + nowMs + mostOffsetMs + nowMs * Math.abs(driftPerMillion) / 1_000_000 + 1;
+    }
+
+    /** An upper bound of how wrong this clock has been so far, apart from {@link #goWild}. */
+    public long mostErrorMs(long nowMs) {
+        return Math.max(mostOffsetMs, -leastOffsetMs) + nowMs * Math.abs(driftPerMillion) / 1_000_000 + 1;
+    }
+
+    /** Makes the clock wrong by this much beyond its small errors, until the next call. */
+    public void goWild(long errorMs) {
+        wildMs = errorMs;
+        mostWildMs = Math.max(mostWildMs, errorMs);
+    }
+
+    /** The furthest that {@link #goWild} has put this clock ahead. */
+    public long mostWildMs() {
+        return mostWildMs;
     }
 
     /** The simulation's wall time, without this clock's error. */
@@ -41,6 +61,7 @@ public final class WallClock {
     public void jump(long byMs) {
         offsetMs += byMs;
         mostOffsetMs = Math.max(mostOffsetMs, offsetMs);
+        leastOffsetMs = Math.min(leastOffsetMs, offsetMs);
     }
 
     /** Sets the clock to the true time, as a time daemon would. */

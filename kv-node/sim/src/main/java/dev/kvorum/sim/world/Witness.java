@@ -24,6 +24,9 @@ public interface Witness {
     /** Called when a replication state machine removes a key, which had this object. */
     void onRemove(Node node, Key key, KvObject object);
 
+    /** Called around each step of a lane that is not sure of the cluster's time, with the time that it goes by. */
+    void onUnsure(long clusterMs, long runsForMs);
+
     /** Called when a replication state machine answers a request. */
     void onReply(Node node, ClientReply reply);
 

@@ -47,6 +47,7 @@ public record WorldSettings(
         TREES,
         REMOVAL,
         HINTS,
+        CLOCK,
         OTHER
     }
 

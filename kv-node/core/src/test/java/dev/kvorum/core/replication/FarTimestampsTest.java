@@ -1,0 +1,172 @@
+package dev.kvorum.core.replication;
+
+import static dev.kvorum.core.replication.OneOfThree.KEY;
+import static dev.kvorum.core.replication.OneOfThree.id;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.lane.RepairLimits;
+import dev.kvorum.core.lane.ReplicationInput.Received;
+import dev.kvorum.core.lane.ReplicationMessage.Refused;
+import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Condition;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Expiry;
+import dev.kvorum.core.request.Levels;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.shard.Horizons;
+import dev.kvorum.core.version.Dot;
+import dev.kvorum.core.version.Hlc;
+import dev.kvorum.core.version.Kind;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
+import dev.kvorum.core.version.Version;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Tests a home with right clocks on data that a clock a year ahead has left behind: timestamps and horizons. */
+class FarTimestampsTest {
+
+    private static final long FAR_MS = 365 * 86_400_000L;
+    private static final Key OTHER = new Key(0, new byte[] {'o'});
+    private static final byte[] ONE = {'1'};
+    private static final KvObject FAR = value(Hlc.next(FAR_MS, 0), 0);
+
+    private final OneOfThree home = new OneOfThree();
+
+    @Test
+    void farTimestampOrdersItsOwnKeyAndNoOther() {
+        assertThat(write(KEY, new Operation.Add(1), FAR).contextHlc()).isGreaterThan(FAR.highestHlc());
+
+        var other = write(OTHER, lock(), value(1, 1_000));
+
+        assertThat(Hlc.millis(other.contextHlc())).isLessThan(10_000);
+    }
+
+    @Test
+    void livingValueIsNeitherHiddenNorTakenOverAfterAFarWrite() {
+        write(KEY, new Operation.Add(1), FAR);
+        KvObject session = value(1, 1_800_000);
+
+        var read = (ClientReply.Value) answer(request(OTHER, new Operation.Read(), null, 0), session);
+
+        assertThat(read.object().newest(read.nowHlcMs())).isNotNull();
+        assertThat(answer(request(OTHER, lock(), null, 0), session)).isInstanceOf(ClientReply.ConditionFailed.class);
+    }
+
+    @Test
+    void lockOnAKeyWithAFarTimestampIsHeldForItsTimeAndNoLonger() {
+        write(KEY, new Operation.Delete(Condition.NONE), FAR);
+        write(KEY, lock(), FAR);
+
+        home.run(1_900);
+        assertThat(answer(request(KEY, lock(), null, 0), FAR)).isInstanceOf(ClientReply.ConditionFailed.class);
+        home.run(200);
+        assertThat(answer(request(KEY, lock(), null, 0), FAR)).isInstanceOf(ClientReply.Written.class);
+    }
+
+    @Test
+    void expiryBeforeAFarTimestampDoesNotDeleteTheKey() {
+        var written = write(KEY, new Operation.Expire(new Expiry.At(60_000), Condition.NONE), FAR);
+
+        assertThat(home.stored().newest(written.nowHlcMs())).isNotNull();
+    }
+
+    @Test
+    void farContextIsAcceptedIfAnyReplicaHasItsTime() {
+        var put = request(KEY, put(Condition.NONE), FAR.version(), FAR.highestHlc());
+
+        assertThat(answer(put, FAR)).isInstanceOf(ClientReply.Written.class);
+        assertThat(home.stored().siblingCount()).isOne();
+    }
+
+    @Test
+    void farContextAboveTheKeysOwnTimeIsRefused() {
+        for (long hlc : new long[] {FAR.highestHlc() + 1, Long.MAX_VALUE, -1}) {
+            var failed = (ClientReply.Failed) answer(request(KEY, put(Condition.NONE), FAR.version(), hlc), FAR);
+            assertThat(failed.code()).isEqualTo(ErrorCode.BAD_REQUEST);
+        }
+    }
+
+    @Test
+    void ofTwoHomesThatOverwriteAFarValueTheLaterWins() {
+        OneOfThree next = new OneOfThree();
+        for (int i = 0; i < 5; i++) {
+            write(KEY, put(Condition.NONE), FAR);
+        }
+        next.run(1_000);
+        next.put("later", null);
+        next.answerReads(FAR);
+
+        assertThat(next.stored().highestHlc()).isGreaterThan(home.stored().highestHlc());
+    }
+
+    @Test
+    void farHorizonRaisesTimestampsButNotExpiry() {
+        restartWithFarHorizon();
+
+        var written = write(KEY, lock(), KvObject.ABSENT);
+
+        assertThat(Hlc.millis(written.contextHlc())).isGreaterThanOrEqualTo(FAR_MS);
+        assertThat(written.nowHlcMs()).isLessThan(10_000);
+        assertThat(home.stored().siblings().getFirst().expiresAtMs()).isEqualTo(written.nowHlcMs() + 2_000);
+    }
+
+    @Test
+    void lateValueThatExpiresBeforeAFarHorizonCannotComeBack() {
+        restartWithFarHorizon();
+
+        var late = new WriteReplica(7, home.epoch, KEY, value(1, 1_800_000), Durability.FSYNC, 1_000);
+        home.step(new Received(id(1), late));
+
+        assertThat(home.sent(Refused.class))
+                .extracting(sent -> sent.message().reason())
+                .containsExactly(Refused.Reason.BEFORE_HORIZON);
+    }
+
+    private void restartWithFarHorizon() {
+        Note horizon = new Horizons().raise(0, FAR_MS);
+        home.notes.put(horizon.name(), horizon);
+        home.features.add(Feature.REMOVAL);
+        RepairLimits usual = RepairLimits.STANDARD;
+        home.restart(new RepairLimits(usual.bytesPerSecond(), usual.hintBytes(), usual.hintMs(), 1_000));
+        home.meetPeers();
+        home.run(Admission.PATIENCE_MS);
+    }
+
+    private ClientReply.Written write(Key key, Operation operation, KvObject onOthers) {
+        return (ClientReply.Written) answer(request(key, operation, null, 0), onOthers);
+    }
+
+    private ClientReply answer(ClientRequest request, KvObject onOthers) {
+        home.effects.clear();
+        long asked = home.ask(request);
+        home.answerReads(onOthers);
+        home.answerReads(onOthers);
+        home.acknowledgeWrites();
+        return Objects.requireNonNull(home.replyTo(asked));
+    }
+
+    private static ClientRequest request(Key key, Operation operation, @Nullable Version context, long hlc) {
+        return new ClientRequest(key, operation, new Levels(2, 2, Durability.FSYNC, 1), context, hlc, 2_000);
+    }
+
+    private static Operation lock() {
+        return put(new Condition.Absent());
+    }
+
+    private static Operation put(Condition condition) {
+        return new Operation.Put(Kind.BYTES, "", ONE, new Expiry.After(2_000), condition);
+    }
+
+    private static KvObject value(long hlc, long expiresAtMs) {
+        return KvObject.ABSENT.overwriteAll(
+                new Sibling(new Dot(9, 1), Kind.BYTES, "", expiresAtMs, hlc, new byte[0], ONE));
+    }
+}

@@ -1,0 +1,181 @@
+package dev.kvorum.sim.swarm;
+
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.shard.Clocks;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.sim.check.ClockChecker;
+import dev.kvorum.sim.course.Blows;
+import dev.kvorum.sim.world.Dice;
+import dev.kvorum.sim.world.Node;
+import dev.kvorum.sim.world.WallClock;
+import dev.kvorum.sim.world.World;
+import dev.kvorum.sim.world.WorldSettings.Area;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Makes clocks wrong by days and years, in both directions, from the start of a run or by jumps. Knows from that when
+ * the cluster must go by the true time.
+ */
+public final class WildClocks implements ClockChecker.Terms {
+
+    private static final long DAY_MS = 86_400_000;
+
+    /** Time for nodes to start and connect, and then to see that the corrected clocks stay as they are. */
+    private static final long FOLLOWING_US = 13_000_000;
+
+    private static final long FOLLOWED_US = 2_000_000;
+
+    /** Whose clocks go wild. */
+    private enum Reach {
+        NOBODY,
+        /** Always the same nodes, fewer than half. Clients must notice nothing. */
+        MINORITY,
+        /** Any node, and often all alike. This leaves timestamps and horizons far ahead on the disks. */
+        EVERYBODY
+    }
+
+    private final World world;
+    private final Dice dice;
+    private final Blows blows;
+    private final Reach reach;
+    private final List<Node> wild = new ArrayList<>();
+
+    /** The virtual time after which every node could know the true time. */
+    private long unknownUntilUs = -1;
+
+    public WildClocks(World world, Scenario scenario, RunSettings settings, Dice dice) {
+        this.world = world;
+        this.dice = dice;
+        this.blows = new Blows(world.schedule(), dice);
+        this.reach = reach(scenario, settings);
+    }
+
+    /** Runs with a planted bug of another area are spared, and so are those in which the ring's nodes change. */
+    private Reach reach(Scenario scenario, RunSettings settings) {
+        Area area = settings.world().flaws().area();
+        boolean jumps = settings.faults().contains(Fault.CLOCK_JUMP) && dice.chance(600);
+        if ((area != Area.NONE && area != Area.CLOCK)
+                || settings.faults().contains(Fault.NEW_RING)
+                || !(jumps || scenario == Scenario.CLOCK)) {
+            return Reach.NOBODY;
+        }
+        return world.nodes().size() > 2 && dice.chance(650) ? Reach.MINORITY : Reach.EVERYBODY;
+    }
+
+    /** Must be called before the nodes start. */
+    public void begin() {
+        if (reach == Reach.NOBODY) {
+            return;
+        }
+        wild.addAll(world.nodes());
+        if (reach == Reach.MINORITY) {
+            int count = dice.chance(700) ? 1 : dice.between(1, (wild.size() - 1) / 2);
+            while (wild.size() > count) {
+                wild.remove(dice.below(wild.size()));
+            }
+        } else {
+            unknownUntilUs = Long.MAX_VALUE;
+        }
+        if (dice.chance(reach == Reach.MINORITY ? 400 : 800)) {
+            set(wild, errorMs());
+        }
+        blows.repeat(dice.of(500, 3_000, 15_000), this::strike);
+    }
+
+    private void strike() {
+        set(dice.chance(400) ? wild : List.of(dice.pick(wild)), dice.chance(300) ? 0 : errorMs());
+    }
+
+    private long errorMs() {
+        long mostMs = DAY_MS * dice.of(1, 30, 365, 30 * 365);
+        return dice.of(-1, 1) * dice.between(mostMs / 2, mostMs);
+    }
+
+    private void set(List<Node> nodes, long errorMs) {
+        world.tellClient(() -> "---- the clocks of " + nodes + " are off by " + errorMs + " ms");
+        nodes.forEach(node -> node.clock().goWild(errorMs));
+    }
+
+    /**
+     * Sets all clocks right. If most may have been wrong, lets the cluster follow them while its clients go on, and
+     * then serve for a while with what it stored before.
+     */
+    public void end() {
+        blows.end();
+        wild.forEach(node -> node.clock().goWild(0));
+        if (reach == Reach.EVERYBODY) {
+            world.schedule().runUntil(world.schedule().nowUs() + FOLLOWING_US);
+            if (areFollowed()) {
+                unknownUntilUs = world.schedule().nowUs();
+                world.schedule().runUntil(unknownUntilUs + FOLLOWED_US);
+            }
+        }
+    }
+
+    /** Whether all nodes run, and all their lanes are sure of the true time. */
+    public boolean areFollowed() {
+        return world.nodes().stream()
+                .allMatch(node -> !node.machines().isEmpty()
+                        && node.machines().stream()
+                                .allMatch(lane -> lane.clocks().isSure()
+                                        && isTrue(lane.clocks().clusterMs(node.nowMs()))));
+    }
+
+    /**
+     * Called while a lane goes by {@code clusterMs} without being sure. A wrong time is excused if the lane has waited
+     * in vain for a majority, or if a second wrong clock may have confirmed it.
+     */
+    public void onUnsure(long clusterMs, long runsForMs) {
+        if (!isTrue(clusterMs) && (runsForMs >= Clocks.DOUBT_MS - 1 || wild.size() > 1)) {
+            unknownUntilUs = Math.max(unknownUntilUs, world.schedule().nowUs());
+        }
+    }
+
+    private boolean isTrue(long clusterMs) {
+        return Math.abs(clusterMs - trueMs(world.schedule().nowUs())) <= toleranceMs();
+    }
+
+    /** The latest time by which a node may have removed an expired value. */
+    public long latestMs() {
+        long nowMs = world.schedule().nowMs();
+        return world.nodes().stream()
+                .map(Node::clock)
+                .mapToLong(clock -> clock.latestMs(nowMs) + (reach == Reach.EVERYBODY ? clock.mostWildMs() : 0))
+                .max()
+                .orElseThrow();
+    }
+
+    @Override
+    public long trueMs(long us) {
+        return WallClock.trueMs(us / 1_000);
+    }
+
+    /** Includes the length of the run so far, because a report of a clock may have been on its way for that long. */
+    @Override
+    public long toleranceMs() {
+        long nowMs = world.schedule().nowMs();
+        long mostMs = 0;
+        for (Node node : world.nodes()) {
+            mostMs = Math.max(mostMs, node.clock().mostErrorMs(nowMs));
+        }
+        return mostMs + nowMs;
+    }
+
+    @Override
+    public boolean isTimeKnownSince(long us) {
+        return us > unknownUntilUs;
+    }
+
+    @Override
+    public boolean allHaveReached(Key key, long hlc) {
+        return reach != Reach.NOBODY
+                && world.nodes().stream()
+                        .filter(node -> node.ring()
+                                .entry(node.ring().shardOf(key.slot()))
+                                .isReplica(node.id()))
+                        .map(node -> node.disk().contents().get(key))
+                        .allMatch(stored ->
+                                stored != null && KvObject.decode(stored).highestHlc() >= hlc);
+    }
+}
