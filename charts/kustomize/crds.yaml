@@ -345,11 +345,11 @@ spec:
                   rule: "self.all(k, k.matches('^[a-z][A-Za-z0-9]{0,62}$'))"
                 - messageExpression: "'spec.config sets ' + ['name', 'zone', 'dataDir',\
                     \ 'bindHost', 'advertiseHost', 'httpPort', 'respPort', 'peerPort',\
-                    \ 'membershipPort', 'adminPort', 'adminTokenFile'].filter(k, k\
-                    \ in self)[0] + ', which the operator sets itself; remove it'"
+                    \ 'membershipPort', 'adminPort', 'endpointPort', 'adminTokenFile'].filter(k,\
+                    \ k in self)[0] + ', which the operator sets itself; remove it'"
                   rule: "!['name', 'zone', 'dataDir', 'bindHost', 'advertiseHost',\
                     \ 'httpPort', 'respPort', 'peerPort', 'membershipPort', 'adminPort',\
-                    \ 'adminTokenFile'].exists(k, k in self)"
+                    \ 'endpointPort', 'adminTokenFile'].exists(k, k in self)"
               image:
                 description: "The node image. Absent: the operator's default."
                 maxLength: 512
@@ -1490,6 +1490,11 @@ spec:
                     type: "string"
                   resp:
                     description: "RESP address of the client Service."
+                    maxLength: 256
+                    type: "string"
+                  single:
+                    description: "RESP address at which the cluster looks like one\
+                      \ node. Absent while no pod offers it."
                     maxLength: 256
                     type: "string"
                 type: "object"

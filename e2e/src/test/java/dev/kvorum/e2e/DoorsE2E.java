@@ -15,7 +15,9 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,6 +156,37 @@ class DoorsE2E {
 
         assertThat(answer.statusCode()).isEqualTo(400);
         assertThat(Ground.json(answer.body()).get("detail").asText()).containsIgnoringCase(header);
+    }
+
+    @Test
+    void theSingleEndpointIsOneNodeWithAllKeysWhicheverNodeAnswers() throws Exception {
+        List<String> keys =
+                IntStream.range(0, 30).mapToObj(key -> "single:" + key).toList();
+        for (String key : keys) {
+            assertThat(atEndpoint(0, "SET " + key + " v")).startsWith("+OK");
+        }
+        String id = atEndpoint(0, "CLUSTER MYID").lines().toList().get(1);
+        for (int node = 0; node < hosts.size(); node++) {
+            assertThat(atEndpoint(node, "CLUSTER SLOTS"))
+                    .startsWith("*1\r\n*3\r\n:0\r\n:16383\r\n")
+                    .contains(id);
+        }
+
+        List<String> met = new ArrayList<>();
+        String cursor = "0";
+        for (int call = 0; call == 0 || !cursor.equals("0"); call++) {
+            List<String> lines = atEndpoint(call, "SCAN " + cursor + " MATCH single:*")
+                    .lines()
+                    .toList();
+            assertThat(lines).startsWith("*2");
+            cursor = lines.get(2);
+            lines.stream().filter(line -> line.startsWith("single:")).forEach(met::add);
+        }
+        assertThat(met).hasSameElementsAs(keys);
+    }
+
+    private String atEndpoint(int turn, String command) throws IOException {
+        return rawTo(hosts.get(turn % hosts.size()), 6380, command + "\r\nQUIT\r\n");
     }
 
     @Test

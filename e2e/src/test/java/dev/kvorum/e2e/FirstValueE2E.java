@@ -66,6 +66,9 @@ class FirstValueE2E {
         assertThat(inPod("wget -q -O - http://" + CLUSTER + "-kv:8080/v1/buckets/default/keys/user:1"))
                 .isEqualTo("ada");
         assertThat(told(6379, "GET user:1\\r\\nQUIT\\r\\n")).isEqualTo("$3\r\nada\r\n+OK\r\n");
+        assertThat(told(6380, "CLUSTER NODES\\r\\nGET user:1\\r\\nQUIT\\r\\n"))
+                .contains(" " + CLUSTER + "-kv." + NAMESPACE + ".svc:6380@0 myself,master ")
+                .endsWith("$3\r\nada\r\n+OK\r\n");
     }
 
     private void aPersonReachesItByPortForward() throws IOException {

@@ -130,7 +130,7 @@ enum Program {
     /** The ports that the image declares, like {@code EXPOSE} in a Dockerfile. They are only documentation. */
     List<String> ports() {
         return switch (this) {
-            case KV_NODE -> List.of("8080/tcp", "6379/tcp", "7600/tcp", "7601/tcp", "7601/udp", "9600/tcp");
+            case KV_NODE -> List.of("8080/tcp", "6379/tcp", "6380/tcp", "7600/tcp", "7601/tcp", "7601/udp", "9600/tcp");
             case OPERATOR -> List.of("8090/tcp");
         };
     }

@@ -186,7 +186,7 @@ public record KVClusterSpec(
         Boolean paused) {
 
     private static final String RESERVED = "['name', 'zone', 'dataDir', 'bindHost', 'advertiseHost', 'httpPort',"
-            + " 'respPort', 'peerPort', 'membershipPort', 'adminPort', 'adminTokenFile']";
+            + " 'respPort', 'peerPort', 'membershipPort', 'adminPort', 'endpointPort', 'adminTokenFile']";
 
     public KVClusterSpec {
         zones = List.copyOf(Objects.requireNonNullElse(zones, List.of()));

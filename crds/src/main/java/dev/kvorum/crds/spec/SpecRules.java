@@ -253,7 +253,7 @@ public final class SpecRules {
     private static boolean isReserved(String key) {
         return List.of("name", "zone", "dataDir", "bindHost", "advertiseHost", "adminTokenFile")
                         .contains(key)
-                || List.of("httpPort", "respPort", "peerPort", "membershipPort", "adminPort")
+                || List.of("httpPort", "respPort", "peerPort", "membershipPort", "adminPort", "endpointPort")
                         .contains(key);
     }
 

@@ -5,11 +5,17 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
-/** Where clients connect inside the Kubernetes cluster: a URL and a {@code host:port}. */
+/** Where clients connect inside the Kubernetes cluster: a URL for HTTP, and {@code host:port} for RESP. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Endpoints(
         @JsonPropertyDescription("HTTP address of the client Service.") @Size(max = 256) @Nullable
         String http,
 
         @JsonPropertyDescription("RESP address of the client Service.") @Size(max = 256) @Nullable
-        String resp) {}
+        String resp,
+
+        @JsonPropertyDescription(
+                "RESP address at which the cluster looks like one node. Absent while no pod offers it.")
+        @Size(max = 256)
+        @Nullable
+        String single) {}

@@ -45,7 +45,7 @@ final class Forwards implements AutoCloseable {
         }
         return new Life(
                 node.process(),
-                PortForward.open(kubectl, address, List.of("pod/" + node.name(), "8080", "6379", "9600")));
+                PortForward.open(kubectl, address, List.of("pod/" + node.name(), "8080", "6379", "6380", "9600")));
     }
 
     @Override

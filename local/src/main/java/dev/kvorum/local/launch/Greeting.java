@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 final class Greeting {
 
     private static final int HTTP = 8080;
-    private static final int RESP = 6379;
+    private static final int RESP = 6380;
 
     private Greeting() {}
 
@@ -25,7 +25,7 @@ final class Greeting {
 
                 Try:
                   curl -X PUT -d world http://%s:%d/v1/buckets/default/keys/hello
-                  redis-cli -c -h %s GET hello
+                  redis-cli -h %s -p %d GET hello
                   ./kvorum kubectl get kvclusters,pods -o wide
                 """,
                 Meta.name(cluster),
@@ -36,7 +36,8 @@ final class Greeting {
                 home.kubeconfig(),
                 first,
                 HTTP,
-                first);
+                first,
+                RESP);
     }
 
     private static String each(List<String> addresses, String form) {

@@ -4,7 +4,10 @@ import dev.kvorum.crds.spec.ServiceSettings;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 
-/** The Service for clients. It leads to any ready node, and offers only the HTTP and RESP ports. */
+/**
+ * The Service for clients. It leads to any ready node, and offers only the HTTP and RESP ports. It names the pods' ports,
+ * so Kubernetes sends clients of the single endpoint only to pods that declare it.
+ */
 final class ClientService {
 
     private ClientService() {}
@@ -24,7 +27,10 @@ final class ClientService {
                             case LOAD_BALANCER -> "LoadBalancer";
                         })
                 .withSelector(cluster.selector())
-                .withPorts(Doors.HTTP.servicePort(blueprint.site()), Doors.RESP.servicePort(blueprint.site()))
+                .withPorts(
+                        Doors.HTTP.servicePort(blueprint.site()),
+                        Doors.RESP.servicePort(blueprint.site()),
+                        Doors.ENDPOINT.servicePort(blueprint.site()))
                 .endSpec()
                 .build());
     }

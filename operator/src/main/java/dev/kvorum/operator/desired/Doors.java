@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 public enum Doors {
     HTTP("http", 8080, "TCP", null),
     RESP("resp", 6379, "TCP", "tcp"),
+    ENDPOINT("resp-single", 6380, "TCP", "tcp"),
     PEER("peer", 7600, "TCP", "tcp"),
     MEMBERSHIP("membership", 7601, "TCP", "tcp"),
     MEMBERSHIP_UDP("membership-udp", 7601, "UDP", "udp"),

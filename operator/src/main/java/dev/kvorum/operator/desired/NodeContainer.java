@@ -47,6 +47,7 @@ final class NodeContainer {
                 .withImagePullPolicy("IfNotPresent")
                 .withEnv(environment(blueprint.cluster(), zone))
                 .withPorts(Arrays.stream(Doors.values())
+                        .filter(door -> door != Doors.ENDPOINT || zoneSettings.hasSingleEndpoint())
                         .map(door -> door.containerPort(blueprint.site()))
                         .toList())
                 .withVolumeMounts(

@@ -39,7 +39,7 @@ final class NodeNetworkPolicy {
                 .withIngress(
                         rule(peers(cluster), ports(blueprint, Doors.PEER, Doors.MEMBERSHIP, Doors.MEMBERSHIP_UDP)),
                         rule(watchers(blueprint), ports(blueprint, Doors.ADMIN)),
-                        rule(clients(blueprint), ports(blueprint, Doors.HTTP, Doors.RESP)))
+                        rule(clients(blueprint), ports(blueprint, Doors.HTTP, Doors.RESP, Doors.ENDPOINT)))
                 .endSpec()
                 .build());
     }

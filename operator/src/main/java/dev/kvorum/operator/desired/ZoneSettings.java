@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,9 +57,11 @@ public record ZoneSettings(
     /**
      * The present version of the operator's rules for building pods. From version 2 on, the ConfigMap key of the nodes'
      * settings file contains a hash of the settings. From version 3 on, pods ask Kubernetes to keep the last log lines
-     * of a failed container.
+     * of a failed container. From version 4 on, they declare the port of the single endpoint.
      */
-    private static final int RENDERING = 3;
+    private static final int RENDERING = 4;
+
+    private static final Pattern WITHOUT_ENDPOINT = Pattern.compile(".*:0\\.1\\.0(@.*)?");
 
     private static final int CLAIMS = 2;
 
@@ -205,6 +208,11 @@ public record ZoneSettings(
      */
     boolean keepsLastWords() {
         return rendering >= 3;
+    }
+
+    /** Whether pods declare the port of the single endpoint. Nodes of release 0.1.0 do not listen there. */
+    public boolean hasSingleEndpoint() {
+        return rendering >= 4 && !WITHOUT_ENDPOINT.matcher(image).matches();
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.kvorum.crds.status.RingStatus;
 import dev.kvorum.crds.status.RingStatus.ZoneNodes;
 import dev.kvorum.operator.act.Outcome;
 import dev.kvorum.operator.desired.Doors;
+import dev.kvorum.operator.desired.ZoneSettings;
 import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeReport;
@@ -325,6 +326,12 @@ public final class StatusReport {
 
     private Endpoints endpoints() {
         String service = seen.cluster().clientService() + "." + seen.cluster().namespace() + ".svc";
-        return new Endpoints("http://" + service + ":" + Doors.HTTP.port(), service + ":" + Doors.RESP.port());
+        boolean hasSingle = seen.pods().stream()
+                .flatMap(pod -> seen.zoneSettings(pod.place().zone()).stream())
+                .anyMatch(ZoneSettings::hasSingleEndpoint);
+        return new Endpoints(
+                "http://" + service + ":" + Doors.HTTP.port(),
+                service + ":" + Doors.RESP.port(),
+                hasSingle ? service + ":" + Doors.ENDPOINT.port() : null);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.kvorum.crds.spec.KVClusterSpec;
 import dev.kvorum.crds.spec.Zone;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -62,7 +63,22 @@ class ClusterObjectsTest {
         Service doors = (Service) find(objects(THREE), "Service", "demo-kv");
         assertThat(doors.getSpec().getPorts())
                 .extracting(ServicePort::getName, ServicePort::getAppProtocol)
-                .containsExactly(tuple("http", null), tuple("resp", "tcp"));
+                .containsExactly(tuple("http", null), tuple("resp", "tcp"), tuple("resp-single", "tcp"));
+    }
+
+    @Test
+    void singleEndpointLeadsOnlyToPodsThatListenThere() {
+        Service doors = (Service) find(objects(THREE), "Service", "demo-kv");
+        String target = doors.getSpec().getPorts().getLast().getTargetPort().getStrVal();
+
+        assertThat(portsOf("registry:5000/kv-node:0.2.0")).contains(target);
+        assertThat(portsOf("registry:5000/kv-node:0.1.0")).doesNotContain(target);
+    }
+
+    private static List<String> portsOf(String image) {
+        return pod(THREE + "image: " + image, "demo-zone-a").getContainers().getFirst().getPorts().stream()
+                .map(ContainerPort::getName)
+                .toList();
     }
 
     @Test

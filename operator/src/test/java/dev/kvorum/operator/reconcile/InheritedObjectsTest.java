@@ -2,6 +2,7 @@ package dev.kvorum.operator.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.crds.status.Endpoints;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.plan.ConditionType;
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -37,6 +38,20 @@ class InheritedObjectsTest {
         assertThat(uids()).isEqualTo(pods);
         assertThat(templates()).isEqualTo(templates);
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
+    }
+
+    @Test
+    void statusNamesTheSingleEndpointOncePodsOfferIt() {
+        ground.runUntilIdle();
+        assertThat(ground.cluster().getStatus().endpoints())
+                .extracting(Endpoints::single)
+                .isNull();
+
+        ground.change("image: kvorum/kv-node:0.2.0");
+        ground.runUntilIdle();
+        assertThat(ground.cluster().getStatus().endpoints())
+                .extracting(Endpoints::single)
+                .isEqualTo("demo-kv.default.svc:6380");
     }
 
     /**

@@ -152,7 +152,7 @@ class RepairTest {
 
         assertThat(ground.api.get(Service.class, "demo-kv").getSpec().getPorts())
                 .extracting(ServicePort::getPort)
-                .containsExactly(8080, 6379);
+                .containsExactly(8080, 6379, 6380);
     }
 
     @Test

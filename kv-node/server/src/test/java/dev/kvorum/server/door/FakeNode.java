@@ -10,6 +10,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -132,6 +133,13 @@ public final class FakeNode implements NodeView {
 
     public Ring ring() {
         return ring;
+    }
+
+    public void giveLastNode(Ports ports) {
+        List<RingNode> nodes = new ArrayList<>(RING.nodes().subList(0, 2));
+        nodes.add(new RingNode(id(2), "node-2", "zone-2", 1, "127.0.0.3", ports));
+        ring = Ring.at(RING.clusterId(), RING.epoch(), RING.factor(), nodes, RING.entries());
+        founded = new Founded(AuthorityState.of(DOCUMENT), ring);
     }
 
     /** Changes to a ring of 256 shards with one replica each, which these nodes hold in turn. */
