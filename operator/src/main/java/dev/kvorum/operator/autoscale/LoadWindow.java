@@ -67,8 +67,16 @@ final class LoadWindow {
         cpu.add(sample.atMs(), clientCpu.estimate(sample), skew.divisible(), policy, leadMs);
         // Keep the last storage figure during a resize or repair, which would distort it. A moving shard is stored on
         // one volume more than usual, and a shard under repair on one fewer.
-        double volumes = sample.activity() == Activity.STEADY ? sample.sum(NodeLoad::volumeShare) : storage.latest();
+        double volumes = sample.activity() == Activity.STEADY ? volumes(sample, policy) : storage.latest();
         storage.add(sample.atMs(), volumes, 1, policy, leadMs);
+    }
+
+    /** One full node puts the cluster at its target, from which it grows, however empty the other nodes are. */
+    private static double volumes(Sample sample, Policy policy) {
+        double volumes = sample.sum(NodeLoad::volumeShare);
+        Integer percent = policy.spec().targets().storageUtilization();
+        boolean isAnyFull = sample.nodes().values().stream().anyMatch(node -> node.volumeShare() >= 1);
+        return isAnyFull && percent != null ? Math.max(volumes, sample.replicas() * percent / 100.0) : volumes;
     }
 
     boolean isFresh(long nowMs, Policy policy) {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * @param ops requests per second in the last ten seconds
  * @param minuteOps requests per second in the last minute
  * @param p99Ms p99 latency of the slowest kind of request in the last minute
- * @param volumeShare the fraction of the volume that live data takes, from 0 to 1
+ * @param volumeShare the fraction of their room that the table files take, from 0 to 1 for a full node
  * @param shardOps requests per second in the last minute for the busiest shards, by shard number
  */
 public record NodeLoad(
@@ -33,15 +33,15 @@ public record NodeLoad(
     /**
      * Reads a node's answer to {@code GET /admin/v1/stats}.
      *
+     * @param claimBytes the size of the node's volume claim; 0 if it is unknown
      * @throws IllegalArgumentException if required fields are missing; reading them as 0 would make the node look idle
      */
-    public static NodeLoad of(JsonNode stats) {
+    public static NodeLoad of(JsonNode stats, long claimBytes) {
         JsonNode operations = stats.path("operations");
         if (operations.isEmpty() || !stats.path("uptimeMs").isNumber()) {
             throw new IllegalArgumentException("the node's stats lack operations or uptimeMs");
         }
         double minuteOps = sum(operations, "perSecond60s");
-        double volumeBytes = stats.at("/disk/volumeBytes").asDouble();
         return new NodeLoad(
                 stats.path("uptimeMs").asLong(),
                 stats.path("cpuSeconds").asDouble(Double.NaN),
@@ -52,7 +52,7 @@ public record NodeLoad(
                         .valueStream()
                         .mapToLong(JsonNode::asLong)
                         .sum(),
-                volumeBytes > 0 ? stats.at("/disk/liveDataBytes").asDouble() / volumeBytes : 0,
+                DiskUse.of(stats, claimBytes).share(),
                 byShard(stats.path("topShards")));
     }
 

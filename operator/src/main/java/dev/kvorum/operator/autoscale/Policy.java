@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param round the step in which nodes are added or removed: one node per zone if there are as many zones as copies of
  *     a shard, else 1
  * @param fewest the fewest nodes that can hold all copies of a shard and leave no zone empty
- * @param cpuCores {@code requests.cpu} of a node; 0 if it is not set, which counts as one core
+ * @param cpuCores {@code requests.cpu} of a node, or else its limit; 0 if neither is set, which counts as one core
  */
 public record Policy(Autoscaling spec, int round, int fewest, int shards, double cpuCores) {
 

@@ -1,6 +1,7 @@
 package dev.kvorum.operator.observe;
 
 import dev.kvorum.operator.autoscale.Decision;
+import dev.kvorum.operator.autoscale.DiskUse;
 import dev.kvorum.operator.node.PlanReport;
 import java.util.Map;
 import java.util.Optional;
@@ -19,9 +20,9 @@ public record Advice(String approved, Optional<Estimate> estimate, Optional<Deci
     /** The result of asking the cluster what a proposed redistribution of shards would cost. */
     public sealed interface Estimate {
         /**
-         * The cluster's plan for moving shards, and the free bytes on the volume of each node that would receive data.
+         * The cluster's plan for moving shards, and the volume of each node that would receive data.
          */
-        record Made(PlanReport plan, Map<String, Long> freeBytes) implements Estimate {}
+        record Made(PlanReport plan, Map<String, DiskUse> disks) implements Estimate {}
 
         /**
          * The cluster gave no plan for moving shards, for example because a node did not answer. {@code why} is text

@@ -1,6 +1,7 @@
 package dev.kvorum.operator.observe;
 
 import dev.kvorum.crds.KVCluster;
+import dev.kvorum.operator.autoscale.DiskUse;
 import dev.kvorum.operator.config.OperatorSettings;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.NodeAdmin;
@@ -51,7 +52,8 @@ public class Advisor {
         situation.ifPresentOrElse(
                 now -> load.watch(
                         seen.cluster(),
-                        new LoadPoller.Task(now, doors, seen.advice().autoscaler())),
+                        new LoadPoller.Task(
+                                now, doors, claimBytes(seen), seen.advice().autoscaler())),
                 () -> load.forget(seen.cluster()));
     }
 
@@ -75,21 +77,30 @@ public class Advisor {
                 return new Estimate.Missing("the ring has just changed");
             }
             PlanReport plan = admin.resizing().plan(leader, change);
-            var freeBytes = new TreeMap<String, Long>();
+            var disks = new TreeMap<String, DiskUse>();
             plan.nodes().stream()
                     .filter(node -> node.bytesIn() > 0
                             && seen.pod(node.name())
                                     .flatMap(pod -> pod.answer().heard())
                                     .isPresent())
-                    .forEach(node -> freeBytes.put(node.name(), freeBytes(door(seen, node.name()))));
-            return new Estimate.Made(plan, freeBytes);
+                    .forEach(node -> disks.put(node.name(), disk(seen, node.name())));
+            return new Estimate.Made(plan, disks);
         } catch (NodeAdminException e) {
             return new Estimate.Missing(String.valueOf(e.getMessage()));
         }
     }
 
-    private long freeBytes(Door door) {
-        return admin.resizing().stats(door).at("/disk/freeBytes").asLong();
+    private DiskUse disk(Observed seen, String pod) {
+        return DiskUse.of(
+                admin.resizing().stats(door(seen, pod)), claimBytes(seen).getOrDefault(pod, 0L));
+    }
+
+    private static Map<String, Long> claimBytes(Observed seen) {
+        var sizes = new TreeMap<String, Long>();
+        for (ClaimSeen claim : seen.claims()) {
+            sizes.put(seen.cluster().pod(claim.place().zone(), claim.place().ordinal()), claim.sizeBytes());
+        }
+        return sizes;
     }
 
     private Door door(Observed seen, String pod) {

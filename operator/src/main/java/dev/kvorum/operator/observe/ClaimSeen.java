@@ -4,9 +4,14 @@ import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.Topology.Place;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatus;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.VolumeResourceRequirements;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param ranAs hash of the pod settings with which a node last ran on the volume, see {@link
  *     dev.kvorum.operator.desired.ZoneSettings#mark}
  * @param owners uids of the objects that own the claim
+ * @param sizeBytes what the claim asks for or has got, whichever is more; 0 if it says neither
  */
 public record ClaimSeen(
         String name,
@@ -27,7 +33,8 @@ public record ClaimSeen(
         @Nullable String nodeId,
         @Nullable String ranAs,
         boolean isRetired,
-        List<String> owners) {
+        List<String> owners,
+        long sizeBytes) {
 
     static ClaimSeen of(PersistentVolumeClaim claim, Place place) {
         Map<String, String> annotations =
@@ -42,6 +49,21 @@ public record ClaimSeen(
                 annotations.containsKey(ClusterRef.RETIRED),
                 claim.getMetadata().getOwnerReferences().stream()
                         .map(OwnerReference::getUid)
-                        .toList());
+                        .toList(),
+                sizeBytes(claim));
+    }
+
+    private static long sizeBytes(PersistentVolumeClaim claim) {
+        var asked = Optional.ofNullable(claim.getSpec())
+                .map(PersistentVolumeClaimSpec::getResources)
+                .map(VolumeResourceRequirements::getRequests);
+        var got = Optional.ofNullable(claim.getStatus()).map(PersistentVolumeClaimStatus::getCapacity);
+        return Math.max(storageBytes(asked), storageBytes(got));
+    }
+
+    private static long storageBytes(Optional<Map<String, Quantity>> amounts) {
+        return amounts.map(each -> each.get("storage"))
+                .map(size -> size.getNumericalAmount().longValue())
+                .orElse(0L);
     }
 }

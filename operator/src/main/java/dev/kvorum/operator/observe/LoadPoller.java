@@ -48,10 +48,11 @@ public class LoadPoller {
      * @param situation the cluster's size, scaling policy and running operations, which the autoscaler needs besides
      *     the load
      * @param doors the admin API address of each node, by pod
+     * @param claimBytes the size of each volume claim, by pod
      * @param told the autoscaler's decision that the reconciliation has followed and written to the status. Sampling
      *     pauses until this is the latest decision, so that an outdated cluster size cannot undo it
      */
-    record Task(Situation situation, Map<String, Door> doors, Optional<Decision> told) {}
+    record Task(Situation situation, Map<String, Door> doors, Map<String, Long> claimBytes, Optional<Decision> told) {}
 
     @Inject
     public LoadPoller(NodeAdmin admin) {
@@ -126,7 +127,9 @@ public class LoadPoller {
         var loads = new ConcurrentHashMap<String, NodeLoad>();
         try (ExecutorService askers = Executors.newVirtualThreadPerTaskExecutor()) {
             task.doors()
-                    .forEach((pod, door) -> askers.execute(() -> ask(door).ifPresent(load -> loads.put(pod, load))));
+                    .forEach((pod, door) ->
+                            askers.execute(() -> ask(door, task.claimBytes().getOrDefault(pod, 0L))
+                                    .ifPresent(load -> loads.put(pod, load))));
         }
         Situation now = task.situation();
         long missing =
@@ -134,9 +137,9 @@ public class LoadPoller {
         return new Sample(nowMs, now.replicas(), now.activity(), loads, (int) missing);
     }
 
-    private Optional<NodeLoad> ask(Door door) {
+    private Optional<NodeLoad> ask(Door door, long claimBytes) {
         try {
-            return Optional.of(NodeLoad.of(admin.resizing().stats(door)));
+            return Optional.of(NodeLoad.of(admin.resizing().stats(door), claimBytes));
         } catch (NodeAdminException | IllegalArgumentException e) {
             return Optional.empty();
         }

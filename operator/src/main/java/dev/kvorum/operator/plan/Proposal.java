@@ -1,6 +1,7 @@
 package dev.kvorum.operator.plan;
 
 import dev.kvorum.crds.spec.Rebalance;
+import dev.kvorum.operator.autoscale.DiskUse;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.Stamp;
 import dev.kvorum.operator.node.BootstrapDocument.Node;
@@ -8,7 +9,9 @@ import dev.kvorum.operator.node.PlanReport;
 import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.observe.Advice;
 import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.observe.PodSeen;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -18,9 +21,6 @@ import java.util.stream.Collectors;
  */
 record Proposal(Observed seen, Roster roster, RingOrder.Change change, Advice.Estimate.Made estimate) {
     private static final long MIB = 1 << 20;
-
-    /** A node refuses client writes when its volume has less free space than this. */
-    private static final long RESERVE_BYTES = 256 * MIB;
 
     Optional<Finding> objection() {
         return lackOfDisk().or(this::lackOfApproval);
@@ -36,26 +36,41 @@ record Proposal(Observed seen, Roster roster, RingOrder.Change change, Advice.Es
 
     private Optional<Finding> lackOfDisk() {
         return estimate.plan().nodes().stream()
-                .filter(node -> neededBytes(node) > freeBytes(node))
+                .map(PlanReport.Intake::name)
+                .filter(node -> estimate.disks().containsKey(node)
+                        && neededBytes(node) > disk(node).freeBytes())
                 .findFirst()
                 .map(node -> new Finding(
                         ConditionType.SCALING_LIMITED,
                         Reason.TOO_LITTLE_DISK,
-                        "with " + change.nodes().size() + " nodes, " + node.name() + " needs " + mib(neededBytes(node))
-                                + " free and has " + mib(freeBytes(node))
+                        "with " + change.nodes().size() + " nodes, " + node + " needs " + mib(neededBytes(node))
+                                + " free and has " + mib(disk(node).freeBytes())
                                 + "; keep more nodes, delete data, or enlarge the volume claims"));
     }
 
-    private long freeBytes(PlanReport.Intake node) {
-        return estimate.freeBytes().getOrDefault(node.name(), Long.MAX_VALUE);
+    private DiskUse disk(String node) {
+        return Objects.requireNonNull(estimate.disks().get(node));
     }
 
     /**
-     * The free space that a node needs to receive its shards. It is 1.5 times their size, because compaction keeps old
-     * and new files side by side, plus the space that a node always keeps free.
+     * The free space that a node's file system needs for the shards of all nodes on it. It is 1.5 times their size,
+     * because compaction keeps old and new files side by side, plus the node's reserve.
      */
-    private static long neededBytes(PlanReport.Intake node) {
-        return node.bytesIn() * 3 / 2 + RESERVE_BYTES;
+    private long neededBytes(String node) {
+        long bytesIn = estimate.plan().nodes().stream()
+                .filter(other -> other.name().equals(node) || shareDisk(node, other.name()))
+                .mapToLong(PlanReport.Intake::bytesIn)
+                .sum();
+        return bytesIn * 3 / 2 + disk(node).reserveBytes();
+    }
+
+    private boolean shareDisk(String node, String other) {
+        Optional<String> host = seen.pod(node).map(PodSeen::host);
+        return estimate.disks().containsKey(other)
+                && disk(node).isHostsDisk()
+                && disk(node).volumeBytes() == disk(other).volumeBytes()
+                && host.isPresent()
+                && host.equals(seen.pod(other).map(PodSeen::host));
     }
 
     /**

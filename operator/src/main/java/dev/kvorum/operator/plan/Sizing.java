@@ -117,10 +117,12 @@ final class Sizing {
                         .isPresent();
     }
 
-    private static Policy policy(KVClusterSpec spec) {
+    static Policy policy(KVClusterSpec spec) {
         int zones = spec.zones().size();
         int factor = spec.replication().factor();
-        IntOrString cpu = spec.resources().requests().cpu();
+        // Kubernetes copies a limit into a missing request.
+        IntOrString request = spec.resources().requests().cpu();
+        IntOrString cpu = request != null ? request : spec.resources().limits().cpu();
         double cores = cpu == null
                 ? 0
                 : new Quantity(String.valueOf(cpu.getValue()))

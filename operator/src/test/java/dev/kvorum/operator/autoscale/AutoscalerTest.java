@@ -153,6 +153,18 @@ class AutoscalerTest {
     }
 
     @Test
+    void oneFullNodeAddsARoundThoughTheAverageIsBelowTheTarget() {
+        Scaled cluster = new Scaled(6, new Targets(null, null, 90, null), 10, 3_600);
+        cluster.volumes = 2;
+        cluster.run(300, 0);
+        cluster.isFirstFull = true;
+        cluster.run(20, 0);
+        cluster.isFirstFull = false;
+        cluster.run(300, 0);
+        assertThat(cluster.sizes).containsExactly(9);
+    }
+
+    @Test
     void returnsToItsLimitsAndSaysWhenTheyAreTooLow() {
         Scaled cluster = new Scaled(36, Scaled.OPS, 0, 0);
         assertThat(cluster.run(3, 1e9).reason()).isEqualTo(Cause.OUTSIDE_LIMITS);

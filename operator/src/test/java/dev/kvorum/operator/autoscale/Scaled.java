@@ -29,6 +29,7 @@ final class Scaled {
     double hotOps;
     double p99Ms = 1;
     double volumes;
+    boolean isFirstFull;
     double backgroundCores;
     private double cpuSeconds;
     private long resizedAtMs = Long.MIN_VALUE;
@@ -78,7 +79,8 @@ final class Scaled {
         for (int node = 0; node < replicas - missing; node++) {
             double own = node == 0 ? ops : 0;
             Map<Integer, Double> shards = node == 0 ? Map.of(7, hotOps) : Map.of();
-            nodes.put("n" + node, new NodeLoad(nowMs, cpuSeconds, own, own, p99Ms, 0, volumes / replicas, shards));
+            double share = node == 0 && isFirstFull ? 1 : volumes / replicas;
+            nodes.put("n" + node, new NodeLoad(nowMs, cpuSeconds, own, own, p99Ms, 0, share, shards));
         }
         Activity activity = nowMs <= resizedAtMs ? Activity.RESIZING : Activity.STEADY;
         return new Sample(nowMs, replicas, repairing ? Activity.REPAIRING : activity, nodes, missing);

@@ -12,11 +12,21 @@ public final class FakeStats {
         return of(0, freeBytes);
     }
 
+    /** A node whose volume is a directory on a disk of 1 TiB. */
+    public static JsonNode onHostsDisk(long tableBytes, long freeBytes) {
+        ObjectNode stats = of(0, freeBytes);
+        stats.withObject("/disk")
+                .put("volumeBytes", 1L << 40)
+                .put("tableBytes", tableBytes)
+                .put("reserveBytes", 2L << 30);
+        return stats;
+    }
+
     public static JsonNode serving(double perSecond) {
         return of(perSecond, 9L << 30);
     }
 
-    private static JsonNode of(double perSecond, long freeBytes) {
+    private static ObjectNode of(double perSecond, long freeBytes) {
         ObjectNode stats = JsonNodeFactory.instance.objectNode().put("uptimeMs", 600_000);
         stats.withObject("/operations/get").put("perSecond10s", perSecond).put("perSecond60s", perSecond);
         stats.withObject("/disk").put("volumeBytes", 10L << 30).put("freeBytes", freeBytes);

@@ -9,6 +9,10 @@ import dev.kvorum.operator.fake.FakeStats;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.plan.ConditionType;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the autoscaler's decisions reach pods, status and Events in each mode. */
@@ -99,6 +103,26 @@ class AutoscalingTest {
 
         serve(900);
         assertThat(ground.condition(ConditionType.SCALING_LIMITED).message()).contains("raise maxReplicas");
+    }
+
+    @Test
+    void claimCountsWhereTheVolumeIsTheHostsDiskAlsoAfterItWasEnlarged() {
+        ground.change("""
+                autoscaling: {mode: Recommend, minReplicas: 3, maxReplicas: 6, targets: {storageUtilization: 60},
+                  scaleUp: {stabilizationSeconds: 10}, scaleDown: {stabilizationSeconds: 20}}
+                """);
+        ground.nodes.report(() -> FakeStats.onHostsDisk(7L << 30, 500L << 30));
+        ground.runUntilIdle().sample(90);
+        assertThat(status().autoscaler()).extracting("targetReplicas").isEqualTo(6);
+
+        for (String zone : List.of("a", "b", "c")) {
+            ground.api.edit(
+                    PersistentVolumeClaim.class,
+                    "data-demo-zone-" + zone + "-0",
+                    claim -> claim.getSpec().getResources().setRequests(Map.of("storage", new Quantity("20Gi"))));
+        }
+        ground.runUntilIdle().sample(90);
+        assertThat(status().autoscaler()).extracting("targetReplicas").isEqualTo(3);
     }
 
     private void mode(String mode) {

@@ -206,10 +206,22 @@ class ScalingTest {
         change("replicas: 4");
         ground.nodes.report(() -> FakeStats.withFreeBytes(1L << 30));
         change("replicas: 3");
-        assertLimited("TooLittleDisk", "needs 1792 MiB free and has 1024 MiB");
+        assertLimited("TooLittleDisk", "needs 2048 MiB free and has 1024 MiB");
 
         ground.nodes.report(() -> FakeStats.withFreeBytes(2L << 30));
         assertRestsWith(3);
+    }
+
+    @Test
+    void nodesOnOneHostsDiskNeedRoomTogether() {
+        change("replicas: 6");
+        for (String zone : List.of("a", "b", "c")) {
+            ground.api.edit(
+                    Pod.class, "demo-zone-" + zone + "-0", pod -> pod.getSpec().setNodeName("one"));
+        }
+        ground.nodes.report(() -> FakeStats.onHostsDisk(0, 4L << 30));
+        change("replicas: 3");
+        assertLimited("TooLittleDisk", "needs 6656 MiB free and has 4096 MiB");
     }
 
     @Test

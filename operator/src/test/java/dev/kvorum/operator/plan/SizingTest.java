@@ -1,0 +1,23 @@
+package dev.kvorum.operator.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.crds.spec.KVClusterSpec;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SizingTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {}                                        | 1
+            {limits: {cpu: 500m}}                     | 0.5
+            {requests: {cpu: 250m}, limits: {cpu: 2}} | 0.25
+            """)
+    void limitOfCpuCountsWhereThereIsNoRequest(String resources, double cores) {
+        KVClusterSpec spec =
+                new KubernetesSerialization().unmarshal("replicas: 3\nresources: " + resources, KVClusterSpec.class);
+        assertThat(Sizing.policy(spec).cpuCores()).isEqualTo(cores);
+    }
+}
