@@ -226,7 +226,8 @@ final class Reads {
         }
         here.trace(Event.REPAIR_REFUSED, read.shard);
         for (NodeId replica : gathers.candidates(read.shard)) {
-            if (!replica.equals(node) && !read.holders.contains(replica) && !read.repairing.contains(replica)) {
+            boolean mayStore = !replica.equals(node) && !here.isDiskFull(replica);
+            if (mayStore && !read.holders.contains(replica) && !read.repairing.contains(replica)) {
                 read.repairing.add(replica);
                 send(read, replica);
                 return;

@@ -16,6 +16,7 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.shard.Links;
+import dev.kvorum.core.version.KvObject;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -92,6 +93,19 @@ class FullDiskTest {
         long later = home.put("value", null);
         home.acknowledgeWrites();
         assertThat(home.replyTo(later)).isInstanceOf(ClientReply.Written.class);
+    }
+
+    @Test
+    void readIsAnsweredAtOnceIfOnlyFullReplicasCouldBeRepaired() {
+        saysFull(1);
+        saysFull(2);
+        long read = home.get();
+        home.answerReads(KvObject.ABSENT); // digests
+        home.answerReads(KvObject.ABSENT); // objects
+        for (var repair : home.sent(WriteReplica.class)) {
+            home.step(new Received(repair.to(), new Refused(repair.message().id(), Refused.Reason.STORAGE_FULL, null)));
+        }
+        assertThat(home.replyTo(read)).isInstanceOf(ClientReply.Value.class);
     }
 
     @Test
