@@ -78,8 +78,9 @@ groups:
       runbook_url: RUNBOOKS/KvorumDiskFillsUp.md
   - alert: KvorumDiskFull
     expr: |-
-      kvorum_storage_free_bytes < 268435456
-      or kvorum_storage_free_bytes / kvorum_storage_volume_bytes < 0.05
+      kvorum_storage_free_bytes < kvorum_storage_reserve_bytes
+      or kvorum_storage_free_bytes < 268435456
+      or kvorum_storage_free_bytes / kvorum_storage_volume_bytes < 0.05 unless kvorum_storage_reserve_bytes
     for: 1m
     labels: {severity: critical}
     annotations:

@@ -212,6 +212,9 @@ tests:
 - name: KvorumDiskFull is silent
   interval: 1m
   input_series:
+  - {series: 'kvorum_storage_free_bytes{namespace="shop", cluster="orders", pod="orders-zone-a-1", zone="zone-a"}', values: '30000000000x60'}
+  - {series: 'kvorum_storage_volume_bytes{namespace="shop", cluster="orders", pod="orders-zone-a-1", zone="zone-a"}', values: '1000000000000x60'}
+  - {series: 'kvorum_storage_reserve_bytes{namespace="shop", cluster="orders", pod="orders-zone-a-1", zone="zone-a"}', values: '2147483648x60'}
   - {series: 'kvorum_storage_free_bytes{namespace="shop", cluster="orders", pod="orders-zone-a-0", zone="zone-a"}', values: '1000000000x60'}
   - {series: 'kvorum_storage_volume_bytes{namespace="shop", cluster="orders", pod="orders-zone-a-0", zone="zone-a"}', values: '10000000000x60'}
   alert_rule_test:

@@ -23,6 +23,7 @@ record FileSizes(long flushBytes, long fileBytes, long levelBytes, int levelZero
     static final FileSizes LARGEST = new FileSizes(16 * MIB, 64 * MIB, 256 * MIB, 20, 128 * MIB);
 
     private static final int LEAST_LEVEL_ZERO_FILES = 5;
+    private static final int FILES_PER_PIECE = 12;
 
     /**
      * Chooses the sizes of RocksDB's memtables and files for a disk with this much free space.
@@ -45,6 +46,11 @@ record FileSizes(long flushBytes, long fileBytes, long levelBytes, int levelZero
      */
     private long compactionBytes() {
         return levelZeroFiles * flushBytes + levelBytes;
+    }
+
+    /** The most that a compaction below level 0 should read. A manual compaction goes on in pieces of this size. */
+    long pieceBytes() {
+        return FILES_PER_PIECE * fileBytes;
     }
 
     /**

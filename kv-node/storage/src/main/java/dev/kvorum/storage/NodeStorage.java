@@ -35,6 +35,7 @@ public final class NodeStorage implements AutoCloseable {
     private final VolumeStarted start;
     private final Committer committer;
     private final Gate reading = new Gate();
+    private final Garbage garbage = new Garbage();
     private final StoreReader reader;
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Arrival arrival;
@@ -319,7 +320,7 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     public Upkeep upkeep() {
-        return new Upkeep(open, reading);
+        return new Upkeep(open, reading, committer, garbage);
     }
 
     /** Statistics of the write batches and syncs so far. Never blocks. */
@@ -335,10 +336,12 @@ public final class NodeStorage implements AutoCloseable {
     public StorageMetrics metrics() {
         long cacheBytes = 0;
         long liveBytes = 0;
+        long tableBytes = 0;
         if (reading.enter()) {
             try {
                 cacheBytes = open.store().blockCacheUsageBytes();
                 liveBytes = open.store().liveDataBytes();
+                tableBytes = open.store().tableBytes();
             } catch (RocksDBException unknown) {
                 liveBytes = -1;
             } finally {
@@ -351,7 +354,9 @@ public final class NodeStorage implements AutoCloseable {
                 open.space().freeBytes(),
                 open.space().volumeBytes(),
                 cacheBytes,
-                liveBytes);
+                liveBytes,
+                tableBytes,
+                open.space().reserveBytes());
     }
 
     /** Commits and answers all accepted operations, waits for the reads under way, and releases the data directory. */

@@ -143,6 +143,7 @@ final class RocksOptions implements AutoCloseable {
                 .setLevel0FileNumCompactionTrigger(compactionTrigger(family, sizes))
                 .setTargetFileSizeBase(sizes.fileBytes())
                 .setMaxBytesForLevelBase(sizes.levelBytes())
+                .setMaxCompactionBytes(sizes.pieceBytes())
                 .setLevel0SlowdownWritesTrigger(sizes.levelZeroFiles())
                 .build();
     }
@@ -167,6 +168,7 @@ final class RocksOptions implements AutoCloseable {
                 .setMemtableWholeKeyFiltering(true)
                 .setTargetFileSizeBase(sizes.fileBytes())
                 .setMaxBytesForLevelBase(sizes.levelBytes())
+                .setMaxCompactionBytes(sizes.pieceBytes())
                 .setLevel0SlowdownWritesTrigger(sizes.levelZeroFiles())
                 // Never stop writes, however many files level 0 has. On a full disk the stop would last until a
                 // compaction has room, and would block Raft votes too.

@@ -1,6 +1,7 @@
 package dev.kvorum.storage;
 
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.CommitSink;
 import dev.kvorum.storage.commit.Family;
@@ -72,6 +73,8 @@ final class RocksSink implements CommitSink, AutoCloseable {
                 batch.deleteRange(id(Family.DATA), StoredKey.firstOf(first), StoredKey.firstOf(end));
                 tree.reset(first, end);
             }
+            case Change.FreeSlots(int first, int end) ->
+                batch.deleteRange(id(Family.DATA), StoredKey.firstOf(first), StoredKey.firstOf(end));
             case Change.Delete(Family family, byte[] key) -> batch.delete(id(family), key);
             case Change.DeleteRange(Family family, byte[] from, byte[] to) -> batch.deleteRange(id(family), from, to);
             case Change.Together(List<Change> changes) -> changes.forEach(this::add);
@@ -110,6 +113,31 @@ final class RocksSink implements CommitSink, AutoCloseable {
             }
             case OS -> volume.commit().reachUnsynced(number);
         }
+    }
+
+    @Override
+    public boolean isEmpty(Change.FreeSlots slots) {
+        try {
+            return store.isEmpty(new SlotRange(slots.first(), slots.end()));
+        } catch (RocksDBException unknown) {
+            damages.metWhileWriting(unknown);
+            return false;
+        }
+    }
+
+    @Override
+    public void deleteTables(Change.FreeSlots slots) throws IOException {
+        try {
+            store.deleteTables(new SlotRange(slots.first(), slots.end()));
+        } catch (RocksDBException failure) {
+            damages.metWhileWriting(failure);
+            throw new IOException("the tables of " + slots + " were not deleted: " + failure.getMessage(), failure);
+        }
+    }
+
+    @Override
+    public long tableBytes() {
+        return room.manager().getTotalSize();
     }
 
     @Override

@@ -54,6 +54,10 @@ final class RocksStore implements AutoCloseable {
     static final byte[] ARRIVAL_KEY = {2};
 
     private static final String LIVE_DATA = "rocksdb.estimate-live-data-size";
+    private static final String LIVE_TABLES = "rocksdb.live-sst-files-size";
+
+    /** Bounds the time for which {@link #isEmpty} holds up the committer, to some tens of milliseconds. */
+    private static final int MOST_SKIPPED_KEYS = 200_000;
 
     private final NativeHandles handles = new NativeHandles();
     private final RocksOptions options;
@@ -249,6 +253,38 @@ final class RocksStore implements AutoCloseable {
         }
     }
 
+    /**
+     * Whether the slots hold no object.
+     *
+     * @throws RocksDBException with the status Incomplete if too many deleted keys are in the way
+     */
+    boolean isEmpty(SlotRange slots) throws RocksDBException {
+        try (Slice end = new Slice(StoredKey.firstOf(slots.end()));
+                ReadOptions range = new ReadOptions();
+                RocksIterator at = database.newIterator(
+                        family(Family.DATA),
+                        range.setIterateUpperBound(end).setMaxSkippableInternalKeys(MOST_SKIPPED_KEYS))) {
+            at.seek(StoredKey.firstOf(slots.first()));
+            at.status();
+            return !at.isValid();
+        }
+    }
+
+    /** Whether {@link #deleteTables} would find a file. */
+    boolean hasTablesWithin(SlotRange slots) {
+        return database.getLiveFilesMetaData().stream()
+                .anyMatch(table -> table.level() > 0
+                        && Arrays.equals(table.columnFamilyName(), Family.DATA.nameBytes())
+                        && Arrays.compareUnsigned(table.smallestKey(), StoredKey.firstOf(slots.first())) >= 0
+                        && Arrays.compareUnsigned(table.largestKey(), StoredKey.firstOf(slots.end())) < 0);
+    }
+
+    /** Deletes the table files below level 0 that lie wholly within the slots. Older versions may show again. */
+    void deleteTables(SlotRange slots) throws RocksDBException {
+        database.deleteFilesInRanges(
+                family(Family.DATA), List.of(StoredKey.firstOf(slots.first()), StoredKey.firstOf(slots.end())), false);
+    }
+
     /** Flushes all column families, because RocksDB deletes a write-ahead log only when none of them needs it. */
     void flush() throws RocksDBException {
         try (FlushOptions waiting = new FlushOptions()) {
@@ -275,6 +311,11 @@ final class RocksStore implements AutoCloseable {
 
     long liveDataBytes() throws RocksDBException {
         return database.getLongProperty(family(Family.DATA), LIVE_DATA);
+    }
+
+    /** The size of the table files in use, without those that a compaction is still writing. */
+    long tableBytes() throws RocksDBException {
+        return database.getAggregatedLongProperty(LIVE_TABLES);
     }
 
     @Override

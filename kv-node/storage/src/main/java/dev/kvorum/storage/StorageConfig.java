@@ -62,7 +62,7 @@ public record StorageConfig(Path dataDir, String name, Memory memory, Reserve re
      * Disk space that must stay free. Client writes are refused when less than the larger of the two amounts is free.
      *
      * @param bytes a number of bytes
-     * @param perMille a share of the disk's size, in thousandths
+     * @param perMille a share of the disk's size, in thousandths; beyond 2 GiB, a share of the table files
      */
     public record Reserve(long bytes, int perMille) {
 

@@ -11,6 +11,8 @@ import dev.kvorum.storage.commit.CommitStats;
  * @param volumeBytes size of the file system
  * @param blockCacheBytes how much of the block cache is in use
  * @param liveDataBytes RocksDB's estimate of the size of all objects, without overwritten versions
+ * @param tableBytes size of the table files
+ * @param reserveBytes the free space below which client writes are refused
  */
 public record StorageMetrics(
         CommitStats commits,
@@ -18,4 +20,6 @@ public record StorageMetrics(
         long freeBytes,
         long volumeBytes,
         long blockCacheBytes,
-        long liveDataBytes) {}
+        long liveDataBytes,
+        long tableBytes,
+        long reserveBytes) {}

@@ -1,7 +1,11 @@
 package dev.kvorum.storage;
 
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.storage.commit.Change;
+import dev.kvorum.storage.commit.Committer;
 import dev.kvorum.storage.commit.Gate;
+import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.storage.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,11 +30,15 @@ public final class Upkeep {
 
     private final OpenStore open;
     private final Gate gate;
+    private final Committer committer;
+    private final Garbage garbage;
 
     /** One of RocksDB's table files. It never changes, but a compaction may delete it at any time. */
     public record Table(Path file, long sizeBytes) {}
 
-    Upkeep(OpenStore open, Gate gate) {
+    Upkeep(OpenStore open, Gate gate, Committer committer, Garbage garbage) {
+        this.committer = committer;
+        this.garbage = garbage;
         this.open = open;
         this.gate = gate;
     }
@@ -164,28 +172,73 @@ public final class Upkeep {
     }
 
     /**
-     * Frees the disk space of deleted ranges of hash slots by flushing and compacting. Without further writes, RocksDB
-     * would keep their logs and tables for ever. A range that no longer takes space is skipped, so a table file with
-     * many of these ranges is rewritten only once.
+     * Frees the disk space of deleted ranges of hash slots. Without further writes, RocksDB would keep their logs and
+     * tables for ever. Tables that lie within a range go first, because that makes room for compacting the others. A
+     * range that no longer takes space is skipped, so a table file with many of these ranges is rewritten only once.
      *
      * @return how many of the ranges needed a compaction
+     * @throws IOException if a range has kept its space; the others were still tried
      */
     public int reclaim(List<SlotRange> deleted) throws IOException {
+        for (SlotRange slots : deleted) {
+            whileOpen(() -> deleteTables(slots));
+        }
         if (deleted.stream().anyMatch(slots -> sizeBytes(slots) > 0)) {
             whileOpen(open.store()::flush);
         }
         int compacted = 0;
+        IOException failed = null;
         for (SlotRange slots : deleted) {
-            if (sizeBytes(slots) > NEGLIGIBLE_BYTES) {
-                whileOpen(() -> open.store().compact(slots));
-                compacted++;
+            try {
+                if (sizeBytes(slots) > NEGLIGIBLE_BYTES) {
+                    whileOpen(() -> open.store().compact(slots));
+                    compacted++;
+                }
+            } catch (IOException noRoom) {
+                failed = noRoom;
             }
+        }
+        if (failed != null) {
+            throw failed;
         }
         return compacted;
     }
 
+    private void deleteTables(SlotRange slots) throws IOException {
+        if (open.store().hasTablesWithin(slots)) {
+            var awaited = new AwaitedCommit("the deletion of tables");
+            var change = new Change.FreeSlots(slots.first(), slots.end());
+            awaited.await(committer.submitAnyway(new WriteOp(change, Durability.FSYNC, 0, awaited)));
+        }
+    }
+
+    /** Notes that a write has deleted values of this size. Never blocks. */
+    public void onDeleted(long bytes) {
+        garbage.add(bytes);
+    }
+
+    /**
+     * Flushes and compacts all objects if enough of them were deleted ({@link Garbage}). For one thread at a time.
+     *
+     * @throws IOException if it failed; the next call tries again
+     */
+    public void reclaimDeleted() throws IOException {
+        whileOpen(() -> {
+            long tableBytes = open.store().tableBytes();
+            if (garbage.takeIfDue(tableBytes, committer.stats().bytes())) {
+                try {
+                    open.store().flush();
+                    open.store().compact(SlotRange.ALL);
+                } catch (RocksDBException failure) {
+                    garbage.add(Math.max(Garbage.LEAST_BYTES, tableBytes));
+                    throw failure;
+                }
+            }
+        });
+    }
+
     private interface Work {
-        void run() throws RocksDBException;
+        void run() throws RocksDBException, IOException;
     }
 
     private void whileOpen(Work work) throws IOException {
@@ -194,7 +247,9 @@ public final class Upkeep {
                 work.run();
             } catch (RocksDBException failure) {
                 open.damages().metWhileWriting(failure);
-                throw new IOException(failure.getMessage(), failure);
+                // RocksDB's Java API has no name for the status of a compaction that found no room.
+                boolean isNameless = "Undefined".equals(failure.getMessage());
+                throw new IOException(isNameless ? "too little room to compact" : failure.getMessage(), failure);
             } finally {
                 gate.exit();
             }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.GroupRecords.Order;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.Family;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the storage on a tmpfs of 64 MiB that gets full. The tests are skipped if the process may not mount. */
 class DiskFullIT {
@@ -106,6 +109,42 @@ class DiskFullIT {
         }
         answers.await(TOGETHER);
         return refused;
+    }
+
+    /** Half of the slots move away: in one range from a disk without any room to compact, or as scattered shards. */
+    @ParameterizedTest
+    @CsvSource({"2, 6", "64, 22"})
+    void movedShardsGiveTheirSpaceBackOnAFullDisk(int ranges, int freeMib) throws Exception {
+        List<SlotRange> gone = SlotRange.ALL.split(ranges).stream()
+                .filter(slots -> slots.first() / (StoredKey.SLOTS / ranges) % 2 == 0)
+                .toList();
+        Volume volume = new Volume(mounted);
+        Count kept;
+        try (NodeStorage storage = open(volume, NONE)) {
+            UpkeepIT.writeNoise(storage, 0, 20_000);
+            storage.upkeep().reclaim(List.of(SlotRange.ALL));
+        }
+        try (NodeStorage storage = open(volume, RESERVE)) {
+            fill((int) (Files.getFileStore(mounted).getUsableSpace() / MIB) - freeMib);
+            await(storage::full);
+            for (SlotRange slots : gone) {
+                Change drop = new Change.DeleteSlots(slots.first(), slots.end());
+                storage.submitAnyway(new WriteOp(drop, Durability.OS, 0, answers));
+                answers.await(1);
+            }
+            kept = storage.count(0, StoredKey.SLOTS);
+
+            storage.upkeep().reclaim(gone);
+
+            assertThat(storage.metrics().tableBytes()).isLessThan(11L * MIB);
+            assertThat(storage.count(0, StoredKey.SLOTS)).isEqualTo(kept);
+        }
+        assertThat(volume.recover()).isInstanceOfSatisfying(Recovery.Clean.class, clean -> {
+            try (NodeStorage storage = Volume.storage(clean)) {
+                assertThat(storage.count(0, StoredKey.SLOTS)).isEqualTo(kept);
+                assertThat(storage.verify()).isEmpty();
+            }
+        });
     }
 
     private static RecordedAnswers vote(NodeStorage storage) {

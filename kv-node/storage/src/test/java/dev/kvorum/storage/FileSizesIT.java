@@ -47,6 +47,7 @@ class FileSizesIT {
                 MutableColumnFamilyOptionsBuilder now = store.database().getOptions(store.family(family));
                 assertThat(now.level0SlowdownWritesTrigger()).isEqualTo(SMALL.levelZeroFiles());
                 assertThat(now.level0FileNumCompactionTrigger()).isLessThan(SMALL.levelZeroFiles());
+                assertThat(now.maxCompactionBytes()).isLessThan(RESERVE / 2);
                 assertThat(now.targetFileSizeBase()).isEqualTo(SMALL.fileBytes());
                 assertThat(now.maxBytesForLevelBase()).isEqualTo(SMALL.levelBytes());
             }

@@ -15,6 +15,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,14 +121,64 @@ class UpkeepIT {
         }
     }
 
-    private static void writeNoise(NodeStorage storage, int from, int end) {
-        for (int number = from; number < end; number++) {
-            byte[] value = new byte[1_000];
-            new SplittableRandom(number).nextBytes(value);
-            Volume.apply(
-                    storage,
-                    new Change.Put(Family.DATA, StoredKey.of(Volume.slot(number), 0, Volume.key(number)), value));
+    @Test
+    void slotsThatHoldObjectsKeepTheirTables() throws IOException {
+        try (NodeStorage storage = new Volume(directory).open()) {
+            writeNoise(storage, 0, 1_000);
+            Count all = storage.count(0, StoredKey.SLOTS);
+            storage.upkeep().reclaim(List.of(SlotRange.ALL));
+
+            storage.upkeep().reclaim(List.of(SlotRange.ALL));
+
+            assertThat(storage.count(0, StoredKey.SLOTS)).isEqualTo(all);
         }
+    }
+
+    @Test
+    void spaceOfDeletedValuesComesBackWithoutFurtherWrites() throws IOException {
+        Volume volume = new Volume(directory);
+        try (NodeStorage storage = volume.open()) {
+            writeNoise(storage, 0, 4_000);
+            Volume.apply(storage, each(0, 3_000, (key, number) -> new Change.Delete(Family.DATA, key)));
+            storage.upkeep().onDeleted(Garbage.LEAST_BYTES - 1);
+            storage.upkeep().reclaimDeleted();
+            assertThat(usedBytes(volume)).isGreaterThan(4_000_000);
+
+            storage.upkeep().onDeleted(1);
+            storage.upkeep().reclaimDeleted();
+
+            assertThat(storage.metrics().tableBytes()).isBetween(1_000_000L, 1_200_000L);
+        }
+        assertThat(usedBytes(volume)).isLessThan(1_300_000L);
+    }
+
+    @Test
+    void largeStoreThatKeepsWritingIsLeftToItsOwnCompactions() {
+        long gib = 1L << 30;
+        Garbage garbage = new Garbage();
+        for (long written = gib; written < 200 * gib; written += gib) {
+            garbage.add(gib);
+            assertThat(garbage.takeIfDue(100 * gib, written)).isFalse();
+        }
+        garbage.add(25 * gib);
+        assertThat(garbage.takeIfDue(100 * gib, 200 * gib)).isTrue();
+    }
+
+    /** Writes values of 1,000 bytes that do not compress. */
+    static void writeNoise(NodeStorage storage, int from, int end) {
+        for (int first = from; first < end; first += 200) {
+            Volume.apply(storage, each(first, Math.min(end, first + 200), (key, number) -> {
+                byte[] value = new byte[1_000];
+                new SplittableRandom(number).nextBytes(value);
+                return new Change.Put(Family.DATA, key, value);
+            }));
+        }
+    }
+
+    private static Change each(int from, int end, BiFunction<byte[], Integer, Change> change) {
+        return new Change.Together(IntStream.range(from, end)
+                .mapToObj(number -> change.apply(StoredKey.of(Volume.slot(number), 0, Volume.key(number)), number))
+                .toList());
     }
 
     private static long usedBytes(Volume volume) throws IOException {

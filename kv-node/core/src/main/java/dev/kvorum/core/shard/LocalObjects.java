@@ -272,7 +272,15 @@ public final class LocalObjects {
             newestUnsynced = storeId;
         }
         listener.onStoring(key, object);
-        here.emit(new ReplicationEffect.Store(storeId, key, object, durability, HashTree.change(key, former, object)));
+        here.emit(new ReplicationEffect.Store(
+                storeId, key, object, durability, HashTree.change(key, former, object), deletedBytes(former, object)));
+    }
+
+    private static int deletedBytes(KvObject former, KvObject object) {
+        if (object.isAbsent()) {
+            return former.sizeBytes();
+        }
+        return object.valueBytes() == 0 ? former.valueBytes() : 0;
     }
 
     /**

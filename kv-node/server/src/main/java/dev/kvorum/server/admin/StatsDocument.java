@@ -104,6 +104,8 @@ final class StatsDocument {
         json.field("usedBytes", volume - free);
         json.field("freeBytes", free);
         json.field("liveDataBytes", figure(byName, "storage_live_data_bytes"));
+        json.field("tableBytes", figure(byName, "storage_table_bytes"));
+        json.field("reserveBytes", figure(byName, "storage_reserve_bytes"));
         json.endObject();
     }
 

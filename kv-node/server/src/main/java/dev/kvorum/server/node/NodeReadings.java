@@ -117,6 +117,8 @@ final class NodeReadings {
         readings.add(Reading.of("queue_bytes", QUEUE_HELP, "queue", "committer", metrics.queuedBytes()));
         add("storage_free_bytes", "Free space of the volume.", metrics.freeBytes());
         add("storage_volume_bytes", "Size of the volume.", metrics.volumeBytes());
+        add("storage_reserve_bytes", "Free space below which the node stores no writes.", metrics.reserveBytes());
+        add("storage_table_bytes", "Size of the table files.", metrics.tableBytes());
         add("storage_block_cache_bytes", "Bytes in use of the block cache.", metrics.blockCacheBytes());
         add("storage_live_data_bytes", "Estimated size of the live data.", metrics.liveDataBytes());
         CommitStats commits = metrics.commits();

@@ -77,6 +77,9 @@ final class StoreAccess {
             return;
         }
         cache.put(key, value);
+        if (write.deletedBytes() > 0) {
+            storage.upkeep().onDeleted(write.deletedBytes());
+        }
         wakeSoon();
     }
 

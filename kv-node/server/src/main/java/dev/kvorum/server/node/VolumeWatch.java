@@ -29,7 +29,11 @@ import org.slf4j.LoggerFactory;
 final class VolumeWatch {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeWatch.class);
     private static final int LOOK_MS = 1_000;
-    private static final int TASKS = 3;
+    private static final int TASKS = 4;
+    private static final int AFTER_FAILURE_MS = 30_000;
+
+    /** After freeing the space of deleted values, the node rests this many times as long as that took. */
+    private static final int REST_FACTOR = 4;
 
     private final Vertx vertx;
     private final WorkerExecutor threads;
@@ -55,6 +59,7 @@ final class VolumeWatch {
     VolumeWatch begin() {
         repeat(LOOK_MS, this::look);
         repeat(LOOK_MS, new DroppedShards(store, others.node())::look);
+        repeat(LOOK_MS, this::reclaimDeleted);
         if (config.fileCheckIntervalMs() > 0) {
             repeat(LOOK_MS, this::checkNext);
         }
@@ -72,6 +77,17 @@ final class VolumeWatch {
      */
     private void repeat(long delayMs, Callable<Long> task) {
         vertx.setTimer(delayMs, due -> Workers.call(threads, task).onSuccess(nextMs -> repeat(nextMs, task)));
+    }
+
+    private long reclaimDeleted() {
+        long begunMs = Clock.nowMs();
+        try {
+            upkeep.reclaimDeleted();
+        } catch (IOException failed) {
+            LOG.warn("the space of deleted values is not free yet: {}", failed.getMessage());
+            return AFTER_FAILURE_MS;
+        }
+        return Math.max(LOOK_MS, REST_FACTOR * (Clock.nowMs() - begunMs));
     }
 
     private long checkNext() {

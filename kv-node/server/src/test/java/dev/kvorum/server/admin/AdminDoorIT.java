@@ -159,7 +159,8 @@ class AdminDoorIT {
         assertThat(get("/admin/v1/stats").body())
                 .contains("\"operations\":{\"get\":" + idle + ",\"put\":" + idle + ",")
                 .contains("\"bytesPerSecond\":{\"read\":0,\"written\":0},\"queueBytes\":{\"committer\":4096},"
-                        + "\"disk\":{\"volumeBytes\":0,\"usedBytes\":0,\"freeBytes\":0,\"liveDataBytes\":0},"
+                        + "\"disk\":{\"volumeBytes\":0,\"usedBytes\":0,\"freeBytes\":0,\"liveDataBytes\":0,"
+                        + "\"tableBytes\":0,\"reserveBytes\":0},"
                         + "\"topShards\":[],\"readings\":{\"requests_get_ok_total\":0,");
     }
 

@@ -49,6 +49,17 @@ public sealed interface Change {
         }
     }
 
+    /**
+     * Deletes the table files that lie wholly within these hash slots, which needs no free space. Does nothing if the
+     * slots hold an object, so no read ever notices it. It is never part of {@link Together}.
+     */
+    record FreeSlots(int first, int end) implements Change {
+        @Override
+        public int sizeBytes() {
+            return 2 * Short.BYTES;
+        }
+    }
+
     /** Removes {@code key}; no error when it is absent. */
     record Delete(Family family, byte[] key) implements Change {
         @Override

@@ -21,6 +21,15 @@ public interface CommitSink {
      */
     void commit(long number, Durability durability) throws IOException;
 
+    /** Whether the hash slots are known to hold no object. Called between two batches. */
+    boolean isEmpty(Change.FreeSlots slots);
+
+    /** Deletes the table files that lie wholly within the hash slots. Called between two batches. */
+    void deleteTables(Change.FreeSlots slots) throws IOException;
+
+    /** The size of all table files. */
+    long tableBytes();
+
     /** Reports the free disk space about ten times a second, so that the database can size its compactions to fit. */
     void hasRoom(long freeBytes);
 

@@ -182,7 +182,7 @@ public final class Committer implements AutoCloseable {
         } else {
             park();
         }
-        if (space.lookAgain(System.nanoTime())) {
+        if (space.lookAgain(System.nanoTime(), sink)) {
             sink.hasRoom(space.freeBytes());
         }
     }
@@ -222,15 +222,39 @@ public final class Committer implements AutoCloseable {
 
     private void writeBatch(WriteOp first) {
         try {
-            Durability durability = fillBatch(first);
-            long startNanos = System.nanoTime();
-            sink.commit(number + 1, durability);
-            long nanos = System.nanoTime() - startNanos;
-            number++;
-            sink.reached(number, durability);
-            stats = stats.plus(answers.operations(), takenBytes, durability, nanos);
+            if (first.change() instanceof Change.FreeSlots slots) {
+                free(slots);
+            } else {
+                commit(fillBatch(first));
+            }
         } catch (Throwable failure) {
             breakWith(failure);
+        }
+    }
+
+    private void commit(Durability durability) throws IOException {
+        long startNanos = System.nanoTime();
+        sink.commit(number + 1, durability);
+        long nanos = System.nanoTime() - startNanos;
+        number++;
+        sink.reached(number, durability);
+        stats = stats.plus(answers.operations(), takenBytes, durability, nanos);
+    }
+
+    /**
+     * Deletes the table files of empty slots. No write can come between the check and the deletion, so a shard that
+     * has just moved back loses nothing.
+     *
+     * <p>A deleted file may hold the tombstone that hides objects in a file which stays. So a new range tombstone goes
+     * into the log first. It is repeated afterwards, in case a compaction had already moved it into a deleted file.
+     */
+    private void free(Change.FreeSlots slots) throws IOException {
+        if (sink.isEmpty(slots)) {
+            sink.add(slots);
+            commit(Durability.FSYNC);
+            sink.deleteTables(slots);
+            sink.add(slots);
+            commit(Durability.FSYNC);
         }
     }
 
@@ -250,7 +274,8 @@ public final class Committer implements AutoCloseable {
     }
 
     private @Nullable WriteOp next() {
-        return takenBytes < BATCH_BYTES ? queue.poll() : null;
+        WriteOp next = takenBytes < BATCH_BYTES ? queue.peek() : null;
+        return next == null || next.change() instanceof Change.FreeSlots ? null : queue.poll();
     }
 
     /**

@@ -15,18 +15,26 @@ public final class DiskSpace {
     private static final long LOOK_AGAIN_NANOS = 100_000_000;
     private static final int PER_MILLE = 1000;
 
+    /**
+     * The largest compactions fit into this. A larger reserve follows the node's own data, because a large file system
+     * may be a host's disk that others have filled.
+     */
+    private static final long AMPLE_BYTES = 2L << 30;
+
     private final FileStore volume;
     private final long reserveBytes;
     private final int reservePerMille;
     private long lookedAtNanos;
     private volatile long freeBytes;
     private volatile long volumeBytes;
+    private volatile long tableBytes;
     private volatile boolean full;
 
     /**
      * @param directory any directory on the file system to watch
      * @param reserveBytes the disk counts as full when fewer bytes are free
-     * @param reservePerMille it also counts as full when fewer thousandths of its size are free
+     * @param reservePerMille it also counts as full when fewer thousandths of its size are free, up to 2 GiB or
+     *     as many thousandths of the table files
      */
     public DiskSpace(Path directory, long reserveBytes, int reservePerMille) throws IOException {
         this.volume = Files.getFileStore(directory);
@@ -54,10 +62,11 @@ public final class DiskSpace {
      * Refreshes the free space if the figure is older than 100 ms, and returns whether it did. Only one thread may call
      * this.
      */
-    boolean lookAgain(long nowNanos) throws IOException {
+    boolean lookAgain(long nowNanos, CommitSink sink) throws IOException {
         boolean isDue = nowNanos - lookedAtNanos >= LOOK_AGAIN_NANOS;
         if (isDue) {
             lookedAtNanos = nowNanos;
+            tableBytes = sink.tableBytes();
             look();
         }
         return isDue;
@@ -65,7 +74,12 @@ public final class DiskSpace {
 
     /** The number of free bytes below which the disk counts as full. */
     public long reserveBytes() {
-        return Math.max(reserveBytes, volumeBytes / PER_MILLE * reservePerMille);
+        return reserveBytes(volumeBytes, tableBytes);
+    }
+
+    long reserveBytes(long ofVolumeBytes, long ofTableBytes) {
+        long mostBytes = Math.max(AMPLE_BYTES, ofTableBytes / PER_MILLE * reservePerMille);
+        return Math.max(reserveBytes, Math.min(mostBytes, ofVolumeBytes / PER_MILLE * reservePerMille));
     }
 
     private void look() throws IOException {

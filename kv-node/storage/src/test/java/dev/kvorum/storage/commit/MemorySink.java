@@ -42,6 +42,21 @@ final class MemorySink implements CommitSink {
     }
 
     @Override
+    public boolean isEmpty(Change.FreeSlots slots) {
+        return false;
+    }
+
+    @Override
+    public void deleteTables(Change.FreeSlots slots) {
+        throw new AssertionError(slots + " are not empty");
+    }
+
+    @Override
+    public long tableBytes() {
+        return 0;
+    }
+
+    @Override
     public void hasRoom(long freeBytes) {}
 
     @Override
