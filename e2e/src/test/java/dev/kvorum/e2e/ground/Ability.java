@@ -27,6 +27,8 @@ public enum Ability {
     POD_NETWORK("its pods are reached by port-forward alone"),
     /** The operator was installed by the Helm chart. */
     CHART("its operator did not come with the chart, or Helm is not installed"),
+    /** Tests can put further images onto the hosts. */
+    LOAD_IMAGES("no images can be loaded onto its hosts from here"),
     /** Tests can start client pods with {@code sh}, {@code wget} and {@code nc}. */
     CLIENT_POD("it runs no pods of ours, or busybox without libraries is not installed"),
     /** Pods are real containers, which a kubelet starts from images. */

@@ -33,6 +33,11 @@ public interface Ground extends AutoCloseable {
         throw lacks(Ability.CHART);
     }
 
+    /** Puts the image of this archive onto all hosts. Needs {@link Ability#LOAD_IMAGES}. */
+    default void load(Path archive) {
+        throw lacks(Ability.LOAD_IMAGES);
+    }
+
     /** The example KVCluster manifest that suits this Kubernetes cluster, changed to the given name and size. */
     String example(String cluster, int replicas);
 

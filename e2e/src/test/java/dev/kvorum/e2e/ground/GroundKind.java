@@ -62,6 +62,7 @@ enum GroundKind {
                         Ability.FREEZE_NODE,
                         Ability.ZONE_AWAY,
                         Ability.PARTITION,
+                        Ability.LOAD_IMAGES,
                         Ability.RESTART_KUBELET));
             }
             plain.addAll(whereHelmIs());

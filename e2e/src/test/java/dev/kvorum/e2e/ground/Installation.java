@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.awaitility.Awaitility;
@@ -38,25 +37,11 @@ final class Installation {
 
     /** The image archives that tests need: node, operator and, if busybox is installed, a client. */
     static List<Path> images(Path home) {
-        List<Path> images = new ArrayList<>(ownImages(home));
+        List<Path> images = new ArrayList<>(Release.at(home).images());
         if (ClientImage.busybox().isPresent()) {
             images.add(ClientImage.make(home.resolve("e2e/target/client-image")));
         }
         return images;
-    }
-
-    private static List<Path> ownImages(Path home) {
-        String said = Shell.run(
-                        Duration.ofMinutes(10),
-                        Map.of("NO_COLOR", "1"),
-                        List.of(home.resolve("kvorum").toString(), "images"))
-                .mustSucceed()
-                .out();
-        return said.lines()
-                .map(String::strip)
-                .filter(line -> line.endsWith(".tar"))
-                .map(Path::of)
-                .toList();
     }
 
     void install() {

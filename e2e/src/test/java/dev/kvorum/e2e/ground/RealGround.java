@@ -26,7 +26,7 @@ final class RealGround implements InstalledGround {
         this.installation = new Installation(
                 kubectl, Delivery.Chart.isHere() ? chart : new Delivery.Kustomize(kubectl, home), Node::address);
         if (GroundKind.setting(FAULTS).isPresent()) {
-            Installation.images(home).forEach(image -> machines.tell("load", image.toString()));
+            Installation.images(home).forEach(this::load);
         }
         installation.install();
         apply(example("demo", 3));
@@ -46,6 +46,11 @@ final class RealGround implements InstalledGround {
     @Override
     public Shell.Result helm(String... arguments) {
         return chart.helm(arguments);
+    }
+
+    @Override
+    public void load(Path archive) {
+        machines.tell("load", archive.toString());
     }
 
     @Override

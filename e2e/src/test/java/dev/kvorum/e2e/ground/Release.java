@@ -1,6 +1,9 @@
 package dev.kvorum.e2e.ground;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 
 /**
  * A checkout of Kvorum, with the version that its images and chart carry.
@@ -15,6 +18,21 @@ public record Release(Path home, String version) {
                 .mustSucceed()
                 .out();
         return new Release(home, said.strip().substring("kvorum ".length()));
+    }
+
+    /** Builds the images of node and operator where they are stale, and returns their archives. */
+    public List<Path> images() {
+        String said = Shell.run(
+                        Duration.ofMinutes(10),
+                        Map.of("NO_COLOR", "1"),
+                        List.of(home.resolve("kvorum").toString(), "images"))
+                .mustSucceed()
+                .out();
+        return said.lines()
+                .map(String::strip)
+                .filter(line -> line.endsWith(".tar"))
+                .map(Path::of)
+                .toList();
     }
 
     public String nodeImage() {

@@ -1,0 +1,163 @@
+package dev.kvorum.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.e2e.ground.Ability;
+import dev.kvorum.e2e.ground.Ground;
+import dev.kvorum.e2e.ground.Grounds;
+import dev.kvorum.e2e.ground.LastRelease;
+import dev.kvorum.e2e.ground.Needs;
+import dev.kvorum.e2e.ground.Node;
+import dev.kvorum.e2e.ground.Release;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Lets the operator of the last release found a cluster, and updates under load: first the operator to this checkout,
+ * then the nodes, and then the nodes back. No request may fail if retried once, and nothing may be lost.
+ *
+ * <p>With {@code -Dkvorum.e2e.large=true} there are six nodes and more load, and the operator of the last release
+ * repeats both updates of the nodes.
+ */
+@Needs({Ability.CHART, Ability.POD_NETWORK, Ability.LOAD_IMAGES})
+class UpgradeE2E {
+
+    private static final boolean IS_LARGE = Boolean.getBoolean("kvorum.e2e.large");
+    private static final int NODES = IS_LARGE ? 6 : 3;
+    private static final int PER_SECOND = IS_LARGE ? 500 : 100;
+    private static final String CLUSTER = "aged";
+    private static final String ITS_OWN = "kvorum.dev/cluster=" + CLUSTER;
+    private static final Duration LIMIT = Duration.ofMinutes(NODES);
+
+    private final Ground ground = Grounds.shared();
+    private final Release head = Release.at(ground.home());
+    private Release operator = head;
+    private long stepBegunNs = System.nanoTime();
+
+    @AfterEach
+    void leaveTheGroundAsItWas() {
+        ground.kubectl("delete", "kvc/" + CLUSTER, "--ignore-not-found");
+        ground.kubectl("delete", "pvc", "-l", ITS_OWN, "--wait=false");
+        if (!operator.equals(head)) {
+            install(head);
+        }
+    }
+
+    @Test
+    void fromTheLastReleaseAndBackNothingFailsAndNothingIsLost() throws Exception {
+        Release last = LastRelease.of(ground.home());
+        last.images().forEach(ground::load);
+        done("built and loaded " + last.version());
+        install(last);
+        found(last);
+
+        try (RetryingClient client = new RetryingClient(() -> ground.doors(CLUSTER));
+                OpenLoad values = new OpenLoad(client, "value-", 5 * PER_SECOND, PER_SECOND, 30);
+                CounterLoad counters = new CounterLoad(client, "counter-", PER_SECOND / 5);
+                KeyLives lives = new KeyLives(client, ground.doors(CLUSTER).getFirst(), PER_SECOND / 20)) {
+            for (Release next : IS_LARGE ? List.of(head, last) : List.of(head)) {
+                changeOperator(next);
+                roll(head);
+                lives.check();
+                roll(last);
+            }
+            endUnharmed(client, values, counters, lives);
+        }
+    }
+
+    /** Applies the release's own example, because its definition may not know all fields of ours. */
+    private void found(Release release) throws IOException {
+        ground.apply(Files.readString(release.home().resolve("examples/kvcluster.yaml"))
+                .replace("name: demo", "name: " + CLUSTER)
+                .replaceFirst("replicas: 3", "replicas: " + NODES));
+        awaitReady(release);
+        done("founded " + NODES + " nodes of " + release.version());
+    }
+
+    private void changeOperator(Release release) {
+        List<Node> before = ground.nodes(CLUSTER);
+        install(release);
+        // Once it has made this object again, the new operator has seen the cluster.
+        ground.kubectl("delete", "pdb/" + CLUSTER).mustSucceed();
+        await().until(() -> ground.kubectl("get", "pdb/" + CLUSTER).code() == 0);
+        ground.awaitReady(CLUSTER, LIMIT);
+        assertThat(ground.nodes(CLUSTER))
+                .as("an update of the operator restarts no node")
+                .isEqualTo(before);
+    }
+
+    private void install(Release release) {
+        operator = release;
+        String chart = release.home().resolve("charts/kvorum-operator").toString();
+        ground.helm("upgrade", "kvorum-operator", chart, "-n", "kvorum-system", "--reset-values", "--wait")
+                .mustSucceed();
+        await().until(() -> imageOfTheLeader().equals(release.operatorImage()));
+        done("the operator of " + release.version() + " leads");
+    }
+
+    private String imageOfTheLeader() {
+        String leader = ground.operator();
+        return leader.isEmpty()
+                ? ""
+                : ground.kubectl(
+                                "get",
+                                "pod",
+                                leader,
+                                "-n",
+                                "kvorum-system",
+                                "-o",
+                                "jsonpath={.spec.containers[0].image}")
+                        .out();
+    }
+
+    private void roll(Release release) {
+        List<Node> before = ground.nodes(CLUSTER);
+        String spec = "{\"spec\":{\"image\":\"" + release.nodeImage() + "\"}}";
+        ground.kubectl("patch", "kvc/" + CLUSTER, "--type=merge", "-p", spec).mustSucceed();
+        awaitReady(release);
+        assertThat(ground.nodes(CLUSTER)).hasSize(NODES).doesNotContainAnyElementsOf(before);
+        done("all nodes run " + release.version());
+    }
+
+    /** Waits until the status is of the present spec, is Ready, and says that all nodes run this release. */
+    private void awaitReady(Release release) {
+        String path = "jsonpath={.metadata.generation} {.status.observedGeneration} {.status.version}"
+                + " {.status.conditions[?(@.type==\"Ready\")]['status', 'message']}";
+        await().untilAsserted(() -> assertThat(
+                        ground.kubectl("get", "kvc/" + CLUSTER, "-o", path).out())
+                .matches("(\\d+) \\1 " + release.version() + " True.*"));
+    }
+
+    private void endUnharmed(RetryingClient client, OpenLoad values, CounterLoad counters, KeyLives lives)
+            throws IOException, InterruptedException {
+        values.stop();
+        CounterLoad.Tally tally = counters.end();
+        List<String> harm = lives.end();
+        List<String> missing = values.missing();
+        done("%d reads and writes, %d increments, %d keys that stay, go or expire; %d requests tried twice"
+                .formatted(
+                        values.succeeded(), tally.acknowledged(), lives.written(), client.retries() + lives.retries()));
+        assertThat(List.of(missing, harm, values.failures(), counters.failures()))
+                .allSatisfy(failures -> assertThat(failures).isEmpty());
+        assertThat(tally.lost()).as("lost counts").isZero();
+        assertThat(tally.doubled()).as("doubled counts").isZero();
+        assertThat(List.of(values.written(), tally.acknowledged(), (long) lives.written()))
+                .allMatch(count -> count > PER_SECOND / 2);
+    }
+
+    private static ConditionFactory await() {
+        return Awaitility.await().atMost(LIMIT).pollInterval(Duration.ofSeconds(1));
+    }
+
+    private void done(String step) {
+        long nowNs = System.nanoTime();
+        System.out.println("upgrade, " + Duration.ofNanos(nowNs - stepBegunNs).toSeconds() + " s: " + step);
+        stepBegunNs = nowNs;
+    }
+}
