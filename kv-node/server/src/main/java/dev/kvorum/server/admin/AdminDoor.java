@@ -5,6 +5,8 @@ import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.memory.Budget;
+import dev.kvorum.server.metrics.MemoryReadings;
 import dev.kvorum.server.metrics.Metrics;
 import dev.kvorum.server.metrics.Recent;
 import dev.kvorum.server.metrics.RequestMeter;
@@ -13,6 +15,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The HTTP server for health checks, metrics and administration. A node starts it before opening its store, so that a
@@ -20,6 +23,9 @@ import java.util.List;
  * serves no client requests.
  */
 public final class AdminDoor {
+
+    /** This door has a budget of its own, so that probes and the operator are answered whatever clients take. */
+    private static final long OWN_BYTES = 24 << 20;
 
     private final Vertx vertx;
     private final StatsDocument stats;
@@ -33,8 +39,9 @@ public final class AdminDoor {
      */
     public record Node(NodeView view, ClusterControl control, AuthorityControl authority) {
 
-        private List<Reading> figures(Metrics metrics) {
+        private List<Reading> figures(Metrics metrics, Budget budget) {
             List<Reading> figures = new ArrayList<>(AuthorityReadings.of(authority.authority()));
+            figures.addAll(MemoryReadings.of(budget));
             figures.addAll(view.readings());
             figures.addAll(metrics.overload().readings());
             return figures;
@@ -45,14 +52,17 @@ public final class AdminDoor {
         NodeView view = node.view();
         NodeDocuments documents = new NodeDocuments(config, view, node.authority(), version());
         this.vertx = vertx;
-        this.stats = new StatsDocument(view, () -> node.figures(metrics), metrics);
+        Supplier<List<Reading>> figures =
+                () -> node.figures(metrics, config.doors().budget());
+        this.stats = new StatsDocument(view, figures, metrics);
         AdminRequests requests = new AdminRequests(
-                new AdminRequests.Shown(view, () -> node.figures(metrics), documents, stats, metrics),
+                new AdminRequests.Shown(view, figures, documents, stats, metrics),
                 node.control(),
                 node.authority(),
                 new RingRequests(vertx, node.authority()),
                 config.admin());
-        this.server = new WebServer(vertx, config.doors(), RequestMeter.unseen(), requests::handle);
+        this.server = new WebServer(
+                vertx, config.doors(), Budget.of(OWN_BYTES, OWN_BYTES), RequestMeter.unseen(), requests::handle);
     }
 
     /**

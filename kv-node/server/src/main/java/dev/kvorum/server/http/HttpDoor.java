@@ -25,7 +25,7 @@ public final class HttpDoor {
      */
     public HttpDoor(Vertx vertx, DoorSettings config, Requests requests, NodeView node, RequestMeter meter) {
         HttpRequests handler = new HttpRequests(requests, node, meter, config);
-        this.server = new WebServer(vertx, config, meter, handler::handle);
+        this.server = new WebServer(vertx, config, config.budget(), meter, handler::handle);
     }
 
     /**

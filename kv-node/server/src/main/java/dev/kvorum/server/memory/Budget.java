@@ -8,7 +8,8 @@ package dev.kvorum.server.memory;
  *     replies that wait for their turn
  * @param replies the direct memory for replies that the clients' sockets have not taken yet
  * @param peers the direct memory for messages that the sockets to other nodes have not taken yet
- * @param loadedBytes the heap for the stored objects that requests in flight have loaded
+ * @param loadedBytes the size of the stored objects that requests in flight may have loaded. They take about twice as
+ *     much heap, because replicas answer with copies
  * @param objects the size to expect of such an object
  */
 public record Budget(Allowance clients, Allowance replies, Allowance peers, long loadedBytes, ObjectSize objects) {
@@ -28,7 +29,7 @@ public record Budget(Allowance clients, Allowance replies, Allowance peers, long
                 new Allowance(clientBytes),
                 new Allowance(Math.min(networkBytes, clientBytes) / 4),
                 new Allowance(networkBytes / 2),
-                clientBytes / 3,
+                clientBytes / 6,
                 new ObjectSize());
     }
 
@@ -38,6 +39,11 @@ public record Budget(Allowance clients, Allowance replies, Allowance peers, long
      */
     public long commandBytes() {
         return clients.mostBytes() / 3 * 2;
+    }
+
+    /** Whether new connections are served. They leave a sixteenth for the requests of those that are open. */
+    public boolean takesConnections() {
+        return clients.usedBytes() < clients.mostBytes() / 16 * 15;
     }
 
     /** Whether so much is taken that clients get only small buffers for their replies. */

@@ -20,6 +20,7 @@ import dev.kvorum.server.door.DoorBugs;
 import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
+import dev.kvorum.server.memory.Budget;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.cache.ObjectCache;
 import dev.kvorum.storage.commit.CommitListener;
@@ -94,6 +95,7 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
     private final Node node;
     private final int number;
     private final Outbox outbox;
+    private final Budget budget;
     private final Map<Long, ReplySink> sinks = new HashMap<>();
     private final Queue<LoopInput> handed = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean woken = new AtomicBoolean();
@@ -111,13 +113,14 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
      *
      * @param number the index of this loop among the node's event loops, from 0
      */
-    Loop(Vertx vertx, Context context, int number, Node node) {
+    Loop(Vertx vertx, Context context, int number, Node node, Budget budget) {
         this.vertx = vertx;
         this.context = context;
         this.number = number;
         this.node = node;
         this.thread = new OwnThread(node::onBug);
-        this.outbox = new Outbox(context, this::syncedCommit);
+        this.outbox = new Outbox(context, this::syncedCommit, budget.peers());
+        this.budget = budget;
         for (Event event : Event.values()) {
             events.put(event, new long[1]);
         }
@@ -135,7 +138,7 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
      */
     void begin(Lanes lanes, IntFunction<Replication> machines, NodeStorage storage, long cacheBytes) {
         data = new LaneLoop(number, lanes, machines, this);
-        store = new StoreAccess(vertx, storage, new ObjectCache(cacheBytes), this);
+        store = new StoreAccess(vertx, storage, new ObjectCache(cacheBytes), this, budget.objects());
         tickTimer = vertx.setPeriodic(TICK_MS, timer -> onTick());
         onTick();
     }

@@ -79,7 +79,8 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         this.config = config;
         this.halt = halt;
         for (var context : contexts.data()) {
-            loops.add(new Loop(vertx, context, loops.size(), this));
+            loops.add(
+                    new Loop(vertx, context, loops.size(), this, config.doors().budget()));
         }
         this.lanes = new Lanes(Lanes.OF_CLUSTERS, loops.size());
         this.outlooks = new Outlooks(loops, lanes);

@@ -3,6 +3,7 @@ package dev.kvorum.server.node;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.node.FrameWriter;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.memory.Allowance;
 import io.vertx.core.Context;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,13 +13,17 @@ import java.util.function.LongSupplier;
 
 /**
  * Sends the messages of one event loop to other nodes. All messages for one node in one turn of the loop leave as one
- * frame. Used on that loop's thread; the sockets may belong to other loops.
+ * frame, unless they are very many. Used on that loop's thread; the sockets may belong to other loops.
  */
 final class Outbox {
 
+    /** A larger frame leaves at once. Frames have a limit, and a writer keeps the buffer of its largest frame. */
+    private static final int FRAME_BYTES = 256 << 10;
+
     private static final class Waiting {
         final PeerLink link;
-        final FrameWriter frame = new FrameWriter();
+        FrameWriter frame = new FrameWriter();
+        boolean due;
 
         Waiting(PeerLink link) {
             this.link = link;
@@ -27,6 +32,7 @@ final class Outbox {
 
     private final Context context;
     private final LongSupplier syncedCommit;
+    private final Allowance allowance;
     private final Map<NodeId, Waiting> peers = new HashMap<>();
     private final List<Waiting> toFlush = new ArrayList<>();
 
@@ -35,8 +41,10 @@ final class Outbox {
      *
      * @param syncedCommit returns the number of the last write batch that this node has synced. Every frame carries it,
      *     so that other nodes notice if this node later restarts from an old copy of its data
+     * @param allowance what the unsent frames of all event loops may take together
      */
-    Outbox(Context context, LongSupplier syncedCommit) {
+    Outbox(Context context, LongSupplier syncedCommit, Allowance allowance) {
+        this.allowance = allowance;
         this.context = context;
         this.syncedCommit = syncedCommit;
     }
@@ -61,23 +69,34 @@ final class Outbox {
 
     void send(NodeId to, ReplicationMessage message) {
         Waiting waiting = peers.get(to);
-        if (waiting == null || !waiting.link.takes(waiting.frame.sizeBytes())) {
+        if (waiting == null || !waiting.link.takes(waiting.frame.sizeBytes(), allowance)) {
             return;
         }
-        if (waiting.frame.isEmpty()) {
+        if (!waiting.due) {
+            waiting.due = true;
             if (toFlush.isEmpty()) {
                 context.runOnContext(turnEnds -> flush());
             }
             toFlush.add(waiting);
         }
         waiting.frame.add(message);
+        if (waiting.frame.sizeBytes() > FRAME_BYTES) {
+            write(waiting);
+            waiting.frame = new FrameWriter();
+        }
     }
 
     private void flush() {
-        long commit = syncedCommit.getAsLong();
         for (Waiting waiting : toFlush) {
-            waiting.link.write(waiting.frame.finish(Clock.nowMs(), Clock.wallMs(), commit));
+            waiting.due = false;
+            if (!waiting.frame.isEmpty()) {
+                write(waiting);
+            }
         }
         toFlush.clear();
+    }
+
+    private void write(Waiting waiting) {
+        waiting.link.write(waiting.frame.finish(Clock.nowMs(), Clock.wallMs(), syncedCommit.getAsLong()), allowance);
     }
 }

@@ -4,6 +4,7 @@ import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.node.FrameReader;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.server.memory.Allowance;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.util.concurrent.atomic.AtomicLong;
@@ -20,6 +21,9 @@ final class PeerLink {
 
     /** The limit for unsent bytes on this connection. While it is exceeded, further messages are dropped. */
     private static final int MOST_WAITING_BYTES = 32 << 20;
+
+    /** A connection may keep this much even if the others have used up the allowance for peers. */
+    private static final int LEAST_WAITING_BYTES = 64 << 10;
 
     final Greeting greeting;
     final NodeId peer;
@@ -84,12 +88,15 @@ final class PeerLink {
     // ---- writing, on any thread
 
     /**
-     * Whether the send buffer for this peer has room for another message. If not, the message is counted as dropped.
+     * Whether the send buffer for this peer has room for another message. If not, the message is counted as dropped. A
+     * connection takes at most as much as it leaves of the allowance, so a peer that stalls cannot starve the others.
      *
      * @param gatheredBytes the size of the messages that the caller has collected for this peer but not written yet
+     * @param all what the connections to all peers may take together
      */
-    boolean takes(int gatheredBytes) {
-        if (waitingBytes.get() + gatheredBytes > MOST_WAITING_BYTES) {
+    boolean takes(int gatheredBytes, Allowance all) {
+        long leftBytes = all.mostBytes() - all.usedBytes();
+        if (waitingBytes.get() + gatheredBytes > Math.clamp(leftBytes, LEAST_WAITING_BYTES, MOST_WAITING_BYTES)) {
             dropped.incrementAndGet();
             return false;
         }
@@ -98,11 +105,15 @@ final class PeerLink {
 
     /**
      * Sends a complete frame to the peer. Until the socket has taken its bytes, they count towards this connection's
-     * limit for unsent bytes.
+     * limit for unsent bytes, and towards {@code all}.
      */
-    void write(byte[] frame) {
+    void write(byte[] frame, Allowance all) {
+        all.add(frame.length);
         waitingBytes.addAndGet(frame.length);
-        socket.write(Buffer.buffer(frame)).onComplete(written -> waitingBytes.addAndGet(-frame.length));
+        socket.write(Buffer.buffer(frame)).onComplete(written -> {
+            waitingBytes.addAndGet(-frame.length);
+            all.add(-frame.length);
+        });
     }
 
     long waitingBytes() {

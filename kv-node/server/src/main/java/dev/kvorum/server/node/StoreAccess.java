@@ -14,6 +14,7 @@ import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.server.memory.ObjectSize;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.PageLimits;
 import dev.kvorum.storage.Read;
@@ -50,10 +51,12 @@ final class StoreAccess {
     private final NodeStorage storage;
     private final ObjectCache cache;
     private final Loop loop;
+    private final ObjectSize sizes;
     final NoteAccess notes;
     private boolean waking;
 
-    StoreAccess(Vertx vertx, NodeStorage storage, ObjectCache cache, Loop loop) {
+    StoreAccess(Vertx vertx, NodeStorage storage, ObjectCache cache, Loop loop, ObjectSize sizes) {
+        this.sizes = sizes;
         this.vertx = vertx;
         this.storage = storage;
         this.cache = cache;
@@ -132,6 +135,7 @@ final class StoreAccess {
      * because reporting the key as absent would hide the loss.
      */
     private void loaded(long loadId, byte[] value) {
+        sizes.note(value.length);
         KvObject object;
         try {
             object = KvObject.decode(value);

@@ -3,6 +3,7 @@ package dev.kvorum.server.node;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.ring.Slots;
+import dev.kvorum.server.config.Memory;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.PageLimits;
@@ -53,7 +54,7 @@ final class StoreOpening {
                 .with(new StorageConfig.Memory(
                         config.store().blockCacheBytes(),
                         StorageConfig.Memory.DEFAULT.memtableBytes(),
-                        StorageConfig.Memory.DEFAULT.queueBytes()));
+                        Memory.ofThisProcess().writeQueueBytes()));
     }
 
     /**

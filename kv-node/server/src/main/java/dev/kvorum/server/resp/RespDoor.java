@@ -214,7 +214,7 @@ public final class RespDoor {
             socket.close();
             return;
         }
-        if (!budget().clients().take(Budget.CONNECTION_BYTES)) {
+        if (!budget().takesConnections() || !budget().clients().take(Budget.CONNECTION_BYTES)) {
             turnAway(socket, "this node has no memory for another connection");
             return;
         }

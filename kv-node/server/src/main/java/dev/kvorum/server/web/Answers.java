@@ -1,6 +1,7 @@
 package dev.kvorum.server.web;
 
 import dev.kvorum.server.json.Problem;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -39,16 +40,23 @@ public final class Answers {
         response.setStatusCode(status).putHeader(HttpHeaders.CONTENT_TYPE, contentType);
         response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length));
         if (request.method().equals(HttpMethod.HEAD)) {
-            response.end();
+            charge(request, response.end(), 0);
         } else {
-            response.end(Buffer.buffer(body));
+            charge(request, response.end(Buffer.buffer(body)), body.length);
         }
     }
 
     public static void empty(HttpServerRequest request, int status) {
         HttpServerResponse response = request.response();
         if (!response.ended() && !response.closed()) {
-            response.setStatusCode(status).end();
+            charge(request, response.setStatusCode(status).end(), 0);
+        }
+    }
+
+    private static void charge(HttpServerRequest request, Future<Void> sent, int bodyBytes) {
+        WebMemory memory = sent.isComplete() ? null : WebMemory.of(request);
+        if (memory != null) {
+            memory.awaitSent(sent, bodyBytes);
         }
     }
 }

@@ -1,40 +1,44 @@
 package dev.kvorum.server.web;
 
+import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.server.json.Problem;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the body of a request up to a limit. A longer one is refused at once if {@code Content-Length} announces it,
  * else when it passes the limit. The rest is then read and discarded, because many clients read the answer only after
- * they have sent everything. A client that goes on for too long is disconnected.
+ * they have sent everything. A client that goes on for too long is disconnected. The body is charged to the node's budget
+ * while it arrives; without room there, it is refused as overload.
  */
 public final class BodyReader {
 
     private static final int THROWN_AWAY_MOST_BYTES = 1_048_576;
+    private static final byte[] NOTHING = {};
+    private static final Problem NO_ROOM = Problem.of(
+            ClientReply.Failed.notApplied(ErrorCode.OVERLOADED, "other requests take this node's memory; try again"));
 
     private final HttpServerRequest request;
     private final int mostBytes;
     private final Consumer<byte[]> whole;
     private final Consumer<Refused> refused;
-    private byte[] bytes;
+    private final @Nullable WebMemory memory;
+    private byte[] bytes = NOTHING;
+    private int chargedBytes;
     private int size;
     private long thrownAway;
     private boolean over;
 
-    private BodyReader(
-            HttpServerRequest request,
-            int mostBytes,
-            int firstBytes,
-            Consumer<byte[]> whole,
-            Consumer<Refused> refused) {
+    private BodyReader(HttpServerRequest request, int mostBytes, Consumer<byte[]> whole, Consumer<Refused> refused) {
         this.request = request;
         this.mostBytes = mostBytes;
         this.whole = whole;
         this.refused = refused;
-        this.bytes = new byte[firstBytes];
+        this.memory = WebMemory.of(request);
     }
 
     /**
@@ -44,20 +48,21 @@ public final class BodyReader {
     public static void read(
             HttpServerRequest request, int mostBytes, Consumer<byte[]> whole, Consumer<Refused> refused) {
         long announced = announced(request);
-        int first = Math.clamp(announced, 0, mostBytes);
-        BodyReader reader = new BodyReader(request, mostBytes, first, whole, refused);
+        BodyReader reader = new BodyReader(request, mostBytes, whole, refused);
         request.handler(reader::onBytes);
         request.endHandler(new Guard(request).handler(ended -> reader.onEnd()));
+        request.exceptionHandler(broken -> reader.finish());
         if (announced > mostBytes) {
             reader.refuse("a body of " + announced + " bytes");
-        } else if ("100-continue".equalsIgnoreCase(request.getHeader("Expect"))) {
+        } else if (reader.grow((int) Math.max(0, announced))
+                && "100-continue".equalsIgnoreCase(request.getHeader("Expect"))) {
             request.response().writeContinue();
         }
     }
 
     /** Reads and discards the rest of a request's body, so that the client goes on to read the answer. */
     public static void throwAway(HttpServerRequest request) {
-        BodyReader reader = new BodyReader(request, 0, 0, body -> {}, late -> {});
+        BodyReader reader = new BodyReader(request, 0, body -> {}, late -> {});
         reader.over = true;
         request.handler(reader::onBytes);
     }
@@ -84,24 +89,46 @@ public final class BodyReader {
             refuse("a body of more than " + mostBytes + " bytes");
             return;
         }
-        if (bytes.length - size < more) {
-            bytes = Arrays.copyOf(bytes, Math.min(mostBytes, Math.max(bytes.length * 2, size + more)));
+        if (bytes.length - size >= more || grow(Math.clamp(2L * bytes.length, size + more, mostBytes))) {
+            buffer.getBytes(bytes, size);
+            size += more;
         }
-        buffer.getBytes(bytes, size);
-        size += more;
+    }
+
+    /** Makes room for a body of this size. If the node has none, refuses the request and returns false. */
+    private boolean grow(int length) {
+        int charge = WebMemory.MESSAGE_BYTES + length;
+        if (memory != null && !memory.addToBodies(charge - chargedBytes)) {
+            finish();
+            refused.accept(new Refused(NO_ROOM));
+            return false;
+        }
+        chargedBytes = charge;
+        bytes = Arrays.copyOf(bytes, length);
+        return true;
     }
 
     private void onEnd() {
         if (!over) {
-            over = true;
-            whole.accept(size == bytes.length ? bytes : Arrays.copyOf(bytes, size));
+            byte[] body = size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
+            finish();
+            whole.accept(body);
         }
     }
 
     private void refuse(String what) {
-        over = true;
-        bytes = new byte[0];
+        finish();
         refused.accept(
                 Refused.tooLarge(ErrorCode.VALUE_TOO_LARGE, what + "; at most " + mostBytes + " bytes are allowed"));
+    }
+
+    /** Keeps no further bytes, and gives the memory back. */
+    private void finish() {
+        over = true;
+        bytes = NOTHING;
+        if (memory != null) {
+            memory.addToBodies(-chargedBytes);
+        }
+        chargedBytes = 0;
     }
 }

@@ -1,6 +1,7 @@
 package dev.kvorum.server.web;
 
 import dev.kvorum.server.json.Problem;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
@@ -32,12 +33,13 @@ final class WebPeer extends ChannelDuplexHandler {
     enum Place {
         /** The connection was within the server's connection limit, so its requests are served. */
         HELD,
-        /** There are too many connections: the first request is refused. */
+        /** There are too many connections for the limit or for the memory: the first request is refused. */
         REFUSED
     }
 
     private final Channel channel;
     private final Place place;
+    private final WebMemory memory;
     private final List<Begun> begun = new ArrayList<>(1);
     private @Nullable ChannelHandlerContext context;
     private boolean watchesBytes = true;
@@ -50,7 +52,8 @@ final class WebPeer extends ChannelDuplexHandler {
     /** A request whose headers are complete. */
     private record Begun(HttpServerRequest request, long atMs) {}
 
-    private WebPeer(Channel channel, Place place) {
+    private WebPeer(Channel channel, Place place, WebMemory memory) {
+        this.memory = memory;
         this.channel = channel;
         this.place = place;
         // A connection beyond the connection limit stays open only to get an error for its first request. Start the
@@ -59,8 +62,8 @@ final class WebPeer extends ChannelDuplexHandler {
     }
 
     /** Adds this handler to a connection that has just been accepted. */
-    static WebPeer on(Channel channel, Place place) {
-        WebPeer peer = new WebPeer(channel, place);
+    static WebPeer on(Channel channel, Place place, WebMemory memory) {
+        WebPeer peer = new WebPeer(channel, place, memory);
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         channel.pipeline().addFirst("half-requests", peer);
         return peer;
@@ -73,10 +76,15 @@ final class WebPeer extends ChannelDuplexHandler {
     void becomesHttp2() {
         watchesBytes = false;
         halfSinceMs = 0;
+        memory.endHead();
     }
 
     Channel channel() {
         return channel;
+    }
+
+    WebMemory memory() {
+        return memory;
     }
 
     Place place() {
@@ -98,7 +106,11 @@ final class WebPeer extends ChannelDuplexHandler {
         if (watchesBytes && halfSinceMs == 0 && !awaitsBody()) {
             halfSinceMs = activeAtMs;
         }
+        int bytes = message instanceof ByteBuf received ? received.readableBytes() : 0;
         read.fireChannelRead(message);
+        if (halfSinceMs != 0) {
+            memory.addToHead(bytes);
+        }
     }
 
     @Override
@@ -144,6 +156,7 @@ final class WebPeer extends ChannelDuplexHandler {
     /** Called when the headers of a request are complete. */
     void requestBegins(HttpServerRequest request) {
         halfSinceMs = 0;
+        memory.endHead();
         begun.removeIf(before -> before.request().isEnded());
         begun.add(new Begun(request, nowMs()));
         latest = request.response();
@@ -193,7 +206,7 @@ final class WebPeer extends ChannelDuplexHandler {
         return !begun.isEmpty() && !begun.getLast().request().isEnded();
     }
 
-    private static long nowMs() {
+    static long nowMs() {
         return System.nanoTime() / 1_000_000;
     }
 }

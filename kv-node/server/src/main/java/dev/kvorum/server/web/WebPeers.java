@@ -55,6 +55,7 @@ final class WebPeers {
         WebPeer peer = byEnds.get(Ends.of(connection.localAddress(), connection.remoteAddress()));
         if (peer != null) {
             byConnection.put(connection, peer);
+            peer.memory().serve(connection);
             peer.channel().closeFuture().addListener(gone -> byConnection.remove(connection));
         }
         return peer;

@@ -4,6 +4,7 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.server.config.DoorConfig;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.json.Problem;
+import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.net.Acceptance;
 import dev.kvorum.server.net.NewConnections;
@@ -32,6 +33,7 @@ public final class WebServer {
 
     private final Vertx vertx;
     private final DoorSettings config;
+    private final Budget budget;
     private final RequestMeter meter;
     private final Consumer<HttpServerRequest> handler;
     private final WebPeers peers = new WebPeers();
@@ -42,11 +44,14 @@ public final class WebServer {
     /**
      * Creates the server, without listening yet.
      *
+     * @param budget is charged with the connections, their requests and their answers
      * @param handler answers a request, or throws {@link Refused} before any answer has begun
      */
-    public WebServer(Vertx vertx, DoorSettings config, RequestMeter meter, Consumer<HttpServerRequest> handler) {
+    public WebServer(
+            Vertx vertx, DoorSettings config, Budget budget, RequestMeter meter, Consumer<HttpServerRequest> handler) {
         this.vertx = vertx;
         this.config = config;
+        this.budget = budget;
         this.meter = meter;
         this.handler = handler;
     }
@@ -107,14 +112,16 @@ public final class WebServer {
             var _ = channel.close();
             return;
         }
-        if (Acceptance.isTooLate(channel, config.now().requestTimeoutMs())) {
+        boolean isTooLate = Acceptance.isTooLate(channel, config.now().requestTimeoutMs());
+        WebMemory memory = isTooLate ? null : WebMemory.open(channel, budget);
+        if (memory == null) {
             meter.refused();
             var _ = channel.close();
             return;
         }
         ContinueFirst.on(channel);
-        Place place = peers.size() < config.now().connections() ? Place.HELD : Place.REFUSED;
-        peers.add(WebPeer.on(channel, place));
+        boolean fits = peers.size() < config.now().connections() && budget.takesConnections();
+        peers.add(WebPeer.on(channel, fits ? Place.HELD : Place.REFUSED, memory));
         meter.connections(peers.size());
         channel.closeFuture().addListener(gone -> meter.connections(peers.size()));
     }
@@ -139,16 +146,19 @@ public final class WebServer {
             if (peer != null && peer.place() == Place.REFUSED) {
                 request.response().putHeader("Connection", "close");
                 request.response().endHandler(sent -> request.connection().close());
-                throw new Refused(Problem.of(
-                        503,
-                        ErrorCode.OVERLOADED.word(),
-                        config.now().connections() + " connections are open; try another node"));
+                throw new Refused(Problem.of(503, ErrorCode.OVERLOADED.word(), whyRefused() + "; try another node"));
             }
             HeaderRules.check(request);
             handler.accept(request);
         } catch (Refused refused) {
             refuse(request, refused);
         }
+    }
+
+    private String whyRefused() {
+        return peers.size() > config.now().connections()
+                ? config.now().connections() + " connections are open"
+                : "this node had no room for another connection";
     }
 
     /** Counts and answers a refused request, and discards the rest of its body. */
@@ -183,6 +193,7 @@ public final class WebServer {
     private void sweep() {
         DoorConfig limits = config.now();
         for (WebPeer peer : peers.all()) {
+            peer.memory().sweep(SWEEP_MS, limits.halfRequestTimeoutMs());
             if (peer.isHalfFor(limits.halfRequestTimeoutMs())) {
                 meter.refused();
                 peer.end("the request is not complete after " + limits.halfRequestTimeoutMs() + " ms");

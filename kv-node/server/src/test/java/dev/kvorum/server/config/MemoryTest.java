@@ -63,7 +63,8 @@ class MemoryTest {
         StoreConfig store = memory.shareOut(FORMULAS);
         Budget budget = memory.budget(doors.clientMemoryBytes(), store);
         long queues = loops * doors.requestQueueBytes() + memory.writeQueueBytes();
-        assertThat(budget.clients().mostBytes() + budget.loadedBytes() + queues).isLessThan(memory.heapBytes() / 5 * 4);
+        assertThat(budget.clients().mostBytes() + 2 * budget.loadedBytes() + queues)
+                .isLessThan(memory.heapBytes() / 5 * 4);
         assertThat(2 * budget.replies().mostBytes() + budget.peers().mostBytes() + store.objectCacheBytes())
                 .isLessThanOrEqualTo(memory.outsideHeapBytes());
         assertThat(budget.commandBytes()).isEqualTo(memory.heapBytes() / 4);

@@ -16,6 +16,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.server.memory.Allowance;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -47,7 +48,8 @@ class PeerLinksIT {
     private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
     private ServerSocket peer;
     private final Context context = vertx.getOrCreateContext();
-    private final Outbox outbox = new Outbox(context, () -> 0);
+    private final Allowance allowance = new Allowance(4 << 20);
+    private final Outbox outbox = new Outbox(context, () -> 0, allowance);
     private final PeerLinks links = new PeerLinks(new Addresses(vertx), SILENCE, List.of(new Notes()));
 
     @BeforeEach
@@ -81,6 +83,21 @@ class PeerLinksIT {
         assertThat(told.poll(SOON_S, TimeUnit.SECONDS)).isEqualTo("closed");
         peer.setSoTimeout(SOON_S * 1_000);
         peer.accept().close();
+    }
+
+    @Test
+    void aPeerThatReadsNothingTakesHalfOfTheAllowanceUntilItsLinkCloses() throws Exception {
+        assertThat(told.poll(SOON_S, TimeUnit.SECONDS)).isEqualTo("opened");
+        long[] usedBytes = {0};
+        onContext(() -> {
+            for (int i = 0; i < 2 * MANY; i++) {
+                outbox.send(PEER, new ReplicationMessage.Probe(i, Standing.VOTING, Pace.STEADY, 0));
+            }
+            usedBytes[0] = allowance.usedBytes();
+        });
+
+        assertThat(usedBytes[0]).isBetween(allowance.mostBytes() / 4, allowance.mostBytes() / 2 + (256 << 10));
+        LoopbackNodes.awaitTrue("all is given back", () -> allowance.usedBytes() == 0);
     }
 
     /**

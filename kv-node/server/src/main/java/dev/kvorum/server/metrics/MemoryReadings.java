@@ -1,0 +1,28 @@
+package dev.kvorum.server.metrics;
+
+import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.memory.Budget;
+import java.util.List;
+
+/** The metrics of the node's memory budget. May be used from any thread. */
+public final class MemoryReadings {
+
+    private static final String LIMIT = "memory_limit_bytes";
+    private static final String LIMIT_HELP = "The size of a part of the memory budget: clients, replies or peers.";
+    private static final String USED = "memory_used_bytes";
+    private static final String USED_HELP = "What is taken of a part of the memory budget.";
+
+    private MemoryReadings() {}
+
+    public static List<Reading> of(Budget budget) {
+        return List.of(
+                Reading.of(
+                        LIMIT, LIMIT_HELP, "part", "clients", budget.clients().mostBytes()),
+                Reading.of(
+                        LIMIT, LIMIT_HELP, "part", "replies", budget.replies().mostBytes()),
+                Reading.of(LIMIT, LIMIT_HELP, "part", "peers", budget.peers().mostBytes()),
+                Reading.of(USED, USED_HELP, "part", "clients", budget.clients().usedBytes()),
+                Reading.of(USED, USED_HELP, "part", "replies", budget.replies().usedBytes()),
+                Reading.of(USED, USED_HELP, "part", "peers", budget.peers().usedBytes()));
+    }
+}

@@ -1,0 +1,140 @@
+package dev.kvorum.server.web;
+
+import dev.kvorum.server.memory.Budget;
+import dev.kvorum.server.memory.Holding;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Charges what one HTTP connection keeps in memory to the {@link Budget}: the connection itself, requests that are
+ * still arriving, and answers that the client has not taken. A client that takes none is disconnected when memory is
+ * short. Used on the connection's event loop.
+ */
+final class WebMemory {
+
+    private static final Logger LOG = LoggerFactory.getLogger(WebMemory.class);
+
+    /** What a request or an answer is charged beside its body. */
+    static final int MESSAGE_BYTES = 1_024;
+
+    /** Vert.x has no place for data of ours on a connection, so {@link #of} looks here. */
+    private static final Map<HttpConnection, WebMemory> BY_CONNECTION = new ConcurrentHashMap<>();
+
+    private final Channel channel;
+    private final Budget budget;
+    private final Holding head;
+    private final Holding bodies;
+    private final Holding answers;
+    private final Holding direct;
+    private long movedAtMs;
+    private boolean closed;
+
+    private WebMemory(Channel channel, Budget budget) {
+        this.channel = channel;
+        this.budget = budget;
+        this.head = new Holding(budget.clients());
+        this.bodies = new Holding(budget.clients());
+        this.answers = new Holding(budget.clients());
+        this.direct = new Holding(budget.replies());
+    }
+
+    /** Charges a connection that has just been accepted, until it closes. Null if there is no memory for it. */
+    static @Nullable WebMemory open(Channel channel, Budget budget) {
+        WebMemory memory = new WebMemory(channel, budget);
+        if (!memory.head.tryResize(Budget.CONNECTION_BYTES)) {
+            return null;
+        }
+        channel.closeFuture().addListener(gone -> memory.release());
+        return memory;
+    }
+
+    /** The memory of the request's connection; null if that has closed. */
+    static @Nullable WebMemory of(HttpServerRequest request) {
+        return BY_CONNECTION.get(request.connection());
+    }
+
+    /** Lets {@link #of} find this object for the requests of the connection. */
+    void serve(HttpConnection connection) {
+        BY_CONNECTION.put(connection, this);
+        channel.closeFuture().addListener(gone -> BY_CONNECTION.remove(connection));
+    }
+
+    /** Charges further bytes of a request's head that is still incomplete. Without room, closes the connection. */
+    void addToHead(int bytes) {
+        if (!closed && !head.tryResizeFully(head.bytes() + bytes)) {
+            giveUp("its request is incomplete");
+        }
+    }
+
+    void endHead() {
+        head.resize(closed ? 0 : Budget.CONNECTION_BYTES);
+    }
+
+    /** Asks for more memory for bodies, before it is allocated. A negative number gives memory back. */
+    boolean addToBodies(int bytes) {
+        return closed || bodies.tryResizeFully(bodies.bytes() + bytes);
+    }
+
+    /** Charges an answer with a body of this size until the socket has taken it. */
+    void awaitSent(Future<Void> sent, int bodyBytes) {
+        if (closed) {
+            return;
+        }
+        boolean waitsBehindOthers = answers.bytes() > 0;
+        movedAtMs = waitsBehindOthers ? movedAtMs : WebPeer.nowMs();
+        addToAnswers(MESSAGE_BYTES + bodyBytes);
+        sent.onComplete(taken -> {
+            movedAtMs = WebPeer.nowMs();
+            addToAnswers(-MESSAGE_BYTES - bodyBytes);
+        });
+        // A client that reads well also has a large answer waiting for a moment, so allow more than the sweep does.
+        boolean farOverdrawn = budget.replies().usedBytes() > budget.replies().mostBytes() / 2 * 3;
+        if (((waitsBehindOthers || bodyBytes > MESSAGE_BYTES)
+                        && budget.clients().isOverdrawn())
+                || (farOverdrawn && direct.bytes() > 0)) {
+            giveUp(answers.bytes() + " bytes of answers wait for it");
+        }
+    }
+
+    /**
+     * Called about once a second. Closes the connection if it has taken no answer since the last sweep while the budget
+     * is overdrawn, or for {@code patienceMs} while it is tight.
+     */
+    void sweep(long sweepMs, long patienceMs) {
+        long stalledMs = answers.bytes() == 0 ? 0 : WebPeer.nowMs() - movedAtMs;
+        if ((stalledMs > sweepMs && budget.isOverdrawn()) || (stalledMs > patienceMs && budget.isTight())) {
+            giveUp("it has read no answer for " + stalledMs + " ms");
+        }
+    }
+
+    private void addToAnswers(int bytes) {
+        if (!closed) {
+            answers.resize(answers.bytes() + bytes);
+            ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
+            direct.resize(unsent == null ? 0 : Math.min(answers.bytes(), unsent.totalPendingWriteBytes()));
+        }
+    }
+
+    private void giveUp(String why) {
+        LOG.warn("closed the HTTP connection of {}: {}, and the node is short of memory", channel.remoteAddress(), why);
+        release();
+        // Bypass Vert.x's handlers, which would wait until the client has read all answers.
+        var _ = channel.pipeline().firstContext().close();
+    }
+
+    private void release() {
+        closed = true;
+        head.release();
+        bodies.release();
+        answers.release();
+        direct.release();
+    }
+}
