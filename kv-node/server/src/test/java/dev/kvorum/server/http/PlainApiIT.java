@@ -31,6 +31,10 @@ class PlainApiIT extends HttpTalk {
             assertThat(get("/api/v1/getValye?key=a%20b").body()).isEqualTo("{\"key\":\"a b\",\"value\":" + value + "}");
         }
         assertThat(header(get(KEYS + "a%20b"), "Content-Type")).isEqualTo("application/json");
+    }
+
+    @Test
+    void thePlainApiShowsOtherValuesAsTextOrInBase64() {
         send(client, request("PUT", KEYS + "t", "t\"ext\n"));
         assertThat(get("/api/v1/getValue?key=t").body()).isEqualTo("{\"key\":\"t\",\"value\":\"t\\\"ext\\n\"}");
         try (RawSocket socket = new RawSocket(port)) {
