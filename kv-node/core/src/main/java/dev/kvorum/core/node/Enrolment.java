@@ -119,7 +119,9 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
 
     private void onRegistered(NodeId known, Consumer<? super EnrolmentEffect> out) {
         if (!known.equals(self)) {
-            end("becomes node " + known, new Rename(known), out);
+            ended = true;
+            out.accept(new ToNode(new NodeInput.Renamed(known)));
+            out.accept(new Rename(known));
             return;
         }
         registered = true;

@@ -1,6 +1,7 @@
 package dev.kvorum.core.node;
 
 import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.ring.NodeId;
 
 /**
  * The events from which {@link NodeMachine} derives the node's state, and with it whether the node may use its data.
@@ -52,6 +53,12 @@ public sealed interface NodeInput {
 
     /** The node must not use its data any more, as long as this process runs. */
     record Fenced(String why) implements NodeInput {}
+
+    /**
+     * The node has come back on an empty volume, and the cluster knows it under this id. It uses its data no more, like
+     * a fenced node, but nothing is wrong: it starts again under that id.
+     */
+    record Renamed(NodeId id) implements NodeInput {}
 
     /** The node was asked to stop: it finishes what it has begun. */
     record Draining() implements NodeInput {}

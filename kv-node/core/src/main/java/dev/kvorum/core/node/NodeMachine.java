@@ -17,6 +17,7 @@ import dev.kvorum.core.node.NodeInput.Resumed;
 import dev.kvorum.core.node.NodeInput.Suspended;
 import dev.kvorum.core.node.NodeInput.Waits;
 import dev.kvorum.core.node.NodeStanding.State;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.step.Machine;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -42,6 +43,7 @@ public final class NodeMachine implements Machine<NodeInput, NodeEffect> {
     private boolean joined;
     private boolean draining;
     private boolean retired;
+    private boolean renamed;
     private boolean rebuilds;
     private @Nullable String suspended;
     private @Nullable String fenced;
@@ -92,10 +94,18 @@ public final class NodeMachine implements Machine<NodeInput, NodeEffect> {
             case Suspended(String why) -> suspended = why;
             case Resumed() -> suspended = null;
             case Fenced(String why) -> fenced = fenced == null ? why : fenced;
+            case NodeInput.Renamed(NodeId id) -> onRenamed(id);
             case Draining() -> draining = true;
             case NodeInput.Retired() -> retired = true;
         }
         tell(out);
+    }
+
+    private void onRenamed(NodeId id) {
+        if (fenced == null) {
+            fenced = "becomes node " + id;
+            renamed = true;
+        }
     }
 
     private void onLaneMerged(Consumer<? super NodeEffect> out) {
@@ -131,7 +141,7 @@ public final class NodeMachine implements Machine<NodeInput, NodeEffect> {
         }
         String out = fenced != null ? fenced : suspended;
         if (out != null) {
-            return NodeStanding.because(State.FENCED, out);
+            return NodeStanding.because(renamed ? State.STARTING : State.FENCED, out);
         }
         if (draining) {
             return NodeStanding.because(State.DRAINING, "asked to stop");

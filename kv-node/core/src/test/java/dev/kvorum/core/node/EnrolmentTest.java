@@ -58,7 +58,10 @@ class EnrolmentTest {
     void whoeverIsKnownUnderAnotherIdTakesIt() {
         NodeId other = new NodeId(2, 0, 0);
         take(known(other));
-        requireEnd("becomes node " + other, new EnrolmentEffect.Rename(other));
+        assertThat(effects)
+                .containsExactly(
+                        new EnrolmentEffect.ToNode(new NodeInput.Renamed(other)), new EnrolmentEffect.Rename(other));
+        assertThat(enrolment.hasEnded()).isTrue();
     }
 
     @Test

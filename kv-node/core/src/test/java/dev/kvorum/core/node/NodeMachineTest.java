@@ -7,6 +7,7 @@ import static dev.kvorum.core.lane.Standing.VOTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.node.NodeStanding.State;
+import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,14 @@ class NodeMachineTest {
         take(new NodeInput.Draining());
         take(new NodeInput.Resumed());
         requires(State.DRAINING, DRAINING);
+    }
+
+    @Test
+    void renamedNodeUsesNoDataButIsNotShownAsFenced() {
+        take(new NodeInput.Joined());
+        take(new NodeInput.Renamed(new NodeId(2, 0, 0)));
+        requires(State.STARTING, FENCED);
+        assertThat(own.isFenced()).isTrue();
     }
 
     @Test

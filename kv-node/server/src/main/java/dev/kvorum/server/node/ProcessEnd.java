@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Ends a process that cannot go on, for example because its data are damaged. It first records on disk what the node
@@ -73,7 +74,7 @@ final class ProcessEnd {
      * uses that id.
      */
     void rename(NodeId id) {
-        endAfter(() -> store.get().becomeNode(id), "the next start is that of node " + id);
+        endAfter(() -> store.get().becomeNode(id), Level.INFO, "the next start is that of node " + id);
     }
 
     /**
@@ -115,11 +116,15 @@ final class ProcessEnd {
      * has an effect, because later failures usually follow from the first.
      */
     private void endAfter(Task task, String next) {
+        endAfter(task, Level.WARN, next);
+    }
+
+    private void endAfter(Task task, Level level, String next) {
         if (!decided.compareAndSet(false, true)) {
             return;
         }
         write(task, () -> {
-            LOG.warn("the process ends: {}", next);
+            LOG.atLevel(level).log("the process ends: {}", next);
             halt.run();
         });
     }
