@@ -76,7 +76,9 @@ final class StandNodes implements NodeAdmin {
                 "alive",
                 voters.contains(node.id()),
                 voters.getFirst().equals(node.id()),
-                false);
+                false,
+                "active",
+                null);
     }
 
     @Override
@@ -106,7 +108,7 @@ final class StandNodes implements NodeAdmin {
                 document.factor(),
                 document.nodes(),
                 IntStream.range(0, document.shards())
-                        .mapToObj(shard -> new RingReport.Row(shard, replicas(ids, shard, document.factor())))
+                        .mapToObj(shard -> RingReport.Row.whole(shard, replicas(ids, shard, document.factor())))
                         .toList());
     }
 

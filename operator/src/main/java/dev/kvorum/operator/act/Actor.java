@@ -107,7 +107,9 @@ public class Actor {
         return action instanceof Action.ChangeSettings
                 || action instanceof Action.Join
                 || action instanceof Action.Drain
-                || ((action instanceof Action.DeclareBucket || action instanceof Action.Order)
+                || ((action instanceof Action.DeclareBucket
+                                || action instanceof Action.Order
+                                || action instanceof Action.GiveUp)
                         && e.isRefusal()
                         && !e.isSuperseded()
                         && !e.isSessionUnknown());
@@ -161,12 +163,24 @@ public class Actor {
                 fence.during(() -> nodes.resizing().join(door(join.memberAddress(), seen), door(join.address(), seen)));
             case Action.Drain drain -> fence.during(() -> nodes.resizing().drain(door(drain.address(), seen)));
             case Action.Order order -> fence.during(() -> order(order.order(), seen));
+            case Action.GiveUp giveUp -> fence.during(() -> giveUp(giveUp, seen));
         }
     }
 
+    /** The observed ring may be some seconds old, and a lost volume cannot be taken back. So it is read once more. */
+    private void giveUp(Action.GiveUp giveUp, Observed seen) {
+        if (nodes.ring(leader(seen)).shardsAtRisk(giveUp.order().id(), giveUp.serving(), giveUp.copies()) > 0) {
+            throw new NodeAdminException("another replica has just lost its data", CONFLICT, "stale");
+        }
+        order(giveUp.order(), seen);
+    }
+
+    private NodeAdmin.Door leader(Observed seen) {
+        return door(seen.leader().map(PodSeen::address).orElseThrow(), seen);
+    }
+
     private void order(RingOrder order, Observed seen) {
-        nodes.resizing()
-                .order(door(seen.leader().map(PodSeen::address).orElseThrow(), seen), number(clusterId(seen)), order);
+        nodes.resizing().order(leader(seen), number(clusterId(seen)), order);
     }
 
     private static String clusterId(Observed seen) {
@@ -265,6 +279,7 @@ public class Actor {
             case Action.Join _ -> Optional.of(Reason.NODE_INVITED);
             case Action.Drain _ -> Optional.of(Reason.NODE_DRAINED);
             case Action.Order order -> Optional.of(reason(order.order()));
+            case Action.GiveUp giveUp -> Optional.of(reason(giveUp.order()));
             case Action.DeclareBucket declare ->
                 Optional.of(declare.isKnown() ? Reason.BUCKET_ALTERED : Reason.BUCKET_DECLARED);
         };
@@ -274,6 +289,7 @@ public class Actor {
         return switch (order) {
             case RingOrder.Change _ -> Reason.RING_CHANGE_BEGUN;
             case RingOrder.Retire _ -> Reason.NODE_RETIRED;
+            case RingOrder.Lose _ -> Reason.NODE_GIVEN_UP;
             case RingOrder.Split _ -> Reason.SHARDS_SPLIT;
             case RingOrder.Throttle _ -> Reason.SETTINGS_CHANGED;
         };
@@ -301,6 +317,7 @@ public class Actor {
             case Action.Join join -> join.pod();
             case Action.Drain drain -> drain.pod();
             case Action.Order order -> order.description();
+            case Action.GiveUp giveUp -> giveUp.pod();
             case Action.ChangeSettings change -> change.pod();
             case Action.OpenSession open -> "by " + open.pod();
             case Action.DeclareBucket declare -> declare.bucket().name();

@@ -94,6 +94,7 @@ public class KubernetesApi implements Api {
         var options = new DeleteOptionsBuilder()
                 .withPropagationPolicy("Background")
                 .withPreconditions(preconditions)
+                .withGracePeriodSeconds(object.getMetadata().getDeletionGracePeriodSeconds())
                 .build();
         // Fabric8's own delete would not send the uid, so a new object with the same name could be deleted.
         write(() -> client.raw(path(object), "DELETE", options));

@@ -21,7 +21,8 @@ public record ClaimMark(
         @Nullable String clusterId,
         @Nullable String nodeId,
         @Nullable String ranAs,
-        boolean isRetired) {
+        boolean isRetired,
+        boolean isGivenUp) {
 
     public PersistentVolumeClaim of(ClusterRef cluster, Storage.Policy whenDeleted) {
         var annotations = new TreeMap<String, String>();
@@ -29,6 +30,7 @@ public record ClaimMark(
         put(annotations, ClusterRef.NODE_ID, nodeId);
         put(annotations, ClusterRef.RAN_AS, ranAs);
         put(annotations, ClusterRef.RETIRED, isRetired ? "true" : null);
+        put(annotations, ClusterRef.REPLACE, isGivenUp ? "true" : null);
         var mark = new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .withNamespace(cluster.namespace())

@@ -45,6 +45,12 @@ public record ClusterRef(String namespace, String name, String uid) {
     public static final String RETIRED = "kvorum.dev/retired";
 
     /**
+     * Annotation of a volume claim, with the value {@code true}, that gives its volume up. If the node is leaving and
+     * down, its shards are copied from the other replicas. The claim is deleted once the node has left.
+     */
+    public static final String REPLACE = "kvorum.dev/replace";
+
+    /**
      * Annotation with which a person approves a planned move of shards, if {@code rebalance.approval} is Manual. Its
      * value is the name of the plan, which the KVCluster's status shows.
      */
@@ -66,7 +72,11 @@ public record ClusterRef(String namespace, String name, String uid) {
     }
 
     public String claim(String zone, int ordinal) {
-        return "data-" + pod(zone, ordinal);
+        return claimOf(pod(zone, ordinal));
+    }
+
+    public static String claimOf(String pod) {
+        return "data-" + pod;
     }
 
     public String nodesService() {

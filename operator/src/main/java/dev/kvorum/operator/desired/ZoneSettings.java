@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -227,8 +228,19 @@ public record ZoneSettings(
         addIf(names, !pod.equals(wanted.pod), "pod");
         addIf(names, !selectors().equals(wanted.selectors()) && sameZones(wanted), "zones[].nodeSelector");
         addIf(names, users != wanted.users, "the user of pods");
-        addIf(names, rendering != wanted.rendering, "what this version of the operator makes");
+        IntStream.range(Math.min(rendering, wanted.rendering), Math.max(rendering, wanted.rendering))
+                .forEach(earlier -> names.add(novelty(earlier + 1)));
         return names;
+    }
+
+    /** What this version of the rules for building pods has changed. */
+    private static String novelty(int rendering) {
+        return switch (rendering) {
+            case 2 -> "the name of the settings file and the annotation for the Cluster Autoscaler";
+            case 3 -> "the terminationMessagePolicy that keeps the last log lines of a failed node";
+            case 4 -> "the port of the single endpoint";
+            default -> "version " + rendering + " of the pod template";
+        };
     }
 
     /** Describes the change from this volume size to the wanted one, for a status message. Empty if they are equal. */

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Calls the nodes' admin API with the JDK's HTTP client. */
@@ -25,6 +26,8 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin {
     private static final Duration ANSWER = Duration.ofSeconds(3);
     private static final Duration PLANNING = Duration.ofSeconds(15);
     private static final int MAX_DETAIL = 200;
+    private static final String NO_VOLUME = "f".repeat(32);
+    private static final Pattern REGISTERED = Pattern.compile("lives on volume ([0-9a-f]{32})");
 
     private final ObjectMapper json = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     private final HttpClient http = HttpClient.newBuilder()
@@ -149,6 +152,8 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin {
                 post(door, "/admin/v1/ring/changes", order).timeout(PLANNING);
             case RingOrder.Split _ -> post(door, "/admin/v1/ring/split", order);
             case RingOrder.Retire(String id) -> post(door, "/admin/v1/nodes/" + id + "/retire", Map.of());
+            case RingOrder.Lose(String id, String volumeId) ->
+                lost(door, id, volumeId == null ? registeredVolume(door, id) : volumeId);
             case RingOrder.Throttle _ ->
                 request(door, "/admin/v1/ring/settings")
                         .header("Content-Type", "application/json")
@@ -158,6 +163,28 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin {
                 door,
                 request.header("Kvorum-Operator-Session", Long.toString(session))
                         .build());
+    }
+
+    private HttpRequest.Builder lost(Door door, String id, String volumeId) {
+        return post(door, "/admin/v1/members/" + id + "/lost", Map.of("volumeId", volumeId));
+    }
+
+    /**
+     * The volume of a node that the list of members lacks: gossip forgets a node an hour after it has stopped in order.
+     * The authority names the volume only when it refuses to declare another one lost.
+     */
+    private String registeredVolume(Door door, String id) {
+        try {
+            send(door, lost(door, id, NO_VOLUME).build());
+            return NO_VOLUME;
+        } catch (NodeAdminException e) {
+            return REGISTERED
+                    .matcher(String.valueOf(e.getMessage()))
+                    .results()
+                    .findFirst()
+                    .orElseThrow(() -> e)
+                    .group(1);
+        }
     }
 
     private <T> T get(Door door, String path, Class<T> type) {

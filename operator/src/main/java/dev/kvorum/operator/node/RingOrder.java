@@ -24,6 +24,13 @@ public sealed interface RingOrder {
      */
     record Retire(String id) implements RingOrder {}
 
+    /**
+     * Declares the volume of a node lost, so that no move and no barrier waits for it. It cannot be taken back.
+     *
+     * @param volumeId null for the volume that the node has registered, if the list of members does not tell it
+     */
+    record Lose(String id, @Nullable String volumeId) implements RingOrder {}
+
     /** Splits every shard in two. {@code shards} is the number of shards after the split. */
     record Split(int shards) implements RingOrder {}
 

@@ -2,6 +2,10 @@ package dev.kvorum.operator.node;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ring, the table of shards and their replicas, as one node holds it ({@code GET /admin/v1/ring}).
@@ -25,12 +29,58 @@ public record RingReport(
         table = List.copyOf(table);
     }
 
-    /** One shard of the ring, and the ids of the nodes that hold its replicas. */
+    /**
+     * How many shards could lose an acknowledged write with the volume of this node.
+     *
+     * @param serving ids of the nodes that serve
+     * @param copies how many other replicas of a shard must serve and be complete, so that one of them has each write
+     */
+    public long shardsAtRisk(String id, Set<String> serving, int copies) {
+        return table.stream()
+                .filter(row -> row.replicas().contains(id))
+                .filter(row -> voters(row)
+                                .filter(other -> !other.equals(id) && serving.contains(other))
+                                .count()
+                        < copies)
+                .count();
+    }
+
+    /** A move adds a replica at the end of the row. Reads do not go there, and it has no write that its partner lacks. */
+    private Stream<String> voters(Row row) {
+        return row.replicas().stream()
+                .limit(factor)
+                .filter(id -> !row.incomplete().contains(id));
+    }
+
+    /**
+     * One shard of the ring, with the ids of its replicas.
+     *
+     * @param incomplete the replicas that have lost their data
+     * @param awaited the replicas for which the shard's barrier waited when the ring was fetched. It is fetched again
+     *     only at the next epoch, so some may have passed since
+     * @param loss {@code none}, {@code possible} or {@code accepted}; null from a node of the first release
+     */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Row(int shard, List<String> replicas) {
+    public record Row(
+            int shard,
+            List<String> replicas,
+            List<String> incomplete,
+            List<String> awaited,
+            @Nullable String loss) {
 
         public Row {
             replicas = List.copyOf(replicas);
+            incomplete = List.copyOf(Objects.requireNonNullElse(incomplete, List.of()));
+            awaited = List.copyOf(Objects.requireNonNullElse(awaited, List.of()));
+        }
+
+        /** A shard whose replicas are all complete and settled. */
+        public static Row whole(int shard, List<String> replicas) {
+            return new Row(shard, replicas, List.of(), List.of(), "none");
+        }
+
+        public boolean hasPossibleLoss() {
+            return "possible".equals(loss);
         }
     }
 }

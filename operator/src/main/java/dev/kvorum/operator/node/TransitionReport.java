@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,15 +13,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param owners the nodes that hold the shards; during a redistribution, those that will hold them at its end
  * @param change the running redistribution; null if none runs
+ * @param moves the moves that have begun and not ended
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record TransitionReport(
         long epoch,
         List<Owner> owners,
         RingOrder.Throttle settings,
-        @Nullable Change change) {
+        @Nullable Change change,
+        List<Move> moves) {
     public TransitionReport {
         owners = List.copyOf(Objects.requireNonNullElse(owners, List.of()));
+        moves = List.copyOf(Objects.requireNonNullElse(moves, List.of()));
     }
 
     public Optional<Owner> owner(String name) {
@@ -53,4 +57,37 @@ public record TransitionReport(
             int movesLeft,
             long bytesLeft,
             @Nullable Long secondsLeft) {}
+
+    /**
+     * The move of one replica between two nodes, which are named by id.
+     *
+     * @param stage {@code copying}, {@code switching}, {@code cleaning} or {@code cancelling}
+     * @param awaited the replicas for which the barrier of this stage waits
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Move(String from, String to, String stage, List<String> awaited) {
+
+        public Move {
+            awaited = List.copyOf(Objects.requireNonNullElse(awaited, List.of()));
+        }
+
+        public boolean isCopying() {
+            return stage.equals("copying");
+        }
+
+        /** The nodes whose report the authority needs before the stage can end. */
+        public Stream<String> reporters() {
+            Stream<String> worker = switch (stage) {
+                case "copying", "cancelling" -> Stream.of(to);
+                case "cleaning" -> Stream.of(from);
+                default -> Stream.empty();
+            };
+            return Stream.concat(awaited.stream(), worker);
+        }
+
+        /** The nodes without which the stage cannot end: those that must report, and the source of a copy. */
+        public Stream<String> needs() {
+            return isCopying() ? Stream.concat(reporters(), Stream.of(from)) : reporters();
+        }
+    }
 }

@@ -5,6 +5,7 @@ import dev.kvorum.operator.autoscale.DiskUse;
 import dev.kvorum.operator.node.PlanReport;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The inputs, other than the spec, from which the operator decides whether to resize a cluster.
@@ -13,9 +14,10 @@ import java.util.Optional;
  *     none
  * @param estimate the cost of the redistribution of shards that could start now; empty if none could
  * @param autoscaler the autoscaler's present decision; empty if autoscaling is off, or this process has not decided yet
+ * @param full ids of the nodes that are to copy a shard, but whose disk is full
  */
-public record Advice(String approved, Optional<Estimate> estimate, Optional<Decision> autoscaler) {
-    public static final Advice NONE = new Advice("", Optional.empty(), Optional.empty());
+public record Advice(String approved, Optional<Estimate> estimate, Optional<Decision> autoscaler, Set<String> full) {
+    public static final Advice NONE = new Advice("", Optional.empty(), Optional.empty(), Set.of());
 
     /** The result of asking the cluster what a proposed redistribution of shards would cost. */
     public sealed interface Estimate {

@@ -1,5 +1,6 @@
 package dev.kvorum.operator.observe;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.autoscale.DiskUse;
 import dev.kvorum.operator.config.OperatorSettings;
@@ -10,20 +11,27 @@ import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.PlanReport;
 import dev.kvorum.operator.node.RingOrder;
+import dev.kvorum.operator.node.TransitionReport;
 import dev.kvorum.operator.observe.Advice.Estimate;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Adds the inputs for resizing to the observed state of a KVCluster: the autoscaler's decision, a person's approval,
- * and the cost of moving shards.
+ * the cost of moving shards, and the targets of moves whose disk is full.
  */
 @Singleton
 public class Advisor {
+    // A node's reserve is 256 MiB or a twentieth of its volume, whichever is more. With less free, it stores no write.
+    private static final long RESERVE_BYTES = 256 << 20;
+    private static final int RESERVE_PARTS = 20;
+
     private final NodeAdmin admin;
     private final OperatorSettings settings;
     private final LoadPoller load;
@@ -41,7 +49,31 @@ public class Advisor {
         return seen.advised(new Advice(
                 annotations.getOrDefault(ClusterRef.APPROVED_PLAN, ""),
                 Optional.empty(),
-                load.decision(seen.cluster())));
+                load.decision(seen.cluster()),
+                fullTargets(seen)));
+    }
+
+    private Set<String> fullTargets(Observed seen) {
+        Set<String> targets = seen.moves().stream()
+                .filter(TransitionReport.Move::isCopying)
+                .map(TransitionReport.Move::to)
+                .collect(Collectors.toSet());
+        return seen.reports()
+                .filter(node -> targets.contains(node.id()) && isFull(door(seen, node.name())))
+                .map(NodeReport::id)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private boolean isFull(Door door) {
+        try {
+            JsonNode disk = admin.resizing().stats(door).path("disk");
+            long volumeBytes = disk.path("volumeBytes").asLong();
+            return volumeBytes > 0
+                    && disk.path("freeBytes").asLong() < Math.max(RESERVE_BYTES, volumeBytes / RESERVE_PARTS);
+        } catch (NodeAdminException e) {
+            // The next poll finds the node silent, and the status says that instead.
+            return false;
+        }
     }
 
     void sample(Observed seen, Optional<Situation> situation) {
@@ -65,7 +97,8 @@ public class Advisor {
         return seen.advised(new Advice(
                 seen.advice().approved(),
                 Optional.of(ask(seen, change)),
-                seen.advice().autoscaler()));
+                seen.advice().autoscaler(),
+                seen.advice().full()));
     }
 
     private Estimate ask(Observed seen, RingOrder.Change change) {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodeId id of the node whose data the volume holds
  * @param ranAs hash of the pod settings with which a node last ran on the volume, see {@link
  *     dev.kvorum.operator.desired.ZoneSettings#mark}
+ * @param isGivenUp whether the claim has the annotation {@link ClusterRef#REPLACE}
  * @param owners uids of the objects that own the claim
  * @param sizeBytes what the claim asks for or has got, whichever is more; 0 if it says neither
  */
@@ -33,6 +34,7 @@ public record ClaimSeen(
         @Nullable String nodeId,
         @Nullable String ranAs,
         boolean isRetired,
+        boolean isGivenUp,
         List<String> owners,
         long sizeBytes) {
 
@@ -47,6 +49,7 @@ public record ClaimSeen(
                 annotations.get(ClusterRef.NODE_ID),
                 annotations.get(ClusterRef.RAN_AS),
                 annotations.containsKey(ClusterRef.RETIRED),
+                "true".equals(annotations.get(ClusterRef.REPLACE)),
                 claim.getMetadata().getOwnerReferences().stream()
                         .map(OwnerReference::getUid)
                         .toList(),

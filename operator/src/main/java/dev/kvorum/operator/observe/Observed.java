@@ -7,6 +7,7 @@ import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.NodeConfigMap;
 import dev.kvorum.operator.desired.ZoneSettings;
 import dev.kvorum.operator.node.BootstrapDocument;
+import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.Session;
@@ -14,6 +15,7 @@ import dev.kvorum.operator.node.TransitionReport;
 import dev.kvorum.operator.observe.NodeAnswer.Answered;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -36,10 +38,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param generation the generation of the spec
  * @param status the status as last written; null if there is none yet, or it was lost
- * @param objects the objects that belong to the KVCluster, and objects of others that have a name that the KVCluster
- *     needs
+ * @param objects the objects that belong to the KVCluster, its volume claims that are being deleted, and objects of
+ *     others that have a name that the KVCluster needs
  * @param pods sorted by name
- * @param claims the volume claims, sorted by name
+ * @param claims the volume claims that are not being deleted, sorted by name
  * @param ring the newest table of shards and their replicas that a node has reported
  * @param session this operator's session with the cluster's Raft group
  * @param refusals why a StatefulSet cannot create its missing pods, by the name of the StatefulSet
@@ -75,6 +77,33 @@ public record Observed(
 
     public Optional<PodSeen> pod(String name) {
         return pods.stream().filter(pod -> pod.name().equals(name)).findFirst();
+    }
+
+    /** The volume claim of this pod; empty if there is none, or it is being deleted. */
+    public Optional<ClaimSeen> claim(String pod) {
+        return claims.stream()
+                .filter(claim -> claim.name().equals(ClusterRef.claimOf(pod)))
+                .findFirst();
+    }
+
+    /** Whether the claim of this pod was deleted, and stays only for as long as the pod uses it. */
+    public boolean isLosingClaim(String pod) {
+        return objects.stream()
+                .anyMatch(object -> object instanceof PersistentVolumeClaim
+                        && object.getMetadata().getName().equals(ClusterRef.claimOf(pod)));
+    }
+
+    /** The member with this id as the leader of the authority sees it; empty if gossip has forgotten the member. */
+    public Optional<MemberReport> member(String id) {
+        return leader().stream()
+                .flatMap(pod -> ((Answered) pod.answer()).members().stream())
+                .filter(member -> member.id().equals(id))
+                .findFirst();
+    }
+
+    /** The moves that have begun and not ended. */
+    public List<TransitionReport.Move> moves() {
+        return transitions().map(TransitionReport::moves).orElse(List.of());
     }
 
     public Stream<StatefulSet> statefulSets() {

@@ -67,6 +67,9 @@ public class Observer {
         ClusterRef cluster = ClusterRef.of(resource);
         List<HasMetadata> objects = new ArrayList<>();
         OWNED.forEach(type -> view.labelled(type, cluster).forEach(objects::add));
+        view.labelled(PersistentVolumeClaim.class, cluster)
+                .filter(claim -> claim.getMetadata().getDeletionTimestamp() != null)
+                .forEach(objects::add);
         List<PodSeen> pods = pods(resource, cluster, view, Observed.token(cluster, objects));
         List<ClaimSeen> claims = claims(view, cluster);
         var seen = new Observed(

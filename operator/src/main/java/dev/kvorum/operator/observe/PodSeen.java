@@ -2,6 +2,7 @@ package dev.kvorum.operator.observe;
 
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.Topology.Place;
+import dev.kvorum.operator.node.NodeReport;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param revision of the StatefulSet's template from which the pod was made
  * @param address IP address; null before the pod has one
  * @param host the Kubernetes node on which the pod runs; null before it is scheduled
+ * @param ready whether Services send clients to the pod: it passes the readiness probe, and is not being deleted
  * @param life state of the container in which the store runs, whatever the pod's other containers do
  * @param unscheduled the scheduler's message while it finds no host for the pod
  * @param unscheduledSince when the scheduler first said so
@@ -71,7 +73,7 @@ public record PodSeen(
                 pod.getMetadata().getLabels().get("controller-revision-hash"),
                 pod.getStatus() == null ? null : pod.getStatus().getPodIP(),
                 pod.getSpec() == null ? null : pod.getSpec().getNodeName(),
-                isReady(pod),
+                isReady(pod) && pod.getMetadata().getDeletionTimestamp() == null,
                 life(container, scheduled.isPresent()),
                 pod.getMetadata().getDeletionTimestamp() != null,
                 scheduled.map(PodCondition::getMessage).orElse(null),
@@ -105,6 +107,9 @@ public record PodSeen(
     }
 
     private String words() {
+        if (terminating) {
+            return "is stopping";
+        }
         if (unscheduled != null) {
             return "no host found: " + unscheduled;
         }
@@ -114,11 +119,20 @@ public record PodSeen(
         return switch (answer) {
             case NodeAnswer.NotAsked _ -> "not asked yet";
             case NodeAnswer.Silent(String why) -> why;
-            case NodeAnswer.Answered answered ->
-                answered.report().reason() == null
-                        ? "is " + answered.report().state().name().toLowerCase(Locale.ROOT)
-                        : answered.report().reason();
+            case NodeAnswer.Answered answered -> words(answered.report());
         };
+    }
+
+    private String words(NodeReport report) {
+        if (report.reason() != null) {
+            return report.reason();
+        }
+        if (report.state() != NodeReport.State.READY) {
+            return "is " + report.state().name().toLowerCase(Locale.ROOT);
+        }
+        return ready
+                ? "serves, but is no member yet"
+                : "has started, but its pod does not pass the readiness probe yet";
     }
 
     private static boolean isReady(Pod pod) {

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,4 +87,12 @@ public sealed interface Action {
      * request carries this operator's fencing token, so that the cluster can refuse a superseded operator.
      */
     record Order(RingOrder order, String description) implements Action {}
+
+    /**
+     * Declares the volume of a leaving node lost, unless the leader's present ring shows a shard at risk.
+     *
+     * @param serving ids of the nodes that serve
+     * @param copies how many other replicas of each of the node's shards must serve and be complete
+     */
+    record GiveUp(String pod, RingOrder.Lose order, Set<String> serving, int copies) implements Action {}
 }

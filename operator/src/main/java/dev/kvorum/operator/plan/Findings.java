@@ -1,6 +1,7 @@
 package dev.kvorum.operator.plan;
 
 import dev.kvorum.crds.spec.Zone;
+import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.Placement;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.Observed;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -33,14 +33,14 @@ final class Findings {
     private final Rebuilds rebuilds;
     private final List<Finding> findings = new ArrayList<>();
 
-    private Findings(Observed seen, Design design) {
+    private Findings(Observed seen, Design design, Instant now) {
         this.seen = seen;
         this.design = design;
-        this.rebuilds = new Rebuilds(seen, design);
+        this.rebuilds = new Rebuilds(seen, design, now);
     }
 
     static List<Finding> of(FollowedSpec followed, Design design, Instant now) {
-        var remarks = new Findings(followed.seen(), design);
+        var remarks = new Findings(followed.seen(), design, now);
         remarks.findings.addAll(paused(followed.seen()));
         remarks.sayNamesTaken();
         remarks.sayFenced();
@@ -51,6 +51,9 @@ final class Findings {
         remarks.sayFailing();
         remarks.sayRefusedPods();
         remarks.sayNoHost(now);
+        remarks.findings.addAll(new Holdups(followed.seen(), design.roster()).findings());
+        remarks.findings.addAll(design.roster().leavers().findings());
+        remarks.sayClaimsDeleted();
         remarks.sayRefused(followed.broken());
         remarks.sayRingChange();
         remarks.sayZonesTogether();
@@ -87,17 +90,41 @@ final class Findings {
                                             + live.getMetadata().getName())
                                     .collect(Collectors.joining(", "))
                             + (taken.size() == 1 ? " was" : " were")
-                            + " not made for this KVCluster; delete it, or give the KVCluster another name");
+                            + " not made for this KVCluster; delete it, or give the KVCluster another name"
+                            + (Planner.wouldUseForeign(seen, design)
+                                    ? ". Until then no StatefulSet is made or changed"
+                                    : ""));
         }
     }
 
     private void sayFenced() {
-        sayOfPods(
-                ConditionType.DEGRADED,
-                Reason.NODE_FENCED,
-                report -> report.state() == NodeReport.State.FENCED,
-                "refuses to serve: ",
-                "");
+        String fenced = seen.pods().stream()
+                .filter(pod -> Roster.is(pod, NodeReport.State.FENCED)
+                        && !Rebuilds.isRenamed(pod)
+                        && !design.roster().leavers().isGivenUp(pod.name()))
+                .map(pod -> pod.name() + " refuses to serve: " + pod.trouble())
+                .collect(Collectors.joining("; "));
+        if (!fenced.isEmpty()) {
+            say(ConditionType.DEGRADED, Reason.NODE_FENCED, fenced);
+        }
+    }
+
+    /** Reports claims that were deleted under a running node, while their data are still there. */
+    private void sayClaimsDeleted() {
+        String claims = seen.pods().stream()
+                .filter(pod -> pod.running() && !pod.terminating() && seen.isLosingClaim(pod.name()))
+                .filter(pod -> design.roster().isNeeded(pod.name()))
+                .map(pod -> ClusterRef.claimOf(pod.name()))
+                .collect(Collectors.joining(", "));
+        if (!claims.isEmpty()) {
+            say(
+                    ConditionType.DEGRADED,
+                    Reason.CLAIM_DELETED,
+                    "deleted, but still in use: claim " + claims
+                            + ". Such a volume goes when its pod ends, and the node"
+                            + " then copies its data from the other replicas. Delete one such pod at a time, while all"
+                            + " other nodes serve; to keep a volume, first set its persistentVolumeReclaimPolicy to Retain");
+        }
     }
 
     private void sayNoLeader() {
@@ -141,8 +168,9 @@ final class Findings {
 
     private void sayRolling() {
         Restarts.progress(seen, design).ifPresent(progress -> {
-            String trouble = Others.trouble(seen, design.running().pods(seen.cluster()))
-                    .map(why -> ". Now: " + why)
+            List<String> pods = design.running().pods(seen.cluster());
+            String trouble = Others.trouble(seen, pods)
+                    .map(why -> ". Now: " + why + new Remedies(seen, design.roster()).ifStuck(pods))
                     .orElse("");
             say(ConditionType.PROGRESSING, Reason.ROLLING, progress + trouble);
         });
@@ -166,6 +194,7 @@ final class Findings {
     private void sayFailing() {
         String failing = seen.pods().stream()
                 .filter(pod -> pod.isBroken()
+                        && !design.roster().leavers().isGivenUp(pod.name())
                         && !(Served.before(seen.status()) && design.roster().isNeeded(pod.name())))
                 .map(pod -> pod.name() + " " + pod.trouble())
                 .collect(Collectors.joining("; "));
@@ -186,14 +215,14 @@ final class Findings {
 
     private void sayNoHost(Instant now) {
         unscheduled(seen).stream()
+                .filter(pod -> design.roster().isNeeded(pod.name()) || isNew(pod))
                 .filter(pod -> pod.unscheduledSince() != null
                         && pod.unscheduledSince().plus(SCHEDULING_PATIENCE).isBefore(now))
                 .findFirst()
-                .map(pod -> Homeless.why(seen.cluster(), zone(pod), pod))
+                .map(pod -> Homeless.why(seen, design.roster(), zone(pod), pod))
                 .ifPresent(why -> {
                     findings.add(why);
-                    if (unscheduled(seen).stream()
-                            .anyMatch(pod -> !design.roster().isNeeded(pod.name()))) {
+                    if (unscheduled(seen).stream().anyMatch(this::isNew)) {
                         say(
                                 ConditionType.SCALING_LIMITED,
                                 Reason.UNSCHEDULABLE,
@@ -205,6 +234,10 @@ final class Findings {
                 });
     }
 
+    private boolean isNew(PodSeen pod) {
+        return !design.roster().isNeeded(pod.name()) && design.roster().wanted().has(pod.place());
+    }
+
     private Zone zone(PodSeen pod) {
         String name = pod.place().zone();
         return Optional.ofNullable(design.blueprint().zoneSettings().get(name))
@@ -214,13 +247,15 @@ final class Findings {
 
     /**
      * Reports hosts on which nodes of two zones run, because the loss of such a host hits both zones. Zones with an
-     * empty node selector are left out, because they may share hosts.
+     * empty node selector are left out, because they may share hosts. So are zones that are leaving.
      */
     private void sayZonesTogether() {
         var zones = new TreeMap<String, TreeSet<String>>();
         seen.pods().stream()
                 .filter(pod ->
                         pod.host() != null && !Placement.nodeSelector(zone(pod)).isEmpty())
+                .filter(pod -> seen.spec().zones().stream()
+                        .anyMatch(zone -> zone.name().equals(pod.place().zone())))
                 .forEach(pod -> zones.computeIfAbsent(String.valueOf(pod.host()), host -> new TreeSet<>())
                         .add(pod.place().zone()));
         String together = zones.entrySet().stream()
@@ -289,16 +324,6 @@ final class Findings {
                     Reason.OPERATOR_CHANGED,
                     "this version of the operator makes nodes otherwise: " + String.join(", ", design.later())
                             + "; they take it with the next change of the spec that restarts them");
-        }
-    }
-
-    private void sayOfPods(ConditionType type, Reason reason, Predicate<NodeReport> which, String what, String remedy) {
-        String all = seen.pods().stream()
-                .filter(pod -> pod.answer().heard().filter(which).isPresent())
-                .map(pod -> pod.name() + " " + what + pod.trouble())
-                .collect(Collectors.joining("; "));
-        if (!all.isEmpty()) {
-            say(type, reason, remedy.isEmpty() ? all : all + "; " + remedy);
         }
     }
 

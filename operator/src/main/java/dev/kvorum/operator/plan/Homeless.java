@@ -3,6 +3,7 @@ package dev.kvorum.operator.plan;
 import dev.kvorum.crds.spec.Zone;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.Placement;
+import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import java.util.Map;
 import java.util.Objects;
@@ -21,13 +22,13 @@ final class Homeless {
 
     private Homeless() {}
 
-    static Finding why(ClusterRef cluster, Zone zone, PodSeen pod) {
+    static Finding why(Observed seen, Roster roster, Zone zone, PodSeen pod) {
         String words = Objects.requireNonNull(pod.unscheduled());
-        String claim = cluster.claim(pod.place().zone(), pod.place().ordinal());
+        String claim = ClusterRef.claimOf(pod.name());
         Map<String, String> selector = Placement.nodeSelector(zone);
         String hosts = selector.isEmpty() ? "" : " with " + selector;
         if (ELSEWHERE.matcher(words).find()) {
-            return finding(Reason.VOLUME_ELSEWHERE, pod, "finds no host" + hosts + elsewhere(claim));
+            return finding(Reason.VOLUME_ELSEWHERE, pod, "finds no host" + hosts + elsewhere(seen, roster, pod));
         }
         if (NO_VOLUME.matcher(words).find()) {
             return finding(
@@ -45,7 +46,17 @@ final class Homeless {
                 Reason.NO_NODE_IN_ZONE, pod, "finds no host" + hosts + "; look at `kubectl get nodes --show-labels`");
     }
 
-    private static String elsewhere(String claim) {
+    /** A volume on which a member has run was in the right place then, so it is its host that has changed. */
+    private static String elsewhere(Observed seen, Roster roster, PodSeen pod) {
+        boolean hasRun = roster.member(pod.name())
+                .flatMap(
+                        node -> seen.claim(pod.name()).filter(claim -> node.id().equals(claim.nodeId())))
+                .isPresent();
+        if (hasRun) {
+            return " that reaches its volume: the host of this volume is gone, or does not take the pod. "
+                    + new Remedies(seen, roster).of(pod.name());
+        }
+        String claim = ClusterRef.claimOf(pod.name());
         return " that reaches its volume, which is in another zone. If the volume is of an earlier cluster and its data"
                 + " may go, delete the claim " + claim + " and the pod; if it is new, its storage class must bind late"
                 + " (volumeBindingMode: WaitForFirstConsumer)";

@@ -7,8 +7,10 @@ import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.observe.Situation;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.time.Duration;
@@ -38,6 +40,7 @@ public final class Planner {
             AuthoritySteps::declareBuckets,
             LiveSettings::change,
             Scaling::step,
+            Leavers::removePods,
             VolumeClaims::release,
             Restarts::restartNodes,
             Planner::awaitNodes);
@@ -167,7 +170,11 @@ public final class Planner {
 
     private static Step makeObjects(Observed seen, Design design) {
         var actions = new ArrayList<Action>();
+        boolean mayMakePods = !wouldUseForeign(seen, design);
         for (HasMetadata wanted : design.objects()) {
+            if (wanted instanceof StatefulSet && !mayMakePods) {
+                continue;
+            }
             Optional<HasMetadata> live = seen.object(wanted);
             if (live.isEmpty()) {
                 actions.add(
@@ -180,6 +187,18 @@ public final class Planner {
             }
         }
         return Step.proceed("make objects", actions);
+    }
+
+    /**
+     * Whether the Secret, ConfigMap or ServiceAccount that pods name belongs to somebody else. Whoever may create a
+     * KVCluster chooses its image, and could read or use that object from the pods.
+     */
+    static boolean wouldUseForeign(Observed seen, Design design) {
+        return design.objects().stream()
+                .filter(wanted ->
+                        wanted instanceof Secret || wanted instanceof ConfigMap || wanted instanceof ServiceAccount)
+                .flatMap(wanted -> seen.object(wanted).stream())
+                .anyMatch(live -> !seen.cluster().owns(live));
     }
 
     /**
@@ -325,11 +344,14 @@ public final class Planner {
 
     private static Step awaitNodes(Observed seen, Design design) {
         String troubles = troubles(seen, design);
-        return troubles.isEmpty()
-                ? Step.done("await nodes")
-                : Restarts.progress(seen, design)
-                        .map(progress -> Step.waiting("await nodes", Reason.ROLLING, progress + ". Now: " + troubles))
-                        .orElseGet(() -> Step.waiting("await nodes", Reason.NODES_STARTING, "waits for: " + troubles));
+        if (troubles.isEmpty()) {
+            return Step.done("await nodes");
+        }
+        String why = troubles
+                + new Remedies(seen, design.roster()).ifStuck(design.running().pods(seen.cluster()));
+        return Restarts.progress(seen, design)
+                .map(progress -> Step.waiting("await nodes", Reason.ROLLING, progress + ". Now: " + why))
+                .orElseGet(() -> Step.waiting("await nodes", Reason.NODES_STARTING, "waits for: " + why));
     }
 
     static String now(String troubles) {

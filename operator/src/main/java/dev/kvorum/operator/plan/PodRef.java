@@ -19,4 +19,11 @@ final class PodRef {
                 .endMetadata()
                 .build();
     }
+
+    /** A reference whose deletion does not wait for the kubelet, which never answers if its host is gone. */
+    static Pod withoutGrace(ClusterRef cluster, PodSeen pod) {
+        Pod reference = of(cluster, pod);
+        reference.getMetadata().setDeletionGracePeriodSeconds(0L);
+        return reference;
+    }
 }

@@ -3,15 +3,20 @@ package dev.kvorum.operator.plan;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the nodes that must copy their data from other replicas before they serve. Such a node has lost its volume, or
  * may have lost unsynced writes when its host rebooted.
  */
-record Rebuilds(Observed seen, Design design) {
+record Rebuilds(Observed seen, Design design, Instant now) {
+
+    private static final String CAME_BACK_EMPTY = " came back with an empty volume: ";
 
     /**
      * The report for the condition Degraded on nodes that must copy their data from other replicas; empty if there are
@@ -46,17 +51,55 @@ record Rebuilds(Observed seen, Design design) {
     }
 
     private boolean includes(PodSeen pod) {
-        return design.roster().isNeeded(pod.name())
-                && pod.answer()
-                        .heard()
-                        .filter(report -> switch (report.state()) {
-                            case EMPTY -> hasLostItsVolume(report);
-                            case RECOVERING -> true;
-                            // The node has just finished copying its data, but its pod is not marked ready yet.
-                            case READY -> !pod.ready() && Served.saidRebuilding(seen.status());
-                            case STARTING, FENCED, DRAINING -> false;
-                        })
-                        .isPresent();
+        return design.roster().isNeeded(pod.name()) && (lacksData(pod) || isTakingItsPlace(pod));
+    }
+
+    /** Whether the node is about to end, because it has learnt the id of the member whose place it takes. */
+    static boolean isRenamed(PodSeen pod) {
+        return pod.answer()
+                .heard()
+                .map(NodeReport::reason)
+                .filter(reason -> reason.startsWith("becomes node "))
+                .isPresent();
+    }
+
+    /**
+     * Whether the node is in the one restart that follows its return on an empty volume. It then ends with exit code 1
+     * and no last words, and starts with the member's id. A node that takes too long for that is reported as down.
+     */
+    private boolean isTakingItsPlace(PodSeen pod) {
+        boolean isAway = pod.answer().heard().isEmpty()
+                && !pod.terminating()
+                && (!pod.isBroken() || pod.trouble().endsWith("exit code 1"));
+        return isRenamed(pod)
+                || (isAway
+                        && saidEmptySince(pod)
+                                .filter(since -> now.isBefore(since.plus(Findings.RESTART_PATIENCE)))
+                                .isPresent());
+    }
+
+    /** Since when the status can have said that this node came back empty; empty if the last one did not say so. */
+    private Optional<Instant> saidEmptySince(PodSeen pod) {
+        return Optional.ofNullable(seen.status()).stream()
+                .flatMap(status -> status.conditions().stream())
+                .filter(said -> said.type().equals(ConditionType.DEGRADED.word())
+                        && said.message().contains(pod.name() + CAME_BACK_EMPTY))
+                .flatMap(said -> Stream.concat(
+                        Stream.of(Instant.parse(said.lastTransitionTime())), Stream.ofNullable(pod.made())))
+                .max(Comparator.naturalOrder());
+    }
+
+    private boolean lacksData(PodSeen pod) {
+        return pod.answer()
+                .heard()
+                .filter(report -> switch (report.state()) {
+                    case EMPTY -> hasLostItsVolume(report);
+                    case RECOVERING -> true;
+                    // The node has just finished copying its data, but its pod is not marked ready yet.
+                    case READY -> !pod.ready() && Served.saidRebuilding(seen.status());
+                    case STARTING, FENCED, DRAINING -> false;
+                })
+                .isPresent();
     }
 
     /**
@@ -72,7 +115,10 @@ record Rebuilds(Observed seen, Design design) {
     }
 
     private String words(PodSeen pod) {
+        if (isTakingItsPlace(pod)) {
+            return pod.name() + CAME_BACK_EMPTY + "restarts once, to take the id that it had";
+        }
         boolean isEmpty = pod.answer().heard().filter(NodeReport::isEmpty).isPresent();
-        return pod.name() + (isEmpty ? " came back with an empty volume: " : " ") + pod.trouble();
+        return pod.name() + (isEmpty ? CAME_BACK_EMPTY : " ") + pod.trouble();
     }
 }

@@ -81,13 +81,15 @@ final class Restarts {
 
     private static Optional<String> held(Observed seen, Design design, PodSeen next) {
         if (next.ready() && design.roster().isMoving()) {
-            return Optional.of("shards are moving");
+            return Optional.of(new Holdups(seen, design.roster()).ofMoves().orElse("shards are moving"));
         }
         List<String> others = design.running().pods(seen.cluster()).stream()
                 .filter(pod -> !pod.equals(next.name()))
                 .toList();
         boolean needsBudget = next.ready() && !isBudgetOutOfReach(seen);
-        return Others.trouble(seen, others).or(() -> needsBudget ? spentBudget(seen) : Optional.empty());
+        return Others.trouble(seen, others)
+                .map(why -> why + new Remedies(seen, design.roster()).ifStuck(others))
+                .or(() -> needsBudget ? spentBudget(seen) : Optional.empty());
     }
 
     /**
@@ -101,7 +103,8 @@ final class Restarts {
                         && budget.getStatus() != null
                         && Integer.valueOf(0).equals(budget.getStatus().getDisruptionsAllowed()))
                 .findFirst()
-                .map(budget -> "the disruption budget lets no node go");
+                .map(budget -> "the disruption budget lets no node go; `kubectl describe pdb "
+                        + seen.cluster().name() + "` says why");
     }
 
     private static String names(List<PodSeen> pods) {

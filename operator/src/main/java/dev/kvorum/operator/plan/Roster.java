@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides which pods must run. Once the cluster holds data, every member keeps its pod until the cluster's Raft group
@@ -27,17 +28,25 @@ final class Roster {
 
     private final Observed seen;
     private final Topology wanted;
+    /** Ids of the nodes that hold a shard, or that a move waits for. */
     private final Set<String> holders;
+
+    private final Leavers leavers;
 
     Roster(Observed seen) {
         this.seen = seen;
         this.wanted = Spread.of(
                 Math.max(Sizing.wanted(seen), seen.spec().zones().size()),
                 seen.spec().zones());
-        this.holders = seen.ring().stream()
-                .flatMap(ring -> ring.table().stream())
-                .flatMap(row -> row.replicas().stream())
+        Stream<String> replicas =
+                seen.ring().stream().flatMap(ring -> ring.table().stream()).flatMap(row -> row.replicas().stream());
+        this.holders = Stream.concat(replicas, seen.moves().stream().flatMap(TransitionReport.Move::needs))
                 .collect(Collectors.toUnmodifiableSet());
+        this.leavers = new Leavers(seen, wanted.pods(seen.cluster()));
+    }
+
+    Leavers leavers() {
+        return leavers;
     }
 
     /** The nodes that the spec or the autoscaler asks for. */
@@ -77,13 +86,14 @@ final class Roster {
     }
 
     /**
-     * Whether the node in this pod holds shards or is about to get some. Any other node is only joining or leaving, so
-     * the cluster is not degraded if it is down.
+     * Whether the node in this pod holds shards, is about to get some, or has yet to delete some. Any other node is
+     * only joining or leaving, or was given up, so nothing waits for it if it is down.
      */
     boolean isNeeded(String pod) {
         return seen.ring().isEmpty()
                 || member(pod)
                         .filter(node -> holders.contains(node.id()) || owners().contains(node))
+                        .filter(node -> !leavers.isGivenUp(pod))
                         .isPresent();
     }
 

@@ -2,6 +2,7 @@ package dev.kvorum.operator.plan;
 
 import dev.kvorum.crds.spec.Rebalance;
 import dev.kvorum.operator.node.BootstrapDocument.Node;
+import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.node.TransitionReport;
@@ -50,6 +51,7 @@ record Scaling(Observed seen, Roster roster) {
         var actions = new ArrayList<Action>();
         if (scaling.mayOrder()) {
             scaling.throttle().ifPresent(actions::add);
+            actions.addAll(design.roster().leavers().giveUp());
             scaling.turn().ifPresent(turn -> actions.addAll(turn.actions()));
         }
         return Step.proceed("change the ring", actions);
@@ -129,7 +131,10 @@ record Scaling(Observed seen, Roster roster) {
                 .toList();
         String who = awaited.stream().map(pod -> Planner.trouble(seen, pod)).collect(Collectors.joining("; "));
         return Optional.of(Turn.of(
-                Reason.NODES_JOINING, "shards move when all of " + roster.wanted() + " serve. Now: " + who, restarts));
+                Reason.NODES_JOINING,
+                "shards move when all of " + roster.wanted() + " serve. Now: " + who
+                        + new Remedies(seen, roster).ifStuck(awaited),
+                restarts));
     }
 
     private Optional<Turn> beginning() {
@@ -138,7 +143,7 @@ record Scaling(Observed seen, Roster roster) {
         }
         Advice.Estimate estimate = seen.advice()
                 .estimate()
-                .orElseGet(() -> new Advice.Estimate.Missing("no leader of the authority answers"));
+                .orElseGet(() -> new Advice.Estimate.Missing(new Holdups(seen, roster).ofLeader()));
         return Optional.of(
                 switch (estimate) {
                     case Advice.Estimate.Missing(String why) ->
@@ -166,7 +171,8 @@ record Scaling(Observed seen, Roster roster) {
                 .map(change -> Turn.of(
                         Reason.SHARDS_MOVING,
                         "ring change " + change.id() + " makes " + change.moves() + " moves to "
-                                + Roster.topology(roster.owners()) + "; status.ring shows what is left",
+                                + Roster.topology(roster.owners()) + "; "
+                                + new Holdups(seen, roster).ofMoves().orElse("status.ring shows what is left"),
                         List.of()));
     }
 
@@ -191,8 +197,27 @@ record Scaling(Observed seen, Roster roster) {
         if (actions.isEmpty() && pods.stream().noneMatch(PodSeen::ready)) {
             leavers.forEach(node -> actions.add(new Action.Order(new RingOrder.Retire(node.id()), node.name())));
         }
-        String who = leavers.stream().map(Node::name).collect(Collectors.joining(", "));
-        return Optional.of(Turn.of(Reason.NODES_LEAVING, "nodes without shards are taken out: " + who, actions));
+        String who = leavers.stream().map(this::leaver).collect(Collectors.joining(", "));
+        return Optional.of(
+                Turn.of(Reason.NODES_LEAVING, "nodes without shards are taken out: " + who + leaderless(), actions));
+    }
+
+    /** The name of a member without shards, and what its retirement waits for. */
+    private String leaver(Node node) {
+        Optional<PodSeen> ready = seen.pod(node.name()).filter(PodSeen::ready);
+        if (ready.isPresent() && ready.get().answer().heard().isEmpty()) {
+            return node.name() + " (cannot be drained: " + ready.get().trouble() + "; delete its pod if that lasts)";
+        }
+        if (ready.isPresent()) {
+            return node.name() + " (waits until its pod is unready)";
+        }
+        return seen.member(node.id()).filter(MemberReport::votes).isPresent()
+                ? node.name() + " (hands over its vote, which needs more than half of the new voters)"
+                : node.name();
+    }
+
+    private String leaderless() {
+        return mayOrder() ? "" : "; " + new Holdups(seen, roster).ofLeader();
     }
 
     private Optional<Turn> splitting() {
@@ -209,7 +234,8 @@ record Scaling(Observed seen, Roster roster) {
                     ConditionType.SCALING_LIMITED, Reason.RING_CHANGE_UNAVAILABLE, change + " stay: " + why)));
         }
         var split = new Action.Order(new RingOrder.Split(2 * shards), shards + " shards into " + 2 * shards);
-        return Optional.of(Turn.of(Reason.SHARDS_SPLITTING, change + " are being split", List.of(split)));
+        return Optional.of(
+                Turn.of(Reason.SHARDS_SPLITTING, change + " are being split" + leaderless(), List.of(split)));
     }
 
     private Optional<Action> throttle() {

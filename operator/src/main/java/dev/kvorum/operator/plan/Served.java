@@ -17,6 +17,9 @@ final class Served {
     static boolean before(@Nullable KVClusterStatus status) {
         return is(status, ConditionType.READY, Reason.ALL_NODES_SERVE)
                 || is(status, ConditionType.READY, Reason.SPEC_WAITS)
+                || is(status, ConditionType.READY, Reason.NODES_SILENT)
+                || is(status, ConditionType.READY, Reason.PEERS_DISAGREE)
+                || is(status, ConditionType.DEGRADED, Reason.NO_LEADER)
                 || saidDown(status)
                 || saidRebuilding(status)
                 || is(status, ConditionType.DEGRADED, Reason.NO_DATA_TO_COPY)

@@ -22,31 +22,49 @@ final class VolumeClaims {
         return Step.proceed(
                 "mark claims",
                 seen.claims().stream()
-                        .flatMap(claim -> mark(seen, claim, isRetired(seen, design, claim)).stream())
+                        .flatMap(claim -> mark(seen, design, claim).stream())
                         .<Action>map(Action.MarkClaim::new)
                         .toList());
     }
 
-    private static Optional<PersistentVolumeClaim> mark(Observed seen, ClaimSeen claim, boolean isRetired) {
+    private static Optional<PersistentVolumeClaim> mark(Observed seen, Design design, ClaimSeen claim) {
         Optional<NodeReport> report =
                 pod(seen, claim).flatMap(pod -> pod.answer().heard()).filter(node -> node.clusterId() != null);
-        String clusterId = report.map(NodeReport::clusterId).orElse(claim.clusterId());
-        String nodeId = report.map(NodeReport::id).orElse(claim.nodeId());
-        String ranAs = report.isPresent() ? ranAs(seen, claim).orElse(claim.ranAs()) : claim.ranAs();
-        boolean owned = claim.owners().contains(seen.cluster().uid());
+        var mark = new ClaimMark(
+                claim.name(),
+                claim.uid(),
+                report.map(NodeReport::clusterId).orElse(claim.clusterId()),
+                report.map(NodeReport::id).orElse(claim.nodeId()),
+                report.isPresent() ? ranAs(seen, claim).orElse(claim.ranAs()) : claim.ranAs(),
+                isRetired(seen, design, claim),
+                isGivenUp(seen, design, claim));
+        return isMarked(seen, claim, mark)
+                ? Optional.empty()
+                : Optional.of(mark.of(seen.cluster(), seen.spec().storage().whenDeleted()));
+    }
+
+    private static boolean isMarked(Observed seen, ClaimSeen claim, ClaimMark mark) {
         boolean mayBeOwned = switch (seen.spec().storage().whenDeleted()) {
             case DELETE -> true;
             case RETAIN -> false;
         };
-        boolean asWished = Objects.equals(clusterId, claim.clusterId())
-                && Objects.equals(nodeId, claim.nodeId())
-                && Objects.equals(ranAs, claim.ranAs())
-                && isRetired == claim.isRetired()
-                && owned == mayBeOwned;
-        return asWished
-                ? Optional.empty()
-                : Optional.of(new ClaimMark(claim.name(), claim.uid(), clusterId, nodeId, ranAs, isRetired)
-                        .of(seen.cluster(), seen.spec().storage().whenDeleted()));
+        return Objects.equals(mark.clusterId(), claim.clusterId())
+                && Objects.equals(mark.nodeId(), claim.nodeId())
+                && Objects.equals(mark.ranAs(), claim.ranAs())
+                && mark.isRetired() == claim.isRetired()
+                && (claim.isGivenUp() || !mark.isGivenUp())
+                && claim.owners().contains(seen.cluster().uid()) == mayBeOwned;
+    }
+
+    /**
+     * If a node is given up by deleting its claim, the StatefulSet makes an empty one. The operator annotates that, so
+     * that it goes with the node. It keeps the annotation unless the pod is wanted again.
+     */
+    private static boolean isGivenUp(Observed seen, Design design, ClaimSeen claim) {
+        String pod = seen.cluster().pod(claim.place().zone(), claim.place().ordinal());
+        return claim.isGivenUp()
+                ? !design.roster().wanted().has(claim.place())
+                : claim.nodeId() == null && design.roster().leavers().isGivenUp(pod);
     }
 
     private static Optional<String> ranAs(Observed seen, ClaimSeen claim) {
@@ -57,16 +75,16 @@ final class VolumeClaims {
     }
 
     /**
-     * Deletes the volume claims of nodes that have left the cluster, once their pods are gone. Does nothing unless
-     * {@code storage.whenScaled} is Delete.
+     * Deletes the volume claims of nodes that have left the cluster, once their pods are gone. A claim stays unless
+     * {@code storage.whenScaled} is Delete, or it was given up.
      */
     static Step release(Observed seen, Design design) {
-        boolean deletes = seen.spec().storage().whenScaled() == Storage.Policy.DELETE
-                && seen.leader().isPresent();
+        boolean deletes = seen.spec().storage().whenScaled() == Storage.Policy.DELETE;
         return Step.proceed(
                 "release claims",
                 seen.claims().stream()
-                        .filter(claim -> deletes
+                        .filter(claim -> (deletes || claim.isGivenUp())
+                                && seen.leader().isPresent()
                                 && claim.isRetired()
                                 && !design.running().has(claim.place())
                                 && pod(seen, claim).isEmpty())

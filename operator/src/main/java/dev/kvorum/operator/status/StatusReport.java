@@ -258,10 +258,17 @@ public final class StatusReport {
                         zones(held),
                         change.map(TransitionReport.Change::movesLeft).orElse(0),
                         change.map(TransitionReport.Change::bytesLeft).orElse(0L),
-                        change.isEmpty() ? Long.valueOf(0) : change.get().secondsLeft(),
+                        change.isEmpty() ? Long.valueOf(0) : secondsLeft(change.get()),
                         names(MemberReport::votes).orElseGet(this::formerVoters),
                         names(MemberReport::leads).map(List::getFirst).orElseGet(this::formerLeader)))
                 .orElseGet(this::formerRing);
+    }
+
+    /** No end is promised while moves stand still. */
+    private @Nullable Long secondsLeft(TransitionReport.Change change) {
+        return findings.stream().anyMatch(finding -> finding.reason() == Reason.NODE_AWAITED)
+                ? null
+                : change.secondsLeft();
     }
 
     /**

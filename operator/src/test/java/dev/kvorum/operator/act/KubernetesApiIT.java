@@ -39,6 +39,7 @@ class KubernetesApiIT {
                 .withNamespace("shop")
                 .withName("demo-zone-a-0")
                 .withUid("uid-of-the-former")
+                .withDeletionGracePeriodSeconds(0L)
                 .endMetadata()
                 .build();
         try (SmallServer server = SmallServer.answering(KubernetesApiIT::delete);
@@ -52,7 +53,7 @@ class KubernetesApiIT {
             assertThat(server.heard()).singleElement().satisfies(request -> {
                 assertThat(request.method()).isEqualTo("DELETE");
                 assertThat(request.path()).isEqualTo("/api/v1/namespaces/shop/pods/demo-zone-a-0");
-                assertThat(request.body()).contains("\"propagationPolicy\":\"Background\"");
+                assertThat(request.body()).contains("\"propagationPolicy\":\"Background\"", "\"gracePeriodSeconds\":0");
             });
         }
     }

@@ -82,6 +82,15 @@ class ClusterObjectsTest {
     }
 
     @Test
+    void meshPassesConnectionsToPodAddressesOnUnread() {
+        Service nodes = (Service) find(objects(THREE), "Service", "demo-nodes");
+        assertThat(nodes.getSpec().getPorts())
+                .filteredOn(port -> port.getProtocol().equals("TCP"))
+                .extracting(ServicePort::getAppProtocol)
+                .containsOnly("tcp");
+    }
+
+    @Test
     void podMeetsTheRestrictedProfile() {
         PodSpec pod = pod(THREE, "demo-zone-a");
         Container container = pod.getContainers().getFirst();

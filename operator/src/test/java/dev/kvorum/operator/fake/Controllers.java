@@ -47,6 +47,7 @@ final class Controllers {
     private final Map<String, String> addresses = new TreeMap<>();
     private final Set<String> broken = new HashSet<>();
     private final Set<String> ended = new HashSet<>();
+    private final Set<String> hostless = new HashSet<>();
     private final Map<String, ContainerState> beside = new TreeMap<>();
     private Optional<String> refusal = Optional.empty();
     private int told;
@@ -86,6 +87,20 @@ final class Controllers {
         nodes.stop(address(pod));
     }
 
+    /** Takes the host of this pod away. Its node is down, and no kubelet confirms the end of the pod. */
+    void loseHost(String pod) {
+        hostless.add(pod);
+        end(pod);
+    }
+
+    private void delete(String pod) {
+        if (hostless.contains(pod)) {
+            api.edit(Pod.class, pod, live -> live.getMetadata().setDeletionTimestamp("2026-01-01T00:00:00Z"));
+        } else {
+            api.delete(Pod.class, pod);
+        }
+    }
+
     void start(String pod) {
         ended.remove(pod);
         nodes.resume(address(pod));
@@ -100,7 +115,7 @@ final class Controllers {
         api.all(Pod.class).forEach(this::runPod);
         api.all(Pod.class)
                 .filter(pod -> !api.has(StatefulSet.class, owner(pod)))
-                .forEach(pod -> api.delete(Pod.class, pod.getMetadata().getName()));
+                .forEach(pod -> delete(pod.getMetadata().getName()));
     }
 
     private static String owner(Pod pod) {
@@ -124,7 +139,7 @@ final class Controllers {
             makeMissing(set, name + "-" + ordinal, revision);
         }
         for (int ordinal = set.getSpec().getReplicas(); api.has(Pod.class, name + "-" + ordinal); ordinal++) {
-            api.delete(Pod.class, name + "-" + ordinal);
+            delete(name + "-" + ordinal);
         }
     }
 

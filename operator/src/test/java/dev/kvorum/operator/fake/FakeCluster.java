@@ -86,8 +86,11 @@ public final class FakeCluster implements Api, ClusterView {
         if (!objects.containsKey(key(object))) {
             throw refused(404, key(object) + " not found");
         }
-        liveWithUid(key(object), preconditions.getUid());
-        drop(key(object));
+        ObjectNode live = Objects.requireNonNull(liveWithUid(key(object), preconditions.getUid()));
+        boolean isForced = Long.valueOf(0).equals(object.getMetadata().getDeletionGracePeriodSeconds());
+        if (isForced || !live.path("metadata").has("deletionTimestamp")) {
+            drop(key(object));
+        }
     }
 
     /** Evicts a pod. Like a real API server, it refuses while the disruption budget needs the pod. */

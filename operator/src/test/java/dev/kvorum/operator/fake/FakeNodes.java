@@ -167,7 +167,9 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
                         && isLed
                         && voters.indexOf(volume.id) == 0
                         && authority(document).isLed(),
-                isServing(address) && links.misses(door.host(), address));
+                isServing(address) && links.misses(door.host(), address),
+                document != null && authority(document).ring().isLost(volume.id) ? "lost" : "active",
+                "volume-of-" + volume.id);
     }
 
     @Override

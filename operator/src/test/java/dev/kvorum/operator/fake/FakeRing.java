@@ -9,9 +9,12 @@ import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.TransitionReport;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,11 @@ public final class FakeRing {
     private final BootstrapDocument founding;
     private final List<Node> members;
     private final List<RingOrder> orders = new ArrayList<>();
+    private final List<TransitionReport.Move> moves = new ArrayList<>();
+    private final Set<String> lost = new HashSet<>();
+    private final Set<String> incomplete = new HashSet<>();
+    private List<String> awaited = List.of();
+    private String loss = "none";
     private List<String> holders;
     private List<String> owners;
     private RingOrder.Throttle throttle = new RingOrder.Throttle(2, 50 << 20);
@@ -42,7 +50,36 @@ public final class FakeRing {
         isHeld = true;
     }
 
+    /** Lets the held change stand in this move. It ends when the nodes that the move needs are declared lost. */
+    public void standIn(String stage, String from, String to, String... awaitedPods) {
+        moves.add(new TransitionReport.Move(
+                id(from), id(to), stage, Stream.of(awaitedPods).map(this::id).toList()));
+    }
+
+    /** Marks the node in this pod as incomplete in all its shards, whose barriers wait for the other pods. */
+    public void lack(String pod, String... awaitedPods) {
+        incomplete.add(id(pod));
+        awaited = Stream.of(awaitedPods).map(this::id).toList();
+    }
+
+    public void loseWrites() {
+        loss = "possible";
+    }
+
+    public String id(String pod) {
+        return members.stream()
+                .filter(node -> node.name().equals(pod))
+                .findFirst()
+                .orElseThrow()
+                .id();
+    }
+
+    public boolean isLost(String id) {
+        return lost.contains(id);
+    }
+
     public void finish() {
+        moves.clear();
         isHeld = false;
         running = null;
         holders = owners;
@@ -94,10 +131,19 @@ public final class FakeRing {
                 assertThat(doubled).isEqualTo(2 * shards);
                 shards = doubled;
             }
+            case RingOrder.Lose lose -> lose(lose.id());
             case RingOrder.Throttle asked -> throttle = asked;
         }
         orders.add(order);
         epoch++;
+    }
+
+    private void lose(String id) {
+        lost.add(id);
+        incomplete.add(id);
+        if (moves.removeIf(move -> move.needs().anyMatch(id::equals)) && moves.isEmpty()) {
+            finish();
+        }
     }
 
     private void change(RingOrder.Change change) {
@@ -133,7 +179,8 @@ public final class FakeRing {
                         .map(node -> new TransitionReport.Owner(node.id(), node.name(), node.zone(), 1))
                         .toList(),
                 throttle,
-                running == null ? null : new TransitionReport.Change(running, 24, 12, 1_000, 10L));
+                running == null ? null : new TransitionReport.Change(running, 24, 12, 1_000, 10L),
+                moves);
     }
 
     long epoch() {
@@ -152,12 +199,14 @@ public final class FakeRing {
                 shards,
                 founding.factor(),
                 members,
-                IntStream.range(0, shards)
-                        .mapToObj(shard -> new RingReport.Row(
-                                shard,
-                                IntStream.range(0, founding.factor())
-                                        .mapToObj(replica -> holders.get((shard + replica) % holders.size()))
-                                        .toList()))
-                        .toList());
+                IntStream.range(0, shards).mapToObj(this::row).toList());
+    }
+
+    private RingReport.Row row(int shard) {
+        List<String> replicas = IntStream.range(0, founding.factor())
+                .mapToObj(replica -> holders.get((shard + replica) % holders.size()))
+                .toList();
+        return new RingReport.Row(
+                shard, replicas, replicas.stream().filter(incomplete::contains).toList(), awaited, loss);
     }
 }

@@ -11,6 +11,7 @@ import dev.kvorum.operator.act.ClusterMeter;
 import dev.kvorum.operator.act.NotLeadingException;
 import dev.kvorum.operator.config.OperatorSettings;
 import dev.kvorum.operator.desired.Blueprint;
+import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.NodeConfigMap;
 import dev.kvorum.operator.fake.Calls.Crash;
 import dev.kvorum.operator.fake.Calls.Trouble;
@@ -176,6 +177,19 @@ public final class Ground {
     /** Makes the nodes in these pods exit, and keeps them down until {@link #start} is called. */
     public void end(String... pods) {
         Stream.of(pods).forEach(controllers::end);
+    }
+
+    /** Takes the host of this pod away. Its node is down, and once deleted the pod stays until that is forced. */
+    public void loseHost(String pod) {
+        controllers.loseHost(pod);
+    }
+
+    /** Annotates the claim of this pod, as a person does to give its node up. */
+    public void giveUp(String pod) {
+        api.edit(
+                PersistentVolumeClaim.class,
+                "data-" + pod,
+                claim -> claim.getMetadata().getAnnotations().put(ClusterRef.REPLACE, "true"));
     }
 
     public void start(String... pods) {

@@ -1,6 +1,7 @@
 package dev.kvorum.operator.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -132,6 +133,19 @@ class HttpNodeAdminIT {
         answer = "<html>";
 
         assertThat(failure()).hasMessageContaining(door() + "/admin/v1/node answered no NodeReport: <html>");
+    }
+
+    @Test
+    void volumeOfANodeThatGossipHasForgottenIsTakenFromTheRefusal() {
+        String volume = "0f".repeat(16);
+        status = 409;
+        answer = "{\"code\":\"volume_unknown\",\"detail\":\"node n lives on volume " + volume + " and is active\"}";
+
+        assertThatThrownBy(() -> admin.resizing().order(door(), 7, new RingOrder.Lose("ab", null)))
+                .isInstanceOf(NodeAdminException.class);
+
+        assertThat(heard).isEqualTo("POST /admin/v1/members/ab/lost Bearer secret {\"volumeId\":\"" + volume + "\"}");
+        assertThat(heardSession).isEqualTo("7");
     }
 
     private NodeAdminException failure() {

@@ -198,7 +198,9 @@ class NodePollerTest {
 
         @Override
         public List<MemberReport> members(Door door) {
-            return isMoving ? List.of(new MemberReport("id", "demo-zone-a-0", "alive", true, true, false)) : List.of();
+            return isMoving
+                    ? List.of(new MemberReport("id", "demo-zone-a-0", "alive", true, true, false, "active", null))
+                    : List.of();
         }
 
         @Override
@@ -234,7 +236,8 @@ class NodePollerTest {
         public Optional<TransitionReport> transitions(Door door) {
             var change = new TransitionReport.Change("change", 384, 1, asked.get(), null);
             return isMoving
-                    ? Optional.of(new TransitionReport(asked.get(), List.of(), new RingOrder.Throttle(2, 1), change))
+                    ? Optional.of(new TransitionReport(
+                            asked.get(), List.of(), new RingOrder.Throttle(2, 1), change, List.of()))
                     : Optional.empty();
         }
 

@@ -72,6 +72,33 @@ class CausesTest {
     }
 
     @Test
+    void hostThatIsGoneWithItsVolumeIsNotCalledAnotherZone() {
+        Ground ground = Ground.ofThree().runUntilIdle();
+        ground.api.edit(Pod.class, "demo-zone-c-0", pod -> pod.setStatus(unscheduled("volume node affinity conflict")));
+
+        ground.passOnce();
+
+        assertThat(ground.condition(ConditionType.DEGRADED).message())
+                .contains("the host of this volume is gone", "delete the claim data-demo-zone-c-0 and the pod")
+                .contains("the other replicas hold all data")
+                .doesNotContain("another zone");
+    }
+
+    @Test
+    void zoneThatLeavesMayShareAHostWithItsSuccessor() {
+        Ground ground = Ground.ofThree().runUntilIdle();
+        ground.nodes.authority().ring().hold();
+        ground.change("zones: [{name: zone-a}, {name: zone-b}, {name: zone-x}]");
+        ground.runUntilIdle();
+        for (String pod : List.of("demo-zone-c-0", "demo-zone-x-0")) {
+            ground.api.edit(Pod.class, pod, live -> live.getSpec().setNodeName("host-1"));
+        }
+        ground.runUntilIdle();
+
+        assertThat(ground.condition(ConditionType.SCALING_LIMITED).status()).isEqualTo("False");
+    }
+
+    @Test
     void twoZonesOnOneHostAreNoTwoZones() {
         Ground ground = Ground.of("""
                 replicas: 3

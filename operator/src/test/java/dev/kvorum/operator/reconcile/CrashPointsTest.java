@@ -115,6 +115,28 @@ class CrashPointsTest {
         });
     }
 
+    /** The operator declares a volume lost, retires its node, and removes its StatefulSet, pod and claim. */
+    @Test
+    void crashAfterAnyCallOfGivingUpLeadsToTheSameEnd() {
+        Ground calm = givenUp();
+        int first = calm.calls().count();
+        Ending left = Ending.of(calm.runUntilIdle());
+        assertThat(left.claims()).hasSize(3);
+
+        IntStream.range(first, calm.calls().count()).parallel().forEach(call -> {
+            Ground ground = givenUp();
+            ground.plan(new Trouble(call, Moment.AFTER, Crash::new));
+
+            assertThat(Ending.of(ground.runUntilIdle())).as("call %d", call).isEqualTo(left);
+        });
+    }
+
+    private static Ground givenUp() {
+        Ground ground = GivingUpTest.loseLeavingZone(Ground.ofThree().runUntilIdle());
+        ground.giveUp("demo-zone-c-0");
+        return ground;
+    }
+
     private static Ground changed() {
         Ground ground = Ground.ofThree().runUntilIdle();
         ground.change("image: kvorum/kv-node:0.2.0\nconfig: {requestTimeoutMs: 500}");

@@ -38,6 +38,9 @@ class InheritedObjectsTest {
         assertThat(uids()).isEqualTo(pods);
         assertThat(templates()).isEqualTo(templates);
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
+        assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).message())
+                .contains("the name of the settings file", "terminationMessagePolicy")
+                .doesNotContain("of the pod template");
     }
 
     @Test

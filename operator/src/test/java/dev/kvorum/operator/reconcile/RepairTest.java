@@ -6,13 +6,16 @@ import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.plan.ConditionType;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -182,6 +185,38 @@ class RepairTest {
 
         assertThat(token(ground)).isEqualTo(token);
         assertThat(token).hasSizeGreaterThan(60);
+    }
+
+    @Test
+    void noPodIsMadeThatWouldUseAnObjectOfAnotherOwner() {
+        Ground made = Ground.ofThree().runUntilIdle();
+        for (Class<? extends HasMetadata> type : List.of(Secret.class, ConfigMap.class, ServiceAccount.class)) {
+            Ground ground = Ground.ofThree();
+            ground.api.put(foreign(made.api.all(type).findFirst().orElseThrow()));
+
+            ground.runUntilIdle();
+
+            assertThat(ground.api.all(StatefulSet.class)).isEmpty();
+            assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("no StatefulSet is made");
+        }
+    }
+
+    @Test
+    void noTemplateChangesWhileItsServiceAccountIsOfAnotherOwner() {
+        Ground ground = Ground.ofThree().runUntilIdle();
+        ground.api.put(foreign(ground.api.all(ServiceAccount.class).findFirst().orElseThrow()));
+
+        ground.change("image: other:1");
+        ground.runUntilIdle();
+
+        assertThat(ground.api.all(StatefulSet.class))
+                .noneMatch(set -> set.toString().contains("other:1"));
+    }
+
+    private static HasMetadata foreign(HasMetadata object) {
+        object.getMetadata().setLabels(Map.of());
+        object.getMetadata().setOwnerReferences(List.of());
+        return object;
     }
 
     @Test

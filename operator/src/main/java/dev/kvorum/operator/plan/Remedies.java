@@ -1,0 +1,67 @@
+package dev.kvorum.operator.plan;
+
+import dev.kvorum.operator.desired.ClusterRef;
+import dev.kvorum.operator.node.BootstrapDocument.Node;
+import dev.kvorum.operator.node.NodeReport;
+import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.observe.PodSeen;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Says in the status what a person can do about a node that is down. It advises to give a volume up only if no
+ * acknowledged write can be lost with it.
+ */
+record Remedies(Observed seen, Roster roster) {
+
+    /** What helps if the node in this pod does not come back by itself, as a sentence without its full stop. */
+    String of(String pod) {
+        Optional<Node> member = roster.member(pod);
+        if (member.isEmpty()) {
+            return "Let " + pod + " start (see `" + kubectl() + " describe pod " + pod + "`), or ask for fewer nodes";
+        }
+        boolean isLeaving = roster.leavers().isLeaving(pod);
+        return new Copies(seen, seen.ring().orElseThrow())
+                .risk(member.get().id())
+                .map(risk -> "Bring " + pod + " back with its volume. It is not given up while that could lose writes: "
+                        + risk)
+                .orElseGet(() -> "Bring " + pod + " back, or " + (isLeaving ? giveUp(pod) : rebuild(pod)));
+    }
+
+    /**
+     * The remedy for the first of these pods that waiting will not bring back, to be appended to a message. Empty text
+     * while all of them may only be restarting.
+     */
+    String ifStuck(List<String> pods) {
+        return pods.stream()
+                .filter(pod -> seen.ring().isPresent() && !roster.leavers().isGivenUp(pod) && isStuck(pod))
+                .findFirst()
+                .map(pod -> ". " + of(pod))
+                .orElse("");
+    }
+
+    private boolean isStuck(String name) {
+        Optional<PodSeen> pod = seen.pod(name);
+        if (pod.isEmpty() || Leavers.takesPart(seen, name) || Roster.is(pod.get(), NodeReport.State.EMPTY)) {
+            return seen.isRefused(name) && roster.member(name).isEmpty();
+        }
+        return !Served.saidRebuilding(seen.status())
+                && (pod.get().isBroken()
+                        || pod.get().unscheduled() != null
+                        || (Served.saidDown(seen.status()) && !pod.get().ready()));
+    }
+
+    private String giveUp(String pod) {
+        return "give it up, since it is leaving and the other replicas hold all data: `" + kubectl() + " annotate pvc "
+                + ClusterRef.claimOf(pod) + " " + ClusterRef.REPLACE + "=true`";
+    }
+
+    private String rebuild(String pod) {
+        return "if its volume is gone for good, delete the claim " + ClusterRef.claimOf(pod)
+                + " and the pod to rebuild it: the other replicas hold all data";
+    }
+
+    private String kubectl() {
+        return "kubectl -n " + seen.cluster().namespace();
+    }
+}

@@ -1,0 +1,187 @@
+package dev.kvorum.operator.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.operator.fake.FakeRing;
+import dev.kvorum.operator.fake.Ground;
+import dev.kvorum.operator.node.RingOrder;
+import dev.kvorum.operator.plan.ConditionType;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests when the operator gives up a leaving node that is down, and when it refuses to. */
+class GivingUpTest {
+
+    private static final String OLD = "demo-zone-c-0";
+    private static final String FOURTH = "demo-zone-a-1";
+
+    private final Ground ground = Ground.ofThree().runUntilIdle();
+    private final FakeRing ring = ground.nodes.authority().ring();
+
+    /** Replaces zone-c by zone-x, and takes the host of zone-c away while a shard is copied from it. */
+    static Ground loseLeavingZone(Ground ground) {
+        FakeRing ring = ground.nodes.authority().ring();
+        ring.hold();
+        ground.change("zones: [{name: zone-a}, {name: zone-b}, {name: zone-x}]");
+        ground.runUntilIdle();
+        ring.standIn("copying", OLD, "demo-zone-x-0");
+        ground.loseHost(OLD);
+        return ground.runUntilIdle();
+    }
+
+    @Test
+    void leavingZoneThatIsGoneIsNamedAndGoesWithTheAnnotation() {
+        loseLeavingZone(ground);
+        assertThat(limit()).contains("moves wait for " + OLD, "annotate pvc data-" + OLD + " kvorum.dev/replace=true");
+        assertThat(ring.orders()).hasSize(1);
+
+        ground.giveUp(OLD);
+
+        assertIsGone(OLD);
+        assertThat(ground.api.has(StatefulSet.class, "demo-zone-c")).isFalse();
+        assertThat(ring.orders()).filteredOn(RingOrder.Lose.class::isInstance).hasSize(1);
+    }
+
+    @Test
+    void deletedClaimGivesUpALeavingNodeWithoutAHost() {
+        change("replicas: 4");
+        ring.hold();
+        change("replicas: 3");
+        ring.standIn("cleaning", FOURTH, "demo-zone-a-0");
+        ground.loseHost(FOURTH);
+        ground.api.edit(
+                PersistentVolumeClaim.class,
+                "data-" + FOURTH,
+                claim -> claim.getMetadata().setDeletionTimestamp("2026-01-01T00:00:00Z"));
+
+        ground.runUntilIdle();
+
+        assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
+        assertThat(ground.api.has(Pod.class, FOURTH)).isFalse();
+    }
+
+    @Test
+    void cancelledMoveEndsWhenTheClaimOfItsTargetIsDeleted() {
+        cancelScaleUp();
+
+        ground.api.delete(PersistentVolumeClaim.class, "data-" + FOURTH);
+        ground.api.delete(Pod.class, FOURTH);
+
+        assertIsGone(FOURTH);
+    }
+
+    @Test
+    void targetOfACancelledMoveIsInvitedBackIfItsVolumeWasWiped() {
+        cancelScaleUp();
+
+        ground.nodes.empty(ground.claimUid(FOURTH));
+        ground.runUntilIdle();
+
+        assertThat(ground.nodes.isServing(ground.address(FOURTH))).isTrue();
+    }
+
+    @Test
+    void claimStaysUntilTheShardsAreCopied() {
+        loseLeavingZone(ground);
+        ring.standIn("copying", "demo-zone-a-0", "demo-zone-x-0");
+
+        ground.giveUp(OLD);
+        ground.runUntilIdle();
+
+        assertThat(ring.isLost(ring.id(OLD))).isTrue();
+        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("NodeGivenUp");
+        assertThat(ground.condition(ConditionType.SCALING_LIMITED).status()).isEqualTo("False");
+        assertThat(ground.api.has(PersistentVolumeClaim.class, "data-" + OLD)).isTrue();
+    }
+
+    @Test
+    void nodeIsNotGivenUpWhileAnotherReplicaIsDown() {
+        loseLeavingZone(ground);
+        ground.end("demo-zone-b-0");
+        ground.giveUp(OLD);
+        assertIsKept("fewer than 2 other replicas that serve and are complete");
+
+        ground.start("demo-zone-b-0");
+
+        assertIsGone(OLD);
+    }
+
+    @Test
+    void nodeIsNotGivenUpWhileAnotherReplicaIsIncomplete() {
+        loseLeavingZone(ground);
+        ring.lack("demo-zone-b-0");
+        ground.giveUp(OLD);
+
+        assertIsKept("fewer than 2 other replicas that serve and are complete");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            write: one   | bucket carts acknowledges writes that only one replica holds
+            sloppy: true | bucket carts is sloppy
+            """)
+    void nodeIsNotGivenUpIfAWriteMayLieOnItAlone(String setting, String rule) {
+        change("buckets: [{name: default}, {name: carts, " + setting + "}]");
+        loseLeavingZone(ground);
+        ground.giveUp(OLD);
+
+        assertIsKept(rule);
+    }
+
+    @Test
+    void leavingNodeThatRunsHandsItsShardsOverInSpiteOfTheAnnotation() {
+        change("replicas: 4");
+        ring.hold();
+        change("replicas: 3");
+        ground.giveUp(FOURTH);
+        ground.runUntilIdle();
+        ring.finish();
+
+        assertIsGone(FOURTH);
+        assertThat(ring.orders()).noneMatch(RingOrder.Lose.class::isInstance);
+    }
+
+    @Test
+    void nodeThatStaysIsNotGivenUp() {
+        ground.loseHost(OLD);
+        ground.giveUp(OLD);
+        ground.runUntilIdle();
+
+        assertThat(ring.orders()).isEmpty();
+        assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("ReplaceIgnored");
+    }
+
+    private void cancelScaleUp() {
+        ring.hold();
+        change("replicas: 4");
+        change("replicas: 3");
+        ring.standIn("cancelling", "demo-zone-a-0", FOURTH);
+    }
+
+    private void change(String fragment) {
+        ground.change(fragment);
+        ground.runUntilIdle();
+    }
+
+    private String limit() {
+        return ground.condition(ConditionType.SCALING_LIMITED).message();
+    }
+
+    private void assertIsKept(String rule) {
+        ground.runUntilIdle();
+        assertThat(ring.orders()).noneMatch(RingOrder.Lose.class::isInstance);
+        assertThat(limit()).contains(OLD, "not given up", rule).doesNotContain("annotate");
+    }
+
+    private void assertIsGone(String pod) {
+        ground.runUntilIdle();
+        assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
+        assertThat(ring.members()).hasSize(3);
+        assertThat(ground.api.has(Pod.class, pod)).isFalse();
+        assertThat(ground.api.has(PersistentVolumeClaim.class, "data-" + pod)).isFalse();
+    }
+}
