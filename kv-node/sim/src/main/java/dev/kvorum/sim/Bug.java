@@ -116,25 +116,10 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             case CONSENSUS -> GroupRun.consensus(seed, group, trail);
             case ADVERSARY -> GroupRun.adversary(seed, group, trail);
             case AUTHORITY -> new AuthorityRun(seed, trail);
-            case CALM,
-                    CRASH,
-                    RESTART,
-                    COLD,
-                    PARTITION,
-                    PAUSE,
-                    DISK,
-                    CLOCK,
-                    FENCING,
-                    SWARM,
-                    ROWS,
-                    MOVES,
-                    REPAIR,
-                    HINTS,
-                    RING,
-                    SCALE,
-                    TAKEOVER,
-                    QUIET,
-                    FULL -> new SeedRun(seed, scenario, flaws, trail);
+            case CALM, CRASH, RESTART, COLD, PARTITION, PAUSE, DISK, CLOCK, FENCING, SWARM ->
+                new SeedRun(seed, scenario, flaws, trail);
+            case ROWS, MOVES, REPAIR, HINTS, RING, SCALE, TAKEOVER, QUIET, FULL ->
+                new SeedRun(seed, scenario, flaws, trail);
         };
     }
 

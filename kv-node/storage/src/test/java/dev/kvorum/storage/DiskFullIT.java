@@ -118,20 +118,12 @@ class DiskFullIT {
         List<SlotRange> gone = SlotRange.ALL.split(ranges).stream()
                 .filter(slots -> slots.first() / (StoredKey.SLOTS / ranges) % 2 == 0)
                 .toList();
-        Volume volume = new Volume(mounted);
+        Volume volume = withTwentyMegabytesInTheLastLevel();
         Count kept;
-        try (NodeStorage storage = open(volume, NONE)) {
-            UpkeepIT.writeNoise(storage, 0, 20_000);
-            storage.upkeep().reclaim(List.of(SlotRange.ALL));
-        }
         try (NodeStorage storage = open(volume, RESERVE)) {
             fill((int) (Files.getFileStore(mounted).getUsableSpace() / MIB) - freeMib);
             await(storage::full);
-            for (SlotRange slots : gone) {
-                Change drop = new Change.DeleteSlots(slots.first(), slots.end());
-                storage.submitAnyway(new WriteOp(drop, Durability.OS, 0, answers));
-                answers.await(1);
-            }
+            gone.forEach(slots -> drop(storage, slots));
             kept = storage.count(0, StoredKey.SLOTS);
 
             storage.upkeep().reclaim(gone);
@@ -139,12 +131,31 @@ class DiskFullIT {
             assertThat(storage.metrics().tableBytes()).isLessThan(11L * MIB);
             assertThat(storage.count(0, StoredKey.SLOTS)).isEqualTo(kept);
         }
-        assertThat(volume.recover()).isInstanceOfSatisfying(Recovery.Clean.class, clean -> {
-            try (NodeStorage storage = Volume.storage(clean)) {
-                assertThat(storage.count(0, StoredKey.SLOTS)).isEqualTo(kept);
-                assertThat(storage.verify()).isEmpty();
-            }
-        });
+        assertCleanWith(volume, kept);
+    }
+
+    private Volume withTwentyMegabytesInTheLastLevel() throws IOException {
+        Volume volume = new Volume(mounted);
+        try (NodeStorage storage = open(volume, NONE)) {
+            UpkeepIT.writeNoise(storage, 0, 20_000);
+            storage.upkeep().reclaim(List.of(SlotRange.ALL));
+        }
+        return volume;
+    }
+
+    private void drop(NodeStorage storage, SlotRange slots) {
+        storage.submitAnyway(
+                new WriteOp(new Change.DeleteSlots(slots.first(), slots.end()), Durability.OS, 0, answers));
+        answers.await(1);
+    }
+
+    private static void assertCleanWith(Volume volume, Count objects) {
+        Recovery verdict = volume.recover();
+        assertThat(verdict).isInstanceOf(Recovery.Clean.class);
+        try (NodeStorage storage = Volume.storage(verdict)) {
+            assertThat(storage.count(0, StoredKey.SLOTS)).isEqualTo(objects);
+            assertThat(storage.verify()).isEmpty();
+        }
     }
 
     private static RecordedAnswers vote(NodeStorage storage) {

@@ -15,8 +15,11 @@ final class SweepPlan {
     /** The rest is 1 ms for this many bytes that stayed, which is half a minute per megabyte. */
     private static final int BYTES_PER_REST_MS = 32;
 
-    /** Before the fence, a replica may compare the whole shard with each other one. It gets 1 ms for this many bytes. */
-    private static final int BYTES_PER_PATIENT_MS = 2_048;
+    /**
+     * Before the fence, a replica may compare the whole shard with each other one. So a sweep is patient once more for
+     * each such part of the shard.
+     */
+    private static final int BYTES_PER_PATIENCE = 8 << 20;
 
     private static final int STAYED_PER_DEAD = 4;
 
@@ -79,7 +82,7 @@ final class SweepPlan {
 
     /** How long the running sweep waits for an answer. */
     long patienceMs() {
-        return patienceMs + (stayedBytes + sweptBytes) / BYTES_PER_PATIENT_MS;
+        return patienceMs * (1 + (stayedBytes + sweptBytes) / BYTES_PER_PATIENCE);
     }
 
     void onBegun(long nowMs, long horizonMs) {
