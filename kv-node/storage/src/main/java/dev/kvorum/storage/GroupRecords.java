@@ -14,7 +14,7 @@ import java.util.SortedMap;
 /**
  * The vote, the log and the applied state of one Raft group on disk. The node's single writer thread stores all changes
  * in the order of the calls, and reports each when it is synced. The changes of one call are all there after a crash,
- * or none of them. Used by one thread. {@link #read} blocks; the other methods never do.
+ * or none of them. Used by one thread. {@link #read} and {@link #clear} block; the other methods never do.
  */
 public final class GroupRecords {
 
@@ -94,10 +94,11 @@ public final class GroupRecords {
         return submit(order, List.of(deleteEntries(0, throughIndex + 1)));
     }
 
-    /** Deletes everything that the group has stored, so that it starts from scratch on this node. */
-    public Submitted clear(Order order) {
+    /** Deletes everything that the group has stored. Blocks until that is synced. */
+    public void clear() throws IOException {
         lastIndex = 0;
-        return submit(order, List.of(new Change.DeleteRange(Family.RAFT, keys.first(), keys.behindLast())));
+        storage.commitBlocking(
+                "the end of a group", new Change.DeleteRange(Family.RAFT, keys.first(), keys.behindLast()));
     }
 
     /** The listener to notify when a call's changes are synced, and the operation id that the listener then gets. */

@@ -261,9 +261,21 @@ public final class NodeStorage implements AutoCloseable {
      * it. The next open can return {@link Recovery.Clean} again. Durable on return.
      */
     public void merged() {
+        stand(Completeness.COMPLETE);
+    }
+
+    /**
+     * Records that acknowledged writes are missing, so that every open returns {@link Recovery.AfterKernelRestart} until
+     * {@link #merged}. Durable on return, unless the storage is closed.
+     */
+    public void oweMerge() {
+        stand(Completeness.OWES_MERGE);
+    }
+
+    private void stand(Completeness completeness) {
         if (reading.enter()) {
             try {
-                open.volume().commit().stand(Completeness.COMPLETE);
+                open.volume().commit().stand(completeness);
             } finally {
                 reading.exit();
             }
@@ -390,7 +402,7 @@ public final class NodeStorage implements AutoCloseable {
         }
     }
 
-    private void commitBlocking(String what, Change change) throws IOException {
+    void commitBlocking(String what, Change change) throws IOException {
         AwaitedCommit awaited = new AwaitedCommit(what);
         awaited.await(committer.submitAnyway(new WriteOp(change, Durability.FSYNC, 0, awaited)));
     }

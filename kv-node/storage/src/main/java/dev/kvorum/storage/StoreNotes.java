@@ -28,6 +28,16 @@ public final class StoreNotes {
         return new Change.Together(notes.stream().map(StoreNotes::change).toList());
     }
 
+    /** Writes the notes in one step, also on a full disk. Blocks until they are synced. */
+    public void write(List<Note> notes) throws IOException {
+        storage.commitBlocking("notes", change(notes));
+    }
+
+    /** Reads all notes of a kind of which there is at most one for each shard. Blocks. */
+    public List<Note> readAll(byte kind) throws IOException {
+        return read(Note.Range.of(kind), new PageLimits(StoredKey.SLOTS, Long.MAX_VALUE));
+    }
+
     private static Change change(Note note) {
         return note.content().length == 0
                 ? new Change.Delete(Family.HINTS, note.name())

@@ -110,7 +110,7 @@ class GroupRecordsIT {
         other.read();
         accepted(group.store(order(), bytes("v"), 1, List.of(bytes("a"))));
         accepted(other.store(order(), bytes("w"), 1, List.of(bytes("x"), bytes("y"))));
-        accepted(group.clear(order()));
+        group.clear();
 
         assertThat(group.read().entries()).isEmpty();
         assertThat(texts(other.read().entries())).containsExactly("x", "y");

@@ -51,6 +51,9 @@ record RecoveryPlan(String pod, String clusterId, long generation, String text) 
                 "%s would begin generation %d. What was decided after its entry, at voters that are gone, is lost;%n"
                         .formatted(newest, next));
         text.append("nodes of the former generation are refused until they have adopted the new one.%n".formatted());
+        text.append("Shards may have moved since: start every node that still has its volume soon afterwards,%n"
+                .formatted());
+        text.append("so that it hands back the writes that only it holds. Declare the others lost.%n".formatted());
         return text.toString();
     }
 

@@ -23,6 +23,7 @@ class RecoveryPlanTest {
         assertThat(plan.clusterId()).isEqualTo("c-1");
         assertThat(plan.text())
                 .contains("demo-a-0: generation 1, entry 40 applied")
+                .contains("start every node that still has its volume")
                 .contains("voters that do not answer: demo-c-0");
     }
 

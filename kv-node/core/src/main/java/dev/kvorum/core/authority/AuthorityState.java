@@ -130,8 +130,8 @@ public record AuthorityState(
      * Whether this node has lost data of its shards and is copying it back from other replicas. Meanwhile no other node
      * should be stopped, because too few replicas with all the data would be left.
      *
-     * <p>False while a node runs the first release, beside which nothing can be copied back. Only the rest of the update
-     * helps then, and that must not wait for this node.
+     * <p>False while a node runs the first release, beside which nothing can be copied back. Only the rest of the
+     * update helps then, and that must not wait for this node.
      */
     public boolean rebuilds(NodeId node) {
         boolean awaitsUpdate = nodes.values().stream()

@@ -14,6 +14,9 @@ public record Note(byte[] name, byte[] content) {
     public static final byte HORIZON = 1;
     public static final byte HINT = 2;
 
+    /** Marks slots whose objects are left from a move that a recovery by force has forgotten. */
+    public static final byte STRAY = 3;
+
     public Note deleted() {
         return new Note(name, new byte[0]);
     }

@@ -50,6 +50,7 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
     private final VolumeId volumeId;
     private final Volume volume;
     private final long generation;
+    private Leftovers.Past past = Leftovers.Past.NONE;
     private boolean joined;
     private boolean registered;
     private boolean suspended;
@@ -83,6 +84,7 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
         }
         switch (input) {
             case Decided(Ring ring, AuthorityState state) -> onDecided(ring, state, out);
+            case EnrolmentInput.Found(Leftovers.Past found) -> past = found;
             case Leads(AuthorityState durable) -> onLeads(durable, out);
             case Registered(Answer.Registered answer) -> onRegistered(answer.node(), out);
             case Waits(RefusalCode code, String reason) -> onWaits(code, reason, out);
@@ -98,11 +100,31 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
         if (!ofThisGroup || (volume == Volume.ANEW && !state.isCurrent(self, volumeId))) {
             return;
         }
+        if (!joined && !past.states().isEmpty() && endsForLeftovers(ring, state, out)) {
+            return;
+        }
         out.accept(joined ? new Adopt(ring, state) : new Join(ring, state));
         if (!joined && registered && volume == Volume.ANEW) {
             out.accept(new Known());
         }
         joined = true;
+    }
+
+    /**
+     * Compares the node's data with the first ring of a new generation, before the node serves by that ring. Returns
+     * true if they differ, and the process ends for that.
+     */
+    private boolean endsForLeftovers(Ring ring, AuthorityState state, Consumer<? super EnrolmentEffect> out) {
+        Leftovers leftovers = Leftovers.of(self, past, ring, state);
+        if (leftovers.notes(past).isEmpty()) {
+            out.accept(new EnrolmentEffect.ForgetPast());
+            return false;
+        }
+        String why = "the recovery has forgotten moves: this node holds "
+                + leftovers.strays().size() + " shards that are not its own, and lacks "
+                + leftovers.gaps().size();
+        end(why, new EnrolmentEffect.KeepLeftovers(leftovers, why), out);
+        return true;
     }
 
     /**

@@ -39,6 +39,15 @@ public sealed interface EnrolmentEffect {
      */
     record ProposeRecovery(long generation) implements EnrolmentEffect {}
 
+    /** The node's data fit the ring of the new generation, so the records of the earlier ones can be deleted. */
+    record ForgetPast() implements EnrolmentEffect {}
+
+    /**
+     * The node's data do not fit the ring of the new generation. The process records how, and exits. The next one
+     * begins with those records.
+     */
+    record KeepLeftovers(Leftovers leftovers, String why) implements End {}
+
     /**
      * The process no longer takes part in the cluster's Raft group. Except after {@link Stay}, it exits once the reason
      * is written to disk.

@@ -18,6 +18,9 @@ public sealed interface EnrolmentInput {
      */
     record Decided(Ring ring, AuthorityState state) implements EnrolmentInput {}
 
+    /** The disk holds this from before a recovery by force. Comes before any {@link Decided}. */
+    record Found(Leftovers.Past past) implements EnrolmentInput {}
+
     /**
      * This node is the leader of the cluster's Raft group.
      *

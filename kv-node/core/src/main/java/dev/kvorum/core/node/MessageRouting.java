@@ -25,6 +25,7 @@ import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Yield;
 import dev.kvorum.core.lane.ReplicationMessage.Yielded;
+import dev.kvorum.core.rebalance.Strays;
 import dev.kvorum.core.removal.Removal;
 import dev.kvorum.core.repair.MissingShards;
 import dev.kvorum.core.repair.Repair;
@@ -48,6 +49,7 @@ final class MessageRouting {
     private final MissingShards missingShards;
     private final Hints hints;
     private final Removal removal;
+    private final Strays strays;
 
     MessageRouting(Replication machine) {
         here = machine.here;
@@ -59,6 +61,7 @@ final class MessageRouting {
         missingShards = machine.missingShards;
         hints = machine.hints;
         removal = machine.removal;
+        strays = machine.strays;
     }
 
     void onMessage(NodeId from, ReplicationMessage message) {
@@ -75,7 +78,7 @@ final class MessageRouting {
             return;
         }
         switch (message) {
-            case WriteReplica write -> replica.onWrite(from, write);
+            case WriteReplica write -> onWrite(from, write);
             case WriteAck ack -> onAck(from, ack);
             case ReadReplica read -> replica.onRead(from, read);
             case ReadAnswer answer -> coordinator.onReadAnswer(from, answer);
@@ -90,6 +93,14 @@ final class MessageRouting {
             case PageRequest request -> replica.onPageRequest(from, request);
             case PageAnswer page -> missingShards.onPage(from, page);
             case Upkeep upkeep -> onUpkeep(from, upkeep);
+        }
+    }
+
+    private void onWrite(NodeId from, WriteReplica write) {
+        if (strays.has(here.shardOf(write.key()))) {
+            replica.refuse(from, write.id(), Reason.NOT_COMPLETE);
+        } else {
+            replica.onWrite(from, write);
         }
     }
 
@@ -145,6 +156,7 @@ final class MessageRouting {
 
     private void onAck(NodeId from, WriteAck ack) {
         hints.onAck(from, ack.id());
+        strays.onAck(ack.id());
         coordinator.onAck(from, ack);
     }
 
@@ -155,6 +167,7 @@ final class MessageRouting {
         repair.onFailed(refused.id());
         hints.onRefused(from, refused);
         removal.onRefused(refused);
+        strays.onRefused(refused);
         ShardEntry newer = refused.newer();
         if (newer != null) {
             here.emit(new ReplicationEffect.RingBehind(from, newer.shard(), newer.epoch()));

@@ -150,7 +150,8 @@ public final class NodeMachine implements Machine<NodeInput, NodeEffect> {
             return waiting;
         }
         if (data == Standing.MERGING) {
-            return NodeStanding.because(State.RECOVERING, "merges other replicas after a restart of the kernel");
+            return NodeStanding.because(
+                    State.RECOVERING, "merges other replicas after a restart of the kernel or a recovery");
         }
         return rebuilds
                 ? NodeStanding.because(State.RECOVERING, "lost its volume, and copies the data from other nodes")

@@ -31,6 +31,7 @@ import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.rebalance.Departures;
+import dev.kvorum.core.rebalance.Strays;
 import dev.kvorum.core.removal.Obstacle;
 import dev.kvorum.core.removal.Removal;
 import dev.kvorum.core.repair.MissingShards;
@@ -78,6 +79,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     private final Settling settling;
     final Hints hints;
     final Removal removal;
+    final Strays strays;
     private final Departures departures;
     private final MessageRouting messages;
 
@@ -96,20 +98,27 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         replica = new Replica(here, objects);
         hints = new Hints(here, objects, lane);
         coordinator = new Coordinator(here, objects, replica, hints::onAnswered);
-        repair = new Repair(here, objects, replica, lane);
+        strays = new Strays(here, lane);
+        repair = new Repair(here, objects, replica, lane, strays::has);
         missingShards = repair.missingShards();
         settling = new Settling(here, coordinator, objects, replica);
         removal = new Removal(here, objects, settling, repair, lane);
-        departures = new Departures(here, settling, lane);
+        departures = new Departures(here, settling, lane, strays);
         messages = new MessageRouting(this);
     }
 
     /**
      * Loads the stored {@link Note#HORIZON} records, each of which gives the time up to which a shard's tombstones may
-     * have been purged. Must be called before the first {@link #step}.
+     * have been purged, and the {@link Note#STRAY} records. Must be called before the first {@link #step}.
      */
-    public void restore(List<Note> horizons) {
-        horizons.forEach(here.horizons::restore);
+    public void restore(List<Note> notes) {
+        for (Note note : notes) {
+            if (note.name()[0] == Note.STRAY) {
+                strays.restore(note);
+            } else {
+                here.horizons.restore(note);
+            }
+        }
     }
 
     /** The number of client requests that are not answered yet. */
@@ -210,12 +219,14 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         replica.onScanned(page);
         repair.onScanned(page);
         removal.onScanned(page);
+        strays.onScanned(page);
     }
 
     private void onScanFailed(long scanId) {
         replica.onScanFailed(scanId);
         repair.onFailed(scanId);
         removal.onScanFailed(scanId);
+        strays.onScanFailed(scanId);
     }
 
     private void onNotes(OfNotes answer) {
@@ -223,6 +234,9 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         repair.onNotes(answer);
         removal.onNotes(answer);
         departures.onStoreAnswer(answer);
+        if (strays.onNotes(answer)) {
+            missingShards.reconsider();
+        }
     }
 
     // ---- changes of time, ring, live nodes, and what this node may do with its data
@@ -238,6 +252,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         repair.onTick();
         removal.onTick();
         departures.onTick();
+        strays.onTick();
         for (var timer = here.timers.due(here.nowMs()); timer != null; timer = here.timers.due(here.nowMs())) {
             onDue(timer.cause(), timer.operationId());
         }

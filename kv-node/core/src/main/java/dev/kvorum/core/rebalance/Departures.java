@@ -40,6 +40,7 @@ public final class Departures {
     private final MachineContext here;
     private final Settling settling;
     private final Lane lane;
+    private final Strays strays;
     private final TreeMap<Integer, Departure> departures = new TreeMap<>();
     /**
      * The hash slots whose data this event loop has deleted since it last took a new actor id, the id that names its
@@ -48,10 +49,11 @@ public final class Departures {
      */
     private final BitSet forgotten = new BitSet();
 
-    public Departures(MachineContext here, Settling settling, Lane lane) {
+    public Departures(MachineContext here, Settling settling, Lane lane, Strays strays) {
         this.here = here;
         this.settling = settling;
         this.lane = lane;
+        this.strays = strays;
     }
 
     public void onRingChanged() {
@@ -75,7 +77,8 @@ public final class Departures {
 
     public void onTick() {
         departures.forEach((shard, departure) -> {
-            if (here.nowMs() >= departure.dueMs && here.serves() && settling.isOver(departure.earlierWork)) {
+            boolean isDue = here.nowMs() >= departure.dueMs && !strays.has(shard);
+            if (isDue && here.serves() && settling.isOver(departure.earlierWork)) {
                 SlotRange slots = SlotRange.of(here.ring(), shard);
                 forgotten.set(slots.first(), slots.end());
                 departure.dueMs = Long.MAX_VALUE;

@@ -273,9 +273,8 @@ final class Copies {
         stream.question = null;
         stream.after = page.through();
         stream.unmerged = page.objects().size();
-        if (page.through() == null
-                && !here.isComplete(stream.shard)
-                && here.table().has(Feature.ANTI_ENTROPY)) {
+        boolean needsHorizon = !here.isComplete(stream.shard) || page.horizonMs() > here.horizons.ms(stream.shard);
+        if (page.through() == null && needsHorizon && here.table().has(Feature.ANTI_ENTROPY)) {
             keepHorizon(stream, page.horizonMs());
         }
         if (stream.unmerged == 0) {

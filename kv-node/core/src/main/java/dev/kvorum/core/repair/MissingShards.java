@@ -10,13 +10,14 @@ import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.MachineContext;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 
 /**
  * Decides which shards of one replication state machine must be copied from other replicas, and reports when they have
  * been. There are three reasons to copy:
  *
  * <ul>
- *   <li><b>Merge.</b> After the kernel restarted, writes that were not synced may be missing. The node copies all
+ *   <li><b>Merge.</b> After the kernel restarted, writes that were not synced may be missing; after a recovery by force, shards that the node had deleted. The node copies all
  *       shards of which it had a full copy, and counts towards read quorums only after that.
  *   <li><b>Rebuild.</b> On a new, empty disk everything is missing. The node copies each of its shards and reports it
  *       to the cluster's Raft group, which then lets the replica serve reads. The copy begins only when no replica
@@ -30,6 +31,9 @@ public final class MissingShards {
     private final MachineContext here;
     private final Lane lane;
     final Copies copies;
+
+    /** Whether this node still holds an outdated copy of a shard, into which nothing may be merged. */
+    private final IntPredicate hasStray;
 
     /**
      * Shards that this node has copied in full and reported to the cluster's Raft group, each with its epoch at that
@@ -46,7 +50,8 @@ public final class MissingShards {
      */
     private boolean merged;
 
-    MissingShards(MachineContext here, LocalObjects objects, Lane lane) {
+    MissingShards(MachineContext here, LocalObjects objects, Lane lane, IntPredicate hasStray) {
+        this.hasStray = hasStray;
         this.here = here;
         this.lane = lane;
         this.copies = new Copies(here, objects, this::onCopied);
@@ -69,7 +74,9 @@ public final class MissingShards {
         // Copy missing shards even while recovering unsynced writes. That recovery reads from full replicas, so two
         // recovering nodes could otherwise each wait for ever for the other to copy a shard that it lacks.
         if (here.coordinates() && here.hasRing()) {
-            here.table().lacking().forEach(this::expectRebuild);
+            here.table().lacking().stream()
+                    .filter(shard -> !hasStray.test(shard))
+                    .forEach(this::expectRebuild);
         } else if (!merging) {
             copies.clear();
         }

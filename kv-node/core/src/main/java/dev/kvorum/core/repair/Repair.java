@@ -17,6 +17,7 @@ import dev.kvorum.core.shard.Fetching;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Replica;
+import java.util.function.IntPredicate;
 
 /**
  * All repair work of one replication state machine, under one rate limit: copying whole shards, anti-entropy, and
@@ -36,11 +37,11 @@ public final class Repair implements Fetching {
     private volatile RepairProgress progress = RepairProgress.NONE;
     private long nextProgressMs = Long.MIN_VALUE;
 
-    public Repair(MachineContext here, LocalObjects objects, Replica replica, Lane lane) {
+    public Repair(MachineContext here, LocalObjects objects, Replica replica, Lane lane, IntPredicate hasStray) {
         this.here = here;
         this.lane = lane;
 
-        missingShards = new MissingShards(here, objects, lane);
+        missingShards = new MissingShards(here, objects, lane, hasStray);
         rehashes = new Rehashes(here, here.throttle);
         antiEntropy = new AntiEntropy(here, objects, lane, rehashes);
         answers = new Answers(here, replica);

@@ -134,6 +134,18 @@ final class OneOfThree {
         effects.clear();
     }
 
+    /** Restarts node 0 on the same disk, with this ring as its first. */
+    void restart(RepairLimits limits, ReplicationInput.RingChanged first) {
+        machine = new Replication(
+                id(0), ReplicationConfig.standard().with(limits), Lane.WHOLE, new SplittableRandom(nowMs));
+        machine.restore(notes.values().stream()
+                .filter(note -> note.name()[0] != Note.HINT)
+                .toList());
+        effects.clear();
+        step(first);
+        step(new ReplicationInput.StandingChanged(Standing.VOTING));
+    }
+
     private void start() {
         become(1, Loss.NONE);
         step(new ReplicationInput.StandingChanged(Standing.VOTING));

@@ -18,6 +18,7 @@ import dev.kvorum.core.node.AuthorityGroupEffect;
 import dev.kvorum.core.node.AuthorityGroupInput;
 import dev.kvorum.core.node.AuthorityGroupWrite;
 import dev.kvorum.core.node.ControlMessage;
+import dev.kvorum.core.node.Leftovers;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
@@ -95,7 +96,12 @@ final class AuthorityShell implements CommitListener {
      * Everything needed to run this node's member of the cluster's Raft group: the state machine, access to its records
      * on disk, and their content at startup.
      */
-    record Parts(AuthorityGroup group, GroupRecords records, GroupWrites.Found found, VolumeFormat format) {}
+    record Parts(
+            AuthorityGroup group,
+            GroupRecords records,
+            GroupWrites.Found found,
+            VolumeFormat format,
+            Leftovers.Past past) {}
 
     private final Vertx vertx;
     private final Context context;

@@ -181,7 +181,8 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
                         found.state(),
                         AuthorityConfig.standard(),
                         random));
-        return new AuthorityShell.Parts(group, records, found, new VolumeFormat(store));
+        return new AuthorityShell.Parts(
+                group, records, found, new VolumeFormat(store), new FormerGenerations(this).read());
     }
 
     /**

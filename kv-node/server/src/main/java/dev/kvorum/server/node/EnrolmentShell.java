@@ -17,6 +17,7 @@ import dev.kvorum.core.node.Enrolment;
 import dev.kvorum.core.node.EnrolmentEffect;
 import dev.kvorum.core.node.EnrolmentInput;
 import dev.kvorum.core.node.Invitation;
+import dev.kvorum.core.node.Leftovers;
 import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.node.ScanMessage;
@@ -90,6 +91,7 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
     private final ControlLinks links;
     private final AuthorityShell shell;
     private final Enrolment machine;
+    private final Leftovers.Past past;
     private volatile boolean registered;
     private volatile boolean retired;
 
@@ -99,6 +101,7 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
         this.start = start;
         this.node = node;
         this.processEnd = processEnd;
+        this.past = parts.past();
         this.machine = new Enrolment(
                 start.id(),
                 start.volumeId(),
@@ -113,6 +116,7 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
 
     void begin(GroupWrites.Found found) {
         node.take(new NodeInput.Waits(State.STARTING, "waits until the authority knows its volume"));
+        step(new EnrolmentInput.Found(past));
         shell.begin(found);
         Invitation invitation = start.kept().invitation();
         if (invitation != null) {
@@ -185,6 +189,9 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
             case EnrolmentEffect.ProposeRecovery(long generation) -> proposeRecovery(generation);
             case EnrolmentEffect.Forsake(String why) -> processEnd.forsake(why);
             case EnrolmentEffect.Supersede(long generation) -> processEnd.supersede(generation);
+            case EnrolmentEffect.ForgetPast() -> processEnd.write(new FormerGenerations(start)::forget, () -> {});
+            case EnrolmentEffect.KeepLeftovers(Leftovers leftovers, String why) ->
+                processEnd.endAfter(() -> new FormerGenerations(start).replaceBy(leftovers, past), why);
             case EnrolmentEffect.Rename(NodeId id) -> processEnd.rename(id);
             case EnrolmentEffect.Stay() -> stayOut();
         }

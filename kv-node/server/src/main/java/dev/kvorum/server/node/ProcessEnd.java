@@ -27,7 +27,7 @@ final class ProcessEnd {
     private final AtomicBoolean decided = new AtomicBoolean();
     private final Promise<Void> retired = Promise.promise();
 
-    private interface Task {
+    interface Task {
         void run() throws IOException;
     }
 
@@ -115,7 +115,7 @@ final class ProcessEnd {
      * Runs a task that records what the node has to do after the restart, then ends the process. Only the first call
      * has an effect, because later failures usually follow from the first.
      */
-    private void endAfter(Task task, String next) {
+    void endAfter(Task task, String next) {
         endAfter(task, Level.WARN, next);
     }
 
@@ -133,7 +133,7 @@ final class ProcessEnd {
      * Runs a write to the store on a worker thread, and then {@code then}. If the write fails, ends the process
      * instead; the next start checks what is on the disk.
      */
-    private void write(Task task, Runnable then) {
+    void write(Task task, Runnable then) {
         Workers.call(vertx, () -> {
                     task.run();
                     return true;

@@ -2,11 +2,9 @@ package dev.kvorum.server.node;
 
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.Standing;
-import dev.kvorum.core.ring.Slots;
 import dev.kvorum.server.config.Memory;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.storage.NodeStorage;
-import dev.kvorum.storage.PageLimits;
 import dev.kvorum.storage.Recovery;
 import dev.kvorum.storage.Retirement;
 import dev.kvorum.storage.StorageConfig;
@@ -15,6 +13,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -38,7 +37,7 @@ final class StoreOpening {
      *
      * @param standing whether this node counts in read quorums at once, or must first fetch from other replicas the
      *     unsynced writes that a host crash may have lost
-     * @param horizons for each shard, the time up to which its tombstones may have been purged
+     * @param horizons for each shard, the time up to which its tombstones may have been purged; and the marks of strays
      */
     record Opened(NodeStorage storage, Standing standing, List<Note> horizons) {}
 
@@ -114,8 +113,9 @@ final class StoreOpening {
 
     private static List<Note> horizons(NodeStorage opened) throws IOException {
         try {
-            return new StoreNotes(opened)
-                    .read(Note.Range.of(Note.HORIZON), new PageLimits(Slots.COUNT, Long.MAX_VALUE));
+            List<Note> notes = new ArrayList<>(new StoreNotes(opened).readAll(Note.HORIZON));
+            notes.addAll(new StoreNotes(opened).readAll(Note.STRAY));
+            return notes;
         } catch (IOException unreadable) {
             opened.close();
             throw unreadable;

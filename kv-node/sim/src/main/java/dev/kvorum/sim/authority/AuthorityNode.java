@@ -353,6 +353,8 @@ final class AuthorityNode implements Victim {
             case EnrolmentEffect.Rename(NodeId id) -> comeAgain(volume.of(id));
             case EnrolmentEffect.Stay() -> throw new Violation(this + " is refused for good");
             case EnrolmentEffect.Supersede ignored -> throw new Violation(this + " is given up without a recovery");
+            case EnrolmentEffect.ForgetPast(), EnrolmentEffect.KeepLeftovers _ ->
+                throw new Violation(this + " was shown no former generation");
             case EnrolmentEffect.ProposeRecovery ignored -> throw new Violation(this + " recovers a healthy group");
         }
     }
