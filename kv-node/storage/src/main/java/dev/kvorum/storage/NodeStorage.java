@@ -265,8 +265,8 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     /**
-     * Records that acknowledged writes are missing, so that every open returns {@link Recovery.AfterKernelRestart} until
-     * {@link #merged}. Durable on return, unless the storage is closed.
+     * Records that acknowledged writes are missing, so that every open returns {@link Recovery.AfterKernelRestart}
+     * until {@link #merged}. Durable on return, unless the storage is closed.
      */
     public void oweMerge() {
         stand(Completeness.OWES_MERGE);

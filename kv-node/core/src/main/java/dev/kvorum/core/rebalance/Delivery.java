@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends all objects of one stray to the complete replicas of its shard, page by page. They take them like hints, so they
- * refuse a value whose tombstone they may have removed.
+ * Sends all objects of one stray to the complete replicas of its shard, page by page. They take them like hints, so
+ * they refuse a value whose tombstone they may have removed.
  */
 final class Delivery {
 

@@ -17,8 +17,9 @@ import java.util.function.IntPredicate;
  * been. There are three reasons to copy:
  *
  * <ul>
- *   <li><b>Merge.</b> After the kernel restarted, writes that were not synced may be missing; after a recovery by force, shards that the node had deleted. The node copies all
- *       shards of which it had a full copy, and counts towards read quorums only after that.
+ *   <li><b>Merge.</b> After the kernel restarted, writes that were not synced may be missing. After a recovery
+ *       by force, so may shards that the node had deleted. The node copies all shards of which it is a complete
+ *       replica, and counts towards read quorums only after that.
  *   <li><b>Rebuild.</b> On a new, empty disk everything is missing. The node copies each of its shards and reports it
  *       to the cluster's Raft group, which then lets the replica serve reads. The copy begins only when no replica
  *       works under an earlier epoch of the shard any more. Otherwise it could miss a write whose quorum still counts
