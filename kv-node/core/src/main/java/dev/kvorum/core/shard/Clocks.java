@@ -54,6 +54,11 @@ public final class Clocks {
         return nowMs + offsetMs;
     }
 
+    /** Whether {@link #clusterMs} means anything yet. */
+    public boolean hasTicked() {
+        return own != null;
+    }
+
     /** Whether this process has its time from a majority of the nodes, or from a peer that has. */
     public boolean isSure() {
         return isSure;
@@ -72,8 +77,8 @@ public final class Clocks {
     /** Takes this node's wall clock, at each tick. */
     public void onTick(long nowMs, long wallMs) {
         if (own == null) {
+            offsetMs = wallMs - nowMs;
             own = new ClockReading(nowMs, wallMs);
-            offsetMs = own.offsetMs();
             doubtsUntilMs = nowMs + DOUBT_MS;
         }
         own.read(nowMs, wallMs);

@@ -44,6 +44,15 @@ public interface NodeView {
      */
     int liveReplicas(int shard);
 
+    /**
+     * The time of the cluster's clock, by which values expire, in milliseconds since 1970. The node's own wall clock
+     * until it has joined a cluster.
+     */
+    long clusterMs();
+
+    /** Whether the process has just started, and waits for a second clock to confirm {@link #clusterMs}. */
+    boolean doubtsTime();
+
     /** Lists and counts the keys whose writes this node coordinates. Called only when {@link #founded} is not null. */
     HomeKeys homeKeys();
 

@@ -10,7 +10,7 @@ final class Clock {
         return System.nanoTime() / 1_000_000;
     }
 
-    /** Time since 1970, for times that other nodes and clients understand. It jumps when the host's clock is set. */
+    /** The host's time since 1970, which may be wrong and may jump. Expiry goes by the cluster's clock instead. */
     static long wallMs() {
         return System.currentTimeMillis();
     }

@@ -41,7 +41,12 @@ final class HomeScan implements HomeKeys {
     private static final int SAMPLE_MOST = 5_000;
     private static final int WAITING_MOST = 64;
 
+    /** How often a scan looks whether a node that has just started knows the cluster's time. */
+    private static final int DOUBT_STEP_MS = 20;
+
+    private final Vertx vertx;
     private final NodeStorage storage;
+    private final NodeView node;
     private final IntPredicate isHome;
     private final IntPredicate isHeld;
     private final WorkerExecutor worker;
@@ -49,7 +54,9 @@ final class HomeScan implements HomeKeys {
     private final long seed;
 
     HomeScan(Vertx vertx, NodeStorage storage, NodeView node) {
+        this.vertx = vertx;
         this.storage = storage;
+        this.node = node;
         this.isHome =
                 slot -> node.home(Objects.requireNonNull(node.founded()).ring().shardOf(slot))
                         .equals(storage.identity().nodeId());
@@ -108,8 +115,8 @@ final class HomeScan implements HomeKeys {
         return IntStream.range(0, end).filter(chosen).count();
     }
 
-    private static Counted count(HomeEntries entries, int bucket, long objectsMost) throws IOException {
-        long nowMs = Clock.wallMs();
+    private Counted count(HomeEntries entries, int bucket, long objectsMost) throws IOException {
+        long nowMs = node.clusterMs();
         long keys = 0;
         long[] expiring = new long[1];
         Wanted all = (key, newest) -> {
@@ -125,6 +132,9 @@ final class HomeScan implements HomeKeys {
     }
 
     private Future<Answer> onWorker(Reading reading) {
+        if (node.doubtsTime()) {
+            return vertx.timer(DOUBT_STEP_MS).compose(passed -> onWorker(reading));
+        }
         if (waiting.incrementAndGet() > WAITING_MOST) {
             waiting.decrementAndGet();
             return Future.succeededFuture(refused(
@@ -192,7 +202,7 @@ final class HomeScan implements HomeKeys {
      * Returns how many objects the slot holds.
      */
     private int readSlot(HomeEntries entries, int slot, SlotKeys keys, Choice choice) throws IOException {
-        long nowMs = Clock.wallMs();
+        long nowMs = node.clusterMs();
         int visited = 0;
         Scan.Entry entry = entries.peek();
         while (entry != null && entry.slot() == slot) {

@@ -375,6 +375,16 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     }
 
     @Override
+    public long clusterMs() {
+        return outlooks.clusterMs();
+    }
+
+    @Override
+    public boolean doubtsTime() {
+        return outlooks.doubtsTime();
+    }
+
+    @Override
     public List<MemberRow> members() {
         return MemberRows.of(control.view(), control.begunMs(), Clock.nowMs());
     }

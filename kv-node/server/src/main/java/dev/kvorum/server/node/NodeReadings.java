@@ -62,6 +62,10 @@ final class NodeReadings {
                 "loops_steady",
                 "Data loops that have warmed up; in place of the others steady nodes are home.",
                 sum(loops, loop -> loop.isSteady() ? 1 : 0));
+        add(
+                "clock_offset_ms",
+                "How far this node's wall clock is ahead of the cluster's clock; negative if it is behind.",
+                clockOffsetMs(loops.getFirst().machines()));
         add("operations_in_flight", "Client requests on their way in this node.", sum(loops, Loop::operationsInFlight));
         add(
                 "replica_hints",
@@ -71,6 +75,12 @@ final class NodeReadings {
                 "replica_pending_stores",
                 "Objects handed to the store and not durable yet.",
                 sum(loops, loop -> loop.sum(Replication::pendingStores)));
+    }
+
+    private static long clockOffsetMs(List<Replication> machines) {
+        return machines.isEmpty()
+                ? 0
+                : Clock.wallMs() - machines.getFirst().clocks().clusterMs(Clock.nowMs());
     }
 
     private void addRepair(RepairProgress progress) {

@@ -2,8 +2,10 @@ package dev.kvorum.server.node;
 
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.node.Lanes;
+import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.shard.Clocks;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,22 @@ record Outlooks(List<Loop> loops, Lanes lanes) {
     /** Whether all event loops that serve data have run for a while without a long pause. */
     boolean areSteady() {
         return loops.stream().allMatch(Loop::isSteady);
+    }
+
+    /** The cluster's time. All lanes hear the same clocks, so the first one speaks for the node. */
+    long clusterMs() {
+        Clocks clocks = clocks();
+        return clocks == null || !clocks.hasTicked() ? Clock.wallMs() : clocks.clusterMs(Clock.nowMs());
+    }
+
+    boolean doubtsTime() {
+        Clocks clocks = clocks();
+        return clocks != null && clocks.isInDoubt(Clock.nowMs());
+    }
+
+    private @Nullable Clocks clocks() {
+        List<Replication> machines = loops.getFirst().machines();
+        return machines.isEmpty() ? null : machines.getFirst().clocks();
     }
 
     private @Nullable ShardOutlook of(int shard) {

@@ -56,7 +56,7 @@ final class ReplicaKeys {
 
     Future<ScanMessage> answer(Ask ask) {
         ScanMessage declined = new ScanMessage.Declined(ask.id());
-        if (waiting >= WAITING_MOST || !votes(ask)) {
+        if (waiting >= WAITING_MOST || node.doubtsTime() || !votes(ask)) {
             return Future.succeededFuture(declined);
         }
         Ring ring = Objects.requireNonNull(node.founded()).ring();
@@ -114,8 +114,8 @@ final class ReplicaKeys {
         throw new IOException("the store cannot be read");
     }
 
-    private static boolean isLive(Scan.Entry entry) throws IOException {
-        return !HomeEntries.object(entry).live(Clock.wallMs()).isEmpty();
+    private boolean isLive(Scan.Entry entry) throws IOException {
+        return !HomeEntries.object(entry).live(node.clusterMs()).isEmpty();
     }
 
     /**

@@ -53,7 +53,10 @@ final class ServerCommands {
     }
 
     void time(RespConnection connection, Arguments arguments) {
-        Instant now = Instant.now();
+        // The own clock has microseconds, so it is shown while it agrees with the cluster's.
+        Instant own = Instant.now();
+        long clusterMs = node.clusterMs();
+        Instant now = Math.abs(clusterMs - own.toEpochMilli()) < 1_000 ? own : Instant.ofEpochMilli(clusterMs);
         connection.reply(out -> {
             out.array(2);
             out.bulk(Long.toString(now.getEpochSecond()));

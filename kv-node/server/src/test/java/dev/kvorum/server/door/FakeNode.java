@@ -26,6 +26,7 @@ public final class FakeNode implements NodeView {
 
     private volatile Ring ring = RING;
     private volatile long stillForMs;
+    private volatile long clockLeadMs;
     private volatile long unlinkedMs;
     private volatile List<MemberRow> unlinked = List.of();
     private volatile List<NodeId> gone = List.of();
@@ -73,6 +74,21 @@ public final class FakeNode implements NodeView {
                 .mapToObj(shard -> List.of(id(shard % 3), id((shard + 1) % 3), id((shard + 2) % 3)))
                 .toList();
         return Ring.founded(document.clusterId(), document.factor(), document.nodes(), sets);
+    }
+
+    /** Puts the cluster's clock ahead of this host's. */
+    public void leadClock(long ms) {
+        clockLeadMs = ms;
+    }
+
+    @Override
+    public long clusterMs() {
+        return System.currentTimeMillis() + clockLeadMs;
+    }
+
+    @Override
+    public boolean doubtsTime() {
+        return false;
     }
 
     @Override

@@ -2,10 +2,14 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.node.ScanMessage;
+import dev.kvorum.core.node.ScanPosition;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Slots;
+import dev.kvorum.server.door.HomeKeys;
+import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Read;
@@ -14,12 +18,16 @@ import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.CommitListener;
 import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.commit.WriteOp;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,7 +56,44 @@ class ScanIT {
             assertThat(all(nodes, "default/keys?limit=1")).containsExactlyInAnyOrder("kept", "/w==");
             assertThat(all(nodes, "default/keys?prefix=ke")).containsExactly("kept");
             assertThat(all(nodes, "other/keys?prefix=")).containsExactly("b");
+
+            nodes.http(0, "PUT", "default/keys/session?w=2", "Kvorum-TTL", "1h");
+            assertExpiryGoesByTheClustersClock(nodes.server(0).process());
         }
+    }
+
+    private static void assertExpiryGoesByTheClustersClock(NodeProcess node) {
+        Vertx vertx = Vertx.vertx();
+        try {
+            assertThat(sessions(vertx, node, 0)).containsExactly(1L, 1L);
+            assertThat(sessions(vertx, node, 7_200_000)).containsExactly(0L, 0L);
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    /** How often a count and a listing find the session, if the cluster's clock is this far ahead of the host's. */
+    private static List<Long> sessions(Vertx vertx, NodeProcess node, long leadMs) {
+        InvocationHandler ahead = (proxy, method, arguments) -> switch (method.getName()) {
+            case "clusterMs" -> node.clusterMs() + leadMs;
+            case "home" -> node.store().identity().nodeId();
+            default -> method.invoke(node, arguments);
+        };
+        var view = (NodeView)
+                Proxy.newProxyInstance(NodeView.class.getClassLoader(), new Class<?>[] {NodeView.class}, ahead);
+        byte[] key = JsonText.utf8("session");
+        int slot = Slots.slotOf(key);
+        var ask = new ScanMessage.Ask(
+                1,
+                Objects.requireNonNull(node.founded()).rowOf(slot).epoch(),
+                new ScanMessage.Wanted(0, key, ScanPosition.before(slot), 10));
+        var counted =
+                new HomeScan(vertx, node.store(), view).count(0, slot, slot).await();
+        var listed = new ReplicaKeys(vertx.getOrCreateContext(), view, node.store())
+                .answer(ask)
+                .await();
+        return List.of(((HomeKeys.Answer.Counted) counted).keys(), (long)
+                ((ScanMessage.Listed) listed).keys().size());
     }
 
     private static byte[] stored(String key) {

@@ -351,6 +351,13 @@ class RespDoorIT {
     }
 
     @Test
+    void timeIsThatOfTheClustersClock() {
+        fixture.node.leadClock(4_000_000_000_000L - System.currentTimeMillis());
+        socket.send("TIME\r\nPING\r\n");
+        assertThat(socket.readThrough("+PONG\r\n")).startsWith("*2\r\n$10\r\n40000");
+    }
+
+    @Test
     void aNodeWithoutAClusterRefusesKeysAndShowsNoSlots() {
         fixture.node.becomeUnfounded();
         says("GET k", "-LOADING starting waits for the bootstrap document\r\n");
