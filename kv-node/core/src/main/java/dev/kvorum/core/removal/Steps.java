@@ -116,6 +116,9 @@ public final class Steps {
         } else if (removes) {
             objects.store(turn.key(), object, KvObject.ABSENT, Durability.FSYNC, count);
             here.trace(Event.KEY_REMOVED, step.asked.shard());
+        } else if (!object.live(here.wallMs()).isEmpty()) {
+            // The leader's clock is wrong. A horizon that is far ahead already keeps begin() from noticing that.
+            onDurable(turn.stepId());
         } else {
             step.held.add(new DeadKey(turn.key(), turn.digest()));
             objects.whenDurable(turn.key(), object, Durability.FSYNC, count);

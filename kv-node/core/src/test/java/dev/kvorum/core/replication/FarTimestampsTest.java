@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.RepairLimits;
 import dev.kvorum.core.lane.ReplicationInput.Received;
+import dev.kvorum.core.lane.ReplicationMessage.DeadKey;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
+import dev.kvorum.core.lane.ReplicationMessage.SweepDone;
+import dev.kvorum.core.lane.ReplicationMessage.SweepStep;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -26,6 +29,7 @@ import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.version.Version;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -130,6 +134,20 @@ class FarTimestampsTest {
                 .containsExactly(Refused.Reason.BEFORE_HORIZON);
     }
 
+    @Test
+    void replicaWithAFarHorizonDoesNotConfirmALivingValueAsDead() {
+        write(KEY, put(Condition.NONE, 1_800_000), KvObject.ABSENT);
+        restartWithFarHorizon();
+
+        var keys = List.of(new DeadKey(KEY, home.stored().digest()));
+        home.step(new Received(id(1), new SweepStep(7, home.epoch, 0, SweepStep.Stage.CONFIRM, FAR_MS, keys)));
+        home.run(100);
+
+        assertThat(home.sent(SweepDone.class))
+                .extracting(sent -> sent.message().held())
+                .containsExactly(List.of());
+    }
+
     private void restartWithFarHorizon() {
         Note horizon = new Horizons().raise(0, FAR_MS);
         home.notes.put(horizon.name(), horizon);
@@ -162,7 +180,11 @@ class FarTimestampsTest {
     }
 
     private static Operation put(Condition condition) {
-        return new Operation.Put(Kind.BYTES, "", ONE, new Expiry.After(2_000), condition);
+        return put(condition, 2_000);
+    }
+
+    private static Operation put(Condition condition, long ttlMs) {
+        return new Operation.Put(Kind.BYTES, "", ONE, new Expiry.After(ttlMs), condition);
     }
 
     private static KvObject value(long hlc, long expiresAtMs) {
