@@ -150,6 +150,7 @@ final class Commands {
         } else if (connection.client().isInTransaction() && !mayRunInTransaction(command)) {
             throw Transactions.refusal();
         } else if (command.keys().first() == 0 || !redirects.redirect(connection, arguments)) {
+            connection.client().onCommand(command.name());
             command.handler().run(connection, arguments);
         }
     }

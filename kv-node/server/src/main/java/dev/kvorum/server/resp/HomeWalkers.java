@@ -7,14 +7,14 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
  * by itself that no home has moved: after every page it sends {@code CLUSTER NODES} on another connection. It alone
  * gets only the keys of the node's home slots.
  *
- * <p>Its commands look like anybody's, so a walk that might be one of its own begins with a trial of a few empty pages.
- * It passes if the client's host has asked for {@code CLUSTER NODES} after each of them. The cursor carries the trial.
+ * <p>That client scans on a connection of its own, always with the same options. Anybody could do so, so a walk that might be one of its own begins with a trial of a few empty pages.
+ * It passes if it stays on its connection, and the client's host has asked for {@code CLUSTER NODES} after each of them. The cursor carries the trial.
  */
 final class HomeWalkers {
 
     private static final int COUNT_OF_JAVA_CLIENT = 500;
     private static final int TRIAL_PAGES = 4;
-    private static final int QUESTION_BITS = 32;
+    private static final int FIELD_BITS = 16;
     private static final long TRIAL = 1L << 50;
 
     /** Counts {@code CLUSTER NODES} by a hash of the hosts. All loops share it, as a client's connections do them. */
@@ -27,16 +27,17 @@ final class HomeWalkers {
     }
 
     static boolean mayBeOne(RespClient client, ScanOptions options) {
-        return !client.isIntroduced() && options.count() == COUNT_OF_JAVA_CLIENT && options.pattern() != null;
+        return client.hasOnlyScanned() && options.count() == COUNT_OF_JAVA_CLIENT && options.pattern() != null;
     }
 
     static boolean isTrial(long cursor) {
         return cursor >= TRIAL && pages(cursor) <= TRIAL_PAGES;
     }
 
-    /** Whether the client has checked the homes since it got this cursor of a trial. */
+    /** Whether the client has checked the homes since this connection got this cursor of a trial. */
     static boolean hasChecked(RespClient client, long cursor) {
-        return (int) cursor != QUESTIONS.get(counter(client));
+        return (char) (cursor >>> FIELD_BITS) == (char) client.id()
+                && (char) cursor != (char) QUESTIONS.get(counter(client));
     }
 
     static boolean isLast(long cursor) {
@@ -46,11 +47,14 @@ final class HomeWalkers {
     /** The cursor for the empty page that follows {@code cursor}, which is 0 or belongs to a trial. */
     static long next(RespClient client, long cursor) {
         long pages = cursor == 0 ? 1 : pages(cursor) + 1;
-        return TRIAL | pages << QUESTION_BITS | Integer.toUnsignedLong(QUESTIONS.get(counter(client)));
+        return TRIAL
+                | pages << (2 * FIELD_BITS)
+                | (long) (char) client.id() << FIELD_BITS
+                | (char) QUESTIONS.get(counter(client));
     }
 
     private static long pages(long cursor) {
-        return (cursor - TRIAL) >>> QUESTION_BITS;
+        return (cursor - TRIAL) >>> (2 * FIELD_BITS);
     }
 
     private static int counter(RespClient client) {

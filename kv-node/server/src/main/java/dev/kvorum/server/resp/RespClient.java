@@ -23,6 +23,7 @@ final class RespClient {
     private String libraryVersion = "";
     private boolean inTransaction;
     private boolean introduced;
+    private boolean onlyScanned = true;
     private @Nullable Endpoint endpoint;
 
     RespClient(String address, String localAddress, long nowMs) {
@@ -52,6 +53,15 @@ final class RespClient {
     /** Whether the client has sent {@code HELLO} or {@code CLIENT SETINFO}, as most libraries do when they connect. */
     boolean isIntroduced() {
         return introduced;
+    }
+
+    void onCommand(String command) {
+        onlyScanned = onlyScanned && (command.equals("scan") || command.equals("cluster"));
+    }
+
+    /** Whether the connection has carried nothing but {@code SCAN} and {@code CLUSTER}. */
+    boolean hasOnlyScanned() {
+        return onlyScanned;
     }
 
     /** The same text for all connections from one host to this node. */

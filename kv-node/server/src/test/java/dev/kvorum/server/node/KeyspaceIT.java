@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.ring.Slots;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,14 +39,32 @@ class KeyspaceIT {
             for (int node = 0; node < 3; node++) {
                 String host = nodes.host(node);
                 counted += number(Redis.call(host, "DBSIZE"));
-                ofJavaClient.addAll(scan(host, () -> Redis.call(host, "CLUSTER", "NODES"), AS_JAVA_CLIENT));
+                ofJavaClient.addAll(scanOnOneConnection(host, () -> Redis.call(host, "CLUSTER", "NODES")));
             }
             assertThat(counted).isEqualTo(keys.size());
             assertThat(ofJavaClient).containsExactlyInAnyOrderElementsOf(keys);
             assertThat(scan(nodes.host(0), () -> {})).containsExactlyInAnyOrderElementsOf(keys);
-            assertThat(scan(nodes.host(1), () -> {}, AS_JAVA_CLIENT)).containsExactlyInAnyOrderElementsOf(keys);
+            lookalikesOfTheJavaClientGetAllKeys(nodes.host(1), keys);
             endpointCoversTheCluster(nodes, keys);
             scanGivesAllOrAnErrorWhileNodesStop(nodes, keys);
+        }
+    }
+
+    private static void lookalikesOfTheJavaClientGetAllKeys(String host, SortedSet<String> keys) throws IOException {
+        assertThat(scanOnOneConnection(host, () -> {})).containsExactlyInAnyOrderElementsOf(keys);
+        assertThat(scan(host, () -> Redis.call(host, "CLUSTER", "NODES"), AS_JAVA_CLIENT))
+                .containsExactlyInAnyOrderElementsOf(keys);
+    }
+
+    private static List<String> scanOnOneConnection(String host, Meanwhile meanwhile) throws IOException {
+        try (RedisTalk talk = new RedisTalk(new InetSocketAddress(host, 6379))) {
+            return scan(
+                    words -> {
+                        String reply = talk.ask(List.of(List.of(words))).getFirst();
+                        meanwhile.happens();
+                        return reply.replace(" ", "\r\n") + "\r\n";
+                    },
+                    AS_JAVA_CLIENT);
         }
     }
 
