@@ -57,6 +57,7 @@ final class StandNodes implements NodeAdmin {
                 document == null ? List.of() : authority(document).buckets(),
                 document == null ? List.of() : ids(document),
                 true,
+                false,
                 Map.of());
     }
 

@@ -12,7 +12,7 @@ public final class LastRelease {
 
     private static final String LINTERS = "(?s)<(compilerArgs|annotationProcessorPaths)>.*?</\\1>|<fork>true</fork>";
 
-    private static final String QUICKLY = "-XX:TieredStopAtLevel=1 -Denforcer.skip -Dforbiddenapis.skip";
+    private static final String QUICKLY = "-XX:TieredStopAtLevel=1 -Denforcer.skip=true -Dforbiddenapis.skip=true";
 
     private LastRelease() {}
 

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodes ids of the nodes in the document from which the cluster was created
  * @param steady false for some seconds after the node's process started or stalled; null from an old node that does not
  *     report it
+ * @param full whether the node stores no writes, because its disk is full; older nodes do not say
  * @param settings the settings that the node can change while it runs, each with its value as text, or null for its
  *     default; empty from an old node, which can change none
  */
@@ -41,6 +42,7 @@ public record NodeReport(
         List<BootstrapDocument.Bucket> buckets,
         List<String> nodes,
         @Nullable Boolean steady,
+        boolean full,
         Map<String, @Nullable String> settings) {
 
     public NodeReport {
@@ -77,6 +79,7 @@ public record NodeReport(
     public boolean isLike(NodeReport other) {
         return state == other.state
                 && isSteady() == other.isSteady()
+                && full == other.full
                 && version.equals(other.version)
                 && buckets.equals(other.buckets)
                 && settings.equals(other.settings);

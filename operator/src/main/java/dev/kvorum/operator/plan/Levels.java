@@ -25,11 +25,6 @@ record Levels(int read, int write) {
         return new Levels(most(buckets, Bucket::read, factor), most(buckets, Bucket::write, factor));
     }
 
-    /** How many replicas of a shard must be ready so that both reads and writes work in every bucket. */
-    int both() {
-        return Math.max(read, write);
-    }
-
     private static int most(List<Bucket> buckets, Function<Bucket, Object> level, int factor) {
         return buckets.stream()
                 .map(bucket -> Level.replicas(level.apply(bucket), factor))

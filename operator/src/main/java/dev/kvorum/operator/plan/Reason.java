@@ -12,7 +12,7 @@ public enum Reason {
     SPEC_WAITS("Every node serves, but not all that the spec asks is what runs; the message says what is not."),
     NODES_SILENT("A pod is ready, but its node gives the operator no answer; the message says why."),
     EVERY_SHARD_SERVES("Every shard has enough ready replicas to read and write."),
-    QUORUM_MISSING("Some shard has too few ready replicas that reach each other to read or write."),
+    QUORUM_MISSING("Some shard has too few ready replicas that reach each other, or too few with room for writes."),
     NOT_FOUNDED("The nodes hold no ring yet."),
     NO_NODE_IN_ZONE("A pod finds no host for 30 s; the message shows the selector and how to look at labels."),
     NO_ROOM("A pod finds no host with enough CPU, memory or places for pods for 30 s."),

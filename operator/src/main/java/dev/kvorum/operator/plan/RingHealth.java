@@ -36,9 +36,20 @@ public final class RingHealth {
 
     /** Whether every shard has enough ready replicas, which replicate with each other, to read and to write. */
     public boolean isServing() {
+        Levels levels = Levels.of(seen);
         return seen.ring()
-                .map(ring -> Shards.of(seen, ring).withFewerThan(Levels.of(seen).both()) == 0)
-                .orElse(false);
+                .map(ring -> Shards.of(seen, ring))
+                .filter(shards -> shards.withFewerThan(levels.read()) == 0)
+                .filter(shards -> shards.withRoom().withFewerThan(levels.write()) == 0)
+                .isPresent();
+    }
+
+    /** Which nodes keep a shard from serving and why, as text for the status. */
+    public String whyNotServing() {
+        Stream<String> full = seen.pods().stream().filter(Shards::isFull).map(pod -> pod.name() + " has a full disk");
+        String why = Stream.concat(notServing().or(this::notConfirmed).stream(), full)
+                .collect(Collectors.joining("; "));
+        return why.isEmpty() ? "no node says which ring it holds" : why;
     }
 
     /** Which nodes do not serve and why, as text for the status; empty if all serve. */

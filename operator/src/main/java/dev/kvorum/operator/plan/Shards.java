@@ -1,5 +1,6 @@
 package dev.kvorum.operator.plan;
 
+import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
@@ -31,6 +32,18 @@ final class Shards {
     /** The number of shards in which no ready replica reaches as many ready replicas as a request needs. */
     long withFewerThan(int replicas) {
         return ring.table().stream().filter(row -> mostReached(row) < replicas).count();
+    }
+
+    /** The same shards without the replicas whose disks are full. */
+    Shards withRoom() {
+        var shards = new Shards(ring);
+        shards.ready.putAll(ready);
+        shards.ready.values().removeIf(Shards::isFull);
+        return shards;
+    }
+
+    static boolean isFull(PodSeen pod) {
+        return pod.answer().heard().filter(NodeReport::full).isPresent();
     }
 
     private long mostReached(RingReport.Row row) {

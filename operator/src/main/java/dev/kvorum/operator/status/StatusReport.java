@@ -145,11 +145,7 @@ public final class StatusReport {
                     finding.get().reason(),
                     finding.get().message());
         } else if (ring.isFounded()) {
-            conditions.add(
-                    ConditionType.AVAILABLE,
-                    "False",
-                    Reason.QUORUM_MISSING,
-                    ring.notServing().or(ring::notConfirmed).orElse("no node says which ring it holds"));
+            conditions.add(ConditionType.AVAILABLE, "False", Reason.QUORUM_MISSING, ring.whyNotServing());
         } else {
             conditions.add(ConditionType.AVAILABLE, "False", Reason.NOT_FOUNDED, "the nodes hold no ring yet");
         }

@@ -82,6 +82,10 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
         isLed = false;
     }
 
+    public void fillDisk(String address) {
+        volume(address).isFull = true;
+    }
+
     public void stop(String address) {
         down.add(address);
     }
@@ -142,6 +146,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
                         ? List.of()
                         : document.nodes().stream().map(Node::id).toList(),
                 links.isFirstRelease(door.host()) ? null : Boolean.valueOf(!links.isIsolated(door.host())),
+                volume.isFull,
                 volume.settings);
     }
 
@@ -356,6 +361,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     private static final class Volume {
         private String id;
         private boolean isDrained;
+        private boolean isFull;
         private boolean isRetired;
         private final String pod;
         private @Nullable BootstrapDocument document;

@@ -193,6 +193,7 @@ class NodePollerTest {
                     List.of(),
                     List.of(),
                     true,
+                    false,
                     Map.of());
         }
 

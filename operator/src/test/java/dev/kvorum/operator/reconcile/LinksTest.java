@@ -97,6 +97,21 @@ class LinksTest {
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("CannotReplicate");
     }
 
+    @Test
+    void aFullNodeTakesNoCopyOfAWrite() {
+        Ground ground = running(3, PRESENT);
+
+        ground.nodes.fillDisk(ground.address(A));
+        assertThat(ground.runUntilIdle().condition(ConditionType.AVAILABLE).status())
+                .isEqualTo("True");
+
+        ground.nodes.fillDisk(ground.address(B));
+        assertThat(ground.runUntilIdle().condition(ConditionType.AVAILABLE).status())
+                .isEqualTo("False");
+        assertThat(ground.condition(ConditionType.AVAILABLE).message())
+                .isEqualTo(A + " has a full disk; " + B + " has a full disk");
+    }
+
     private static Ground running(int nodes, String image) {
         return Ground.of("""
                         replicas: %d

@@ -46,6 +46,9 @@ final class NodeDocuments {
         json.field("reason", standing.reason() == null ? isolation : standing.reason());
         // Operators wait for this before they restart the next node. The pod's readiness lags behind by seconds.
         json.name("steady").raw(Boolean.toString(node.isSteady() && isolation == null));
+        if (node.isFull()) {
+            json.name("full").raw("true");
+        }
         cluster(json);
         return json.endObject().toBytes();
     }

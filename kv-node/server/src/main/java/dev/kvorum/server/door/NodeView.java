@@ -68,6 +68,9 @@ public interface NodeView {
     /** For how many milliseconds there has been no link to this member; 0 while one is open, and for this node. */
     long unlinkedMs(NodeId member);
 
+    /** Whether the node stores no writes, because its disk is full. */
+    boolean isFull();
+
     /** For how many milliseconds the most delayed event loop has not run. */
     long stillForMs();
 

@@ -390,6 +390,12 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     }
 
     @Override
+    public boolean isFull() {
+        NodeStorage store = storage;
+        return store != null && store.full();
+    }
+
+    @Override
     public long unlinkedMs(NodeId member) {
         Identity own = identity;
         return own != null && own.id().equals(member) ? 0 : links.missingMs(member);

@@ -177,6 +177,13 @@ class AdminDoorIT {
     }
 
     @Test
+    void aFullNodeSaysSoAndStaysReady() {
+        fixture.node.fillDisk();
+        assertThat(get("/admin/v1/node").body()).contains("\"full\":true");
+        assertThat(get("/health/ready").statusCode()).isEqualTo(200);
+    }
+
+    @Test
     void aNodeThatHasNotOpenedItsStoreTellsWhatItKnows() {
         fixture.node.becomeUnopened();
         assertThat(get("/admin/v1/node").body())

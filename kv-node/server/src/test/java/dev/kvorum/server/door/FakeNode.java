@@ -28,6 +28,7 @@ public final class FakeNode implements NodeView {
     private volatile long stillForMs;
     private volatile long clockLeadMs;
     private volatile long unlinkedMs;
+    private volatile boolean isFull;
     private volatile List<MemberRow> unlinked = List.of();
     private volatile List<NodeId> gone = List.of();
     private final FakeKeys keys = new FakeKeys();
@@ -199,6 +200,15 @@ public final class FakeNode implements NodeView {
     public void lackLinks(long ms, MemberRow... others) {
         unlinkedMs = ms;
         unlinked = List.of(others);
+    }
+
+    public void fillDisk() {
+        isFull = true;
+    }
+
+    @Override
+    public boolean isFull() {
+        return isFull;
     }
 
     @Override
