@@ -3,6 +3,7 @@ package dev.kvorum.server.resp;
 import dev.kvorum.core.version.Limits;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,11 @@ final class Arguments {
 
     int count() {
         return parser.count();
+    }
+
+    /** The length of all arguments together. */
+    long sizeBytes() {
+        return IntStream.range(0, count()).mapToLong(this::length).sum();
     }
 
     int length(int argument) {

@@ -45,7 +45,7 @@ final class ClusterCommands {
             }
             case "info 0" -> {
                 String text = info(connection.client());
-                connection.reply(out -> out.verbatim(text));
+                connection.reply(Reply.verbatim(text));
             }
             case "myid 0" -> connection.reply(Reply.bulk(id(connection.client()).toString()));
             case "keyslot 1" -> connection.reply(Reply.number(Slots.slotOf(arguments.bytes(2))));
@@ -151,7 +151,7 @@ final class ClusterCommands {
             lines.append('\n');
         }
         String text = lines.toString();
-        return out -> out.verbatim(text);
+        return Reply.verbatim(text);
     }
 
     private String info(RespClient client) {

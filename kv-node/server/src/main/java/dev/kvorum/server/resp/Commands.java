@@ -22,6 +22,9 @@ final class Commands {
     private static final List<String> WRITE = List.of("write", "denyoom");
     private static final int SHOWN_NAME_CHARACTERS = 128;
 
+    /** Commands without keys turn their arguments into strings and patterns, which the node's budget does not count. */
+    private static final int KEYLESS_MOST_BYTES = 131_072;
+
     /**
      * This server has no transactions, and refuses the commands between MULTI and EXEC or DISCARD. QUIT and RESET still
      * run there, because they end a transaction too.
@@ -147,12 +150,21 @@ final class Commands {
             unknown(connection, arguments);
         } else if (!command.accepts(arguments.count())) {
             throw new Refusal("ERR wrong number of arguments for '" + command.name() + "' command");
+        } else if (isKeylessAndLarge(command, arguments)) {
+            throw new Refusal(
+                    "ERR value_too_large a command without keys has at most " + KEYLESS_MOST_BYTES + " bytes");
         } else if (connection.client().isInTransaction() && !mayRunInTransaction(command)) {
             throw Transactions.refusal();
         } else if (command.keys().first() == 0 || !redirects.redirect(connection, arguments)) {
             connection.client().onCommand(command.name());
             command.handler().run(connection, arguments);
         }
+    }
+
+    private boolean isKeylessAndLarge(Command command, Arguments arguments) {
+        return command.keys().first() == 0
+                && arguments.sizeBytes() > KEYLESS_MOST_BYTES
+                && !refused.all().contains(command);
     }
 
     private boolean mayRunInTransaction(Command command) {

@@ -145,11 +145,11 @@ final class KeyspaceCommands {
     }
 
     private static Reply page(long cursor, List<byte[]> keys) {
-        return out -> {
+        return new Reply.Sized(keys.stream().mapToInt(key -> key.length).sum(), out -> {
             out.array(2);
             out.bulk(Long.toString(cursor));
             out.array(keys.size());
             keys.forEach(out::bulk);
-        };
+        });
     }
 }

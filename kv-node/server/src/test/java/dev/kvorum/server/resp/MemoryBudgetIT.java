@@ -96,6 +96,15 @@ class MemoryBudgetIT {
     }
 
     @Test
+    void aLargeCommandWithoutKeysIsRefusedBeforeItsArgumentsBecomePatterns() {
+        open(6 * MIB, Map.of());
+        try (RawSocket socket = new RawSocket(port)) {
+            socket.send("*402\r\n" + bulk("CONFIG") + bulk("GET") + bulk(VALUE).repeat(400));
+            assertThat(socket.readThrough("\r\n")).startsWith("-ERR value_too_large a command without keys");
+        }
+    }
+
+    @Test
     void aCommandInProgressKeepsItsMemoryEvenIfItsClientHasGone() {
         open(6 * MIB, Map.of());
         fixture.run(fixture.requests::hold);
