@@ -15,7 +15,7 @@ final class ParserFeed {
     final Budget budget;
     private final InputBuffer input;
     private final RespParser parser;
-    private boolean malformed;
+    private boolean ended;
 
     ParserFeed(long budgetBytes) {
         InputBuffer.Shared shared = new InputBuffer.Shared();
@@ -27,7 +27,7 @@ final class ParserFeed {
     /** Parses the bytes in reads of this size, each as it arrives. Returns a line for each command or error. */
     List<String> add(byte[] bytes, int portion) {
         List<String> seen = new ArrayList<>();
-        for (int at = 0; at < bytes.length && !malformed; at += Math.min(portion, bytes.length - at)) {
+        for (int at = 0; at < bytes.length && !ended; at += Math.min(portion, bytes.length - at)) {
             receive(bytes, at, portion);
             parse(seen);
         }
@@ -45,29 +45,33 @@ final class ParserFeed {
         return seen;
     }
 
-    /** Frees what a connection frees when it closes. */
-    void close() {
+    /** Ends the connection, as after malformed bytes or when the node has no memory for a read. */
+    void end() {
+        ended = true;
         input.release();
         parser.forget();
     }
 
     private void receive(byte[] bytes, int at, int portion) {
         if (!input.append(Unpooled.wrappedBuffer(bytes, at, Math.min(portion, bytes.length - at)))) {
-            throw new AssertionError("no memory for a read");
+            end();
         }
     }
 
     private void parse(List<String> seen) {
         boolean more = true;
-        while (more && !malformed && !input.isEmpty()) {
+        while (more && !ended && !input.isEmpty()) {
             more = step(seen) || input.showMore();
+        }
+        if (ended) {
+            end();
         }
         keepRest();
     }
 
     private void keepRest() {
         if (!input.keepRest()) {
-            throw new AssertionError("no memory for the rest of a read");
+            end();
         }
     }
 
@@ -84,7 +88,7 @@ final class ParserFeed {
             case NO_ROOM -> seen.add("no room");
             case MALFORMED -> seen.add("! " + parser.problem());
         }
-        malformed = step == RespParser.Step.MALFORMED;
+        ended = step == RespParser.Step.MALFORMED;
         parser.forget();
         return true;
     }

@@ -1,0 +1,111 @@
+package dev.kvorum.server.fuzz;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.code_intelligence.jazzer.Jazzer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Runs Jazzer on one target, in a JVM of its own. By default the seed and the number of inputs are fixed, so that every
+ * run tries the same inputs. {@code -Dkvorum.fuzz.seconds=N} searches that long with a fresh seed, or with {@code
+ * -Dkvorum.fuzz.seed}; {@code -Dkvorum.fuzz.input=FILE} runs only that input, such as a finding.
+ *
+ * @param target has the static method {@code fuzzerTestOneInput}
+ * @param guide the classes whose branches guide the search, as patterns of Jazzer with colons between them
+ * @param runs how many inputs the fixed run tries
+ * @param examples the inputs from which the search starts, in Latin-1
+ */
+public record Fuzzer(Class<?> target, String guide, int runs, List<String> examples) {
+
+    private static final int SECONDS = Integer.getInteger("kvorum.fuzz.seconds", 0);
+    private static final int FIXED_SEED = 1;
+    private static final int INPUT_MOST_BYTES = 2_048;
+    private static final int PATIENCE_S = 600;
+    private static final int SHOWN_CHARACTERS = 6_000;
+
+    /** Whether this is a search with a fresh seed, whose inputs need not be the same each time. */
+    public static boolean searches() {
+        return SECONDS > 0;
+    }
+
+    /** Fails with the end of Jazzer's output, which names the file with the input, if the target throws or hangs. */
+    public void run() throws IOException, InterruptedException {
+        Path directory = Path.of("target", "fuzz", target.getSimpleName()).toAbsolutePath();
+        Path log = Files.createDirectories(directory).resolve("output");
+        Process jazzer = new ProcessBuilder(command(directory))
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            boolean ended = jazzer.waitFor(SECONDS + PATIENCE_S, TimeUnit.SECONDS);
+            String output = Files.readString(log, StandardCharsets.ISO_8859_1);
+            assertThat(ended && jazzer.exitValue() == 0)
+                    .withFailMessage(
+                            "Jazzer has found something; the seed is in %s%n%s",
+                            log, output.substring(Math.max(0, output.length() - SHOWN_CHARACTERS)))
+                    .isTrue();
+            assertThat(output).as("inputs were run").containsPattern("Done \\d+ runs|Executed ");
+        } finally {
+            jazzer.destroyForcibly();
+        }
+    }
+
+    private List<String> command(Path directory) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                ProcessHandle.current().info().command().orElseThrow(),
+                "-Xmx512m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+EnableDynamicAgentLoading",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-Djava.io.tmpdir=" + emptied(directory.resolve("tmp")),
+                "-cp",
+                System.getProperty("java.class.path"),
+                Jazzer.class.getName(),
+                "--target_class=" + target.getName(),
+                "--instrumentation_includes=" + guide,
+                "--custom_hook_includes=" + guide,
+                "-artifact_prefix=" + directory + "/",
+                "-timeout=120"));
+        String input = System.getProperty("kvorum.fuzz.input");
+        command.addAll(input == null ? search(directory) : List.of(input));
+        return command;
+    }
+
+    private List<String> search(Path directory) throws IOException {
+        List<String> files = new ArrayList<>();
+        Path start = emptied(directory.resolve("examples"));
+        for (String example : examples) {
+            Path file = start.resolve(Integer.toString(files.size()));
+            files.add(Files.writeString(file, example, StandardCharsets.ISO_8859_1)
+                    .toString());
+        }
+        // libFuzzer takes 0 as the wish for a fresh seed. It gets a list of files, because a directory has no order.
+        Path list = Files.writeString(start.resolve("list"), String.join(",", files));
+        return List.of(
+                "-seed=" + Integer.getInteger("kvorum.fuzz.seed", searches() ? 0 : FIXED_SEED),
+                searches() ? "-max_total_time=" + SECONDS : "-runs=" + runs,
+                "-keep_seed=1",
+                "-max_len=" + INPUT_MOST_BYTES,
+                "-seed_inputs=@" + list);
+    }
+
+    private static Path emptied(Path directory) throws IOException {
+        try (Stream<Path> all = Files.walk(Files.createDirectories(directory))) {
+            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        }
+        return Files.createDirectories(directory);
+    }
+}
