@@ -14,7 +14,7 @@ public enum Doors {
     PEER("peer", 7600, "TCP", "tcp"),
     MEMBERSHIP("membership", 7601, "TCP", "tcp"),
     MEMBERSHIP_UDP("membership-udp", 7601, "UDP", "udp"),
-    ADMIN("admin", 9600, "TCP", "http");
+    ADMIN("admin", 9600, "TCP", "tcp");
 
     private final String portName;
     private final int port;

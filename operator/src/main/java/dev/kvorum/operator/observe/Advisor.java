@@ -1,6 +1,5 @@
 package dev.kvorum.operator.observe;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.autoscale.DiskUse;
 import dev.kvorum.operator.config.OperatorSettings;
@@ -28,10 +27,6 @@ import java.util.stream.Collectors;
  */
 @Singleton
 public class Advisor {
-    // A node's reserve is 256 MiB or a twentieth of its volume, whichever is more. With less free, it stores no write.
-    private static final long RESERVE_BYTES = 256 << 20;
-    private static final int RESERVE_PARTS = 20;
-
     private final NodeAdmin admin;
     private final OperatorSettings settings;
     private final LoadPoller load;
@@ -59,17 +54,15 @@ public class Advisor {
                 .map(TransitionReport.Move::to)
                 .collect(Collectors.toSet());
         return seen.reports()
-                .filter(node -> targets.contains(node.id()) && isFull(door(seen, node.name())))
+                .filter(node -> targets.contains(node.id()) && isFull(seen, node.name()))
                 .map(NodeReport::id)
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private boolean isFull(Door door) {
+    private boolean isFull(Observed seen, String pod) {
         try {
-            JsonNode disk = admin.resizing().stats(door).path("disk");
-            long volumeBytes = disk.path("volumeBytes").asLong();
-            return volumeBytes > 0
-                    && disk.path("freeBytes").asLong() < Math.max(RESERVE_BYTES, volumeBytes / RESERVE_PARTS);
+            DiskUse disk = disk(seen, pod);
+            return disk.volumeBytes() > 0 && disk.freeBytes() < disk.reserveBytes();
         } catch (NodeAdminException e) {
             // The next poll finds the node silent, and the status says that instead.
             return false;
