@@ -171,7 +171,10 @@ class DoorsE2E {
                     .startsWith("*1\r\n*3\r\n:0\r\n:16383\r\n")
                     .contains(id);
         }
+        assertThat(scanAtEveryNodeInTurn()).hasSameElementsAs(keys);
+    }
 
+    private List<String> scanAtEveryNodeInTurn() throws IOException {
         List<String> met = new ArrayList<>();
         String cursor = "0";
         for (int call = 0; call == 0 || !cursor.equals("0"); call++) {
@@ -182,7 +185,7 @@ class DoorsE2E {
             cursor = lines.get(2);
             lines.stream().filter(line -> line.startsWith("single:")).forEach(met::add);
         }
-        assertThat(met).hasSameElementsAs(keys);
+        return met;
     }
 
     private String atEndpoint(int turn, String command) throws IOException {

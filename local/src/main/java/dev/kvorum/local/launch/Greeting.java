@@ -14,7 +14,6 @@ final class Greeting {
     private Greeting() {}
 
     static void print(Home home, JsonNode cluster, List<String> addresses, String elapsed) {
-        String first = addresses.getFirst();
         System.out.printf(
                 """
                 KVCluster %s is Ready: %d nodes, %s.
@@ -34,9 +33,9 @@ final class Greeting {
                 each(addresses, "http://%s:" + HTTP),
                 each(addresses, "%s:" + RESP),
                 home.kubeconfig(),
-                first,
+                addresses.getFirst(),
                 HTTP,
-                first,
+                addresses.getFirst(),
                 RESP);
     }
 

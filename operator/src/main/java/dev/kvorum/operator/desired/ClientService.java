@@ -5,8 +5,8 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 
 /**
- * The Service for clients. It leads to any ready node, and offers only the HTTP and RESP ports. It names the pods' ports,
- * so Kubernetes sends clients of the single endpoint only to pods that declare it.
+ * The Service for clients. It leads to any ready node, and offers only the HTTP and RESP ports. It names the pods'
+ * ports, so Kubernetes sends clients of the single endpoint only to pods that declare it.
  */
 final class ClientService {
 

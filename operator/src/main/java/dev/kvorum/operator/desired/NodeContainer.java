@@ -4,6 +4,7 @@ import dev.kvorum.crds.spec.Resources;
 import dev.kvorum.crds.spec.Zone;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -46,10 +47,7 @@ final class NodeContainer {
                 .withImage(zoneSettings.image())
                 .withImagePullPolicy("IfNotPresent")
                 .withEnv(environment(blueprint.cluster(), zone))
-                .withPorts(Arrays.stream(Doors.values())
-                        .filter(door -> door != Doors.ENDPOINT || zoneSettings.hasSingleEndpoint())
-                        .map(door -> door.containerPort(blueprint.site()))
-                        .toList())
+                .withPorts(ports(blueprint, zoneSettings))
                 .withVolumeMounts(
                         mount(CONFIG, CONFIG_PATH),
                         mount(ADMIN, ADMIN_PATH),
@@ -64,6 +62,13 @@ final class NodeContainer {
                 .withSecurityContext(locked())
                 .withTerminationMessagePolicy(zoneSettings.keepsLastWords() ? "FallbackToLogsOnError" : null)
                 .build();
+    }
+
+    private static List<ContainerPort> ports(Blueprint blueprint, ZoneSettings zoneSettings) {
+        return Arrays.stream(Doors.values())
+                .filter(door -> door != Doors.ENDPOINT || zoneSettings.hasSingleEndpoint())
+                .map(door -> door.containerPort(blueprint.site()))
+                .toList();
     }
 
     /**

@@ -7,8 +7,8 @@ import java.util.List;
 
 /**
  * Lists and counts the keys of the hash slots whose writes this node coordinates, for {@code DBSIZE}, {@code INFO} and
- * the Java client's {@code SCAN}. Deleted and expired keys are left out. Called on an event loop, on which the futures also complete.
- * Another thread reads the local store, so other requests are not delayed.
+ * the Java client's {@code SCAN}. Deleted and expired keys are left out. Called on an event loop, on which the futures
+ * also complete. Another thread reads the local store, so other requests are not delayed.
  */
 public interface HomeKeys {
 

@@ -7,8 +7,9 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
  * by itself that no home has moved: after every page it sends {@code CLUSTER NODES} on another connection. It alone
  * gets only the keys of the node's home slots.
  *
- * <p>That client scans on a connection of its own, always with the same options. Anybody could do so, so a walk that might be one of its own begins with a trial of a few empty pages.
- * It passes if it stays on its connection, and the client's host has asked for {@code CLUSTER NODES} after each of them. The cursor carries the trial.
+ * <p>That client scans on a connection of its own, always with the same options. Others can do the same, so such a walk
+ * begins with a trial of a few empty pages. It passes if it stays on its connection, and the client's host has asked
+ * for {@code CLUSTER NODES} after each of them. The cursor carries the trial.
  */
 final class HomeWalkers {
 

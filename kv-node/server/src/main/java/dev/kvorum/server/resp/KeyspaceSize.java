@@ -10,8 +10,8 @@ import io.vertx.core.Vertx;
 import java.util.function.BiFunction;
 
 /**
- * Caches an estimate of the number of keys, for {@code INFO}. Monitors and connecting clients send
- * that command often, and an estimate reads some thousand objects. So each count is reused for twenty times as long as it took, and a
+ * Caches an estimate of the number of keys, for {@code INFO}. Monitors and connecting clients send that command often,
+ * and an estimate reads some thousand objects. So each count is reused for twenty times as long as it took, and a
  * client waits at most half a second for the first one.
  */
 final class KeyspaceSize {

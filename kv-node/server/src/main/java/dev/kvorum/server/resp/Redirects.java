@@ -47,11 +47,15 @@ final class Redirects {
             watch(routing, founded.ring(), founded.ring().shardOf(slot), identity.id());
             return false;
         }
-        RingNode home = founded.ring().node(node.home(founded.ring().shardOf(slot)));
-        if (home == null || home.id().equals(identity.id())) {
+        return sendHome(connection, slot, founded.ring(), identity.id());
+    }
+
+    private boolean sendHome(RespConnection connection, int slot, Ring ring, NodeId self) {
+        RingNode home = ring.node(node.home(ring.shardOf(slot)));
+        if (home == null || home.id().equals(self)) {
             return false;
         }
-        answer(connection, slot, home, founded.ring());
+        answer(connection, slot, home, ring);
         return true;
     }
 

@@ -22,8 +22,8 @@ final class Routing {
     }
 
     /**
-     * Notes a key of the first shard of one of this node's ranges of slots. Each range counts once, because neighbouring
-     * keys prove nothing: a plain client meets them when it follows a {@code SCAN}.
+     * Notes a key of the first shard of one of this node's ranges of slots. Each range counts once, because
+     * neighbouring keys prove nothing: a plain client meets them when it follows a {@code SCAN}.
      *
      * @param share the part of all slots whose home this node is
      */

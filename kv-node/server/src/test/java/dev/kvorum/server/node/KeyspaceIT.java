@@ -43,14 +43,14 @@ class KeyspaceIT {
             }
             assertThat(counted).isEqualTo(keys.size());
             assertThat(ofJavaClient).containsExactlyInAnyOrderElementsOf(keys);
-            assertThat(scan(nodes.host(0), () -> {})).containsExactlyInAnyOrderElementsOf(keys);
-            lookalikesOfTheJavaClientGetAllKeys(nodes.host(1), keys);
+            plainClientsGetAllKeys(nodes.host(1), keys);
             endpointCoversTheCluster(nodes, keys);
             scanGivesAllOrAnErrorWhileNodesStop(nodes, keys);
         }
     }
 
-    private static void lookalikesOfTheJavaClientGetAllKeys(String host, SortedSet<String> keys) throws IOException {
+    private static void plainClientsGetAllKeys(String host, SortedSet<String> keys) throws IOException {
+        assertThat(scan(host, () -> {})).containsExactlyInAnyOrderElementsOf(keys);
         assertThat(scanOnOneConnection(host, () -> {})).containsExactlyInAnyOrderElementsOf(keys);
         assertThat(scan(host, () -> Redis.call(host, "CLUSTER", "NODES"), AS_JAVA_CLIENT))
                 .containsExactlyInAnyOrderElementsOf(keys);

@@ -128,16 +128,7 @@ class RingChangesIT {
      */
     private void retireFounders() throws Exception {
         for (int node = 0; node < 2; node++) {
-            assertThat(nodes.server(node).process().store().count(0, Slots.COUNT))
-                    .isEqualTo(new Count.Counted(0));
-            try (Socket client = new Socket(nodes.host(node), 6379);
-                    RedisTalk atEndpoint = new RedisTalk(new InetSocketAddress(nodes.host(node), 6380))) {
-                client.setSoTimeout(20_000);
-                admin.retire(3, admin.id(node));
-                assertThatExceptionOfType(IOException.class).isThrownBy(() -> writeUntilClosed(atEndpoint));
-                assertThat(client.getInputStream().read()).isEqualTo(-1);
-            }
-            nodes.awaitState(node, NodeStanding.State.RETIRED);
+            retireWhileClientsAreConnected(node);
         }
         JsonObject absent = admin.get(2, "node");
         nodes.stop(2);
@@ -151,6 +142,18 @@ class RingChangesIT {
         nodes.startAgain(2);
         nodes.awaitEndAndRestart(2);
         nodes.awaitState(2, NodeStanding.State.EMPTY);
+    }
+
+    private void retireWhileClientsAreConnected(int node) throws IOException {
+        assertThat(nodes.server(node).process().store().count(0, Slots.COUNT)).isEqualTo(new Count.Counted(0));
+        try (Socket client = new Socket(nodes.host(node), 6379);
+                RedisTalk atEndpoint = new RedisTalk(new InetSocketAddress(nodes.host(node), 6380))) {
+            client.setSoTimeout(20_000);
+            admin.retire(3, admin.id(node));
+            assertThatExceptionOfType(IOException.class).isThrownBy(() -> writeUntilClosed(atEndpoint));
+            assertThat(client.getInputStream().read()).isEqualTo(-1);
+        }
+        nodes.awaitState(node, NodeStanding.State.RETIRED);
     }
 
     /** An error would not do: the client would try again on the same connection. */

@@ -44,18 +44,15 @@ class ScanIT {
             for (String key : List.of("default/keys/kept", "default/keys/gone", "default/keys/%FF", "other/keys/b")) {
                 nodes.http(0, "PUT", key + "?w=all");
             }
-            NodeStorage store = nodes.server(0).process().store();
-            Key gone = new Key(0, JsonText.utf8("gone"));
-            byte[] former = ((Read.Found) store.getBlocking(gone.slot(), 0, gone.bytes())).value();
-            nodes.http(0, "DELETE", "default/keys/gone?w=all");
-            nodes.stop(2);
-            // Make node 0 stale by changing its store directly. Its hash tree stays as is, so nothing repairs it.
-            apply(store, new Change.Put(Family.DATA, stored("gone"), former));
-            apply(store, new Change.Delete(Family.DATA, stored("kept")));
+            makeFirstNodeStale(nodes);
 
             assertThat(all(nodes, "default/keys?limit=1")).containsExactlyInAnyOrder("kept", "/w==");
             assertThat(all(nodes, "default/keys?prefix=ke")).containsExactly("kept");
             assertThat(all(nodes, "other/keys?prefix=")).containsExactly("b");
+            assertThat(Redis.call(nodes.host(0), 6380, "DBSIZE")).isEqualTo(":2\r\n");
+            assertThat(Redis.call(nodes.host(0), "SCAN", "0", "MATCH", "gone"))
+                    .doesNotContain("gone")
+                    .startsWith("*2");
 
             nodes.http(0, "PUT", "default/keys/session?w=2", "Kvorum-TTL", "1h");
             assertExpiryGoesByTheClustersClock(nodes.server(0).process());
@@ -94,6 +91,17 @@ class ScanIT {
                 .await();
         return List.of(((HomeKeys.Answer.Counted) counted).keys(), (long)
                 ((ScanMessage.Listed) listed).keys().size());
+    }
+
+    private static void makeFirstNodeStale(LoopbackNodes nodes) throws Exception {
+        NodeStorage store = nodes.server(0).process().store();
+        Key gone = new Key(0, JsonText.utf8("gone"));
+        byte[] former = ((Read.Found) store.getBlocking(gone.slot(), 0, gone.bytes())).value();
+        nodes.http(0, "DELETE", "default/keys/gone?w=all");
+        nodes.stop(2);
+        // Make node 0 stale by changing its store directly. Its hash tree stays as is, so nothing repairs it.
+        apply(store, new Change.Put(Family.DATA, stored("gone"), former));
+        apply(store, new Change.Delete(Family.DATA, stored("kept")));
     }
 
     private static byte[] stored(String key) {
