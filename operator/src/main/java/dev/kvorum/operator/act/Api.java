@@ -38,8 +38,8 @@ public interface Api {
 
     /**
      * Deletes the object with this name. The server refuses with 409 if the live object does not match the
-     * preconditions, and with 404 if it does not exist. If {@code object} has a {@code deletionGracePeriodSeconds}, that
-     * is the grace period.
+     * preconditions, and with 404 if it does not exist. If {@code object} has a {@code deletionGracePeriodSeconds},
+     * that is the grace period.
      */
     void remove(HasMetadata object, Preconditions preconditions);
 

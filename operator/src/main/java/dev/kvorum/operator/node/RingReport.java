@@ -45,7 +45,7 @@ public record RingReport(
                 .count();
     }
 
-    /** A move adds a replica at the end of the row. Reads do not go there, and it has no write that its partner lacks. */
+    /** The complete replicas that reads go to. The further replica of a move stands last in the row. */
     private Stream<String> voters(Row row) {
         return row.replicas().stream()
                 .limit(factor)

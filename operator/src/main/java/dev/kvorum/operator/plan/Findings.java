@@ -123,7 +123,8 @@ final class Findings {
                     "deleted, but still in use: claim " + claims
                             + ". Such a volume goes when its pod ends, and the node"
                             + " then copies its data from the other replicas. Delete one such pod at a time, while all"
-                            + " other nodes serve; to keep a volume, first set its persistentVolumeReclaimPolicy to Retain");
+                            + " other nodes serve; to keep a volume, first set its"
+                            + " persistentVolumeReclaimPolicy to Retain");
         }
     }
 

@@ -87,8 +87,8 @@ record Holdups(Observed seen, Roster roster) {
         return shards.isEmpty()
                 ? Optional.empty()
                 : Optional.of(shards.size() + " shards, the first is " + shards.getFirst()
-                        + ", have lost so many volumes that acknowledged writes may be gone. They neither serve nor move"
-                        + " until a person accepts that: POST /admin/v1/shards/N/accept-loss");
+                        + ", have lost so many volumes that acknowledged writes may be gone. They neither serve"
+                        + " nor move until a person accepts that: POST /admin/v1/shards/N/accept-loss");
     }
 
     /** Names all of these nodes that cannot do their part, but explains only the first: a message is limited. */

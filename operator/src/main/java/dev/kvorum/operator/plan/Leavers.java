@@ -76,8 +76,8 @@ final class Leavers {
     }
 
     /**
-     * Ends the pods of given-up nodes that have left. Kubernetes keeps a deleted pod until its kubelet confirms the end,
-     * and its claim with it. Not waiting is safe, because a retired node never counts again.
+     * Ends the pods of given-up nodes that have left. Kubernetes keeps a deleted pod until its kubelet confirms the
+     * end, and its claim with it. Not waiting is safe, because a retired node never counts again.
      */
     static Step removePods(Observed seen, Design design) {
         return Step.proceed(
