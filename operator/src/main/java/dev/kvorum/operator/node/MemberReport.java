@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param state {@code alive}, {@code suspect}, {@code dead} or {@code left}
  * @param votes whether the member is a voter of the cluster's Raft group
  * @param leads whether the member leads that group, as far as the node that was asked knows
- * @param unlinked whether the member is alive, but the node has had no link to it for some seconds; older nodes do not say
+ * @param unlinked whether the member is alive, but the node has had no link to it for some seconds; older nodes
+ *     do not say
  * @param authority the member's state in the authority, such as {@code active} or {@code lost}; null if it has none
  * @param volumeId the volume that the member has registered there; null if it has registered none
  */

@@ -136,7 +136,8 @@ final class Findings {
                     Reason.NO_LEADER,
                     "no node that serves knows who leads the authority: "
                             + (RingHealth.of(seen, design.running()).isServing() ? "reads and writes go on, " : "")
-                            + "what only it decides waits until more than half of status.ring.voters are back and see each other"
+                            + "what only it decides waits until more than half of status.ring.voters are back"
+                            + " and see each other"
                             + Planner.now(troubles));
         }
     }

@@ -59,8 +59,8 @@ public final class RingHealth {
     }
 
     /**
-     * Text for the KVCluster's status if some node does not answer, is not ready, does not see a peer alive or replicate with it, or
-     * disagrees about which nodes hold the shards. Empty if none of this is the case.
+     * Text for the KVCluster's status if some node does not answer, is not ready, does not see a peer alive or
+     * replicate with it, or disagrees about which nodes hold the shards. Empty if none of this is the case.
      */
     public Optional<String> notConfirmed() {
         String doubts = seen.pods().stream()
