@@ -3,6 +3,7 @@ package dev.kvorum.core.shard;
 import dev.kvorum.core.ring.NodeId;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -198,28 +199,32 @@ public final class Clocks {
 
     /** Takes the time of a majority; failing that, of peers that are sure; failing that, the median of the clocks. */
     private void findFirstTime(long nowMs) {
-        ClockVotes all = firstVotes(nowMs);
+        ClockVotes heard = firstVotes(nowMs, peer -> true);
+        // A peer's answer may say that it does not go by its wall clock, so only peers that have answered decide.
+        ClockVotes answered = firstVotes(nowMs, peer -> peer.hasAnswered);
         ClockVotes used = usedByPeers(nowMs);
-        boolean hasHeardAll = all.size() >= ringNodes;
-        if (all.hasMajority(nodes(all)) || used.size() == 0) {
-            follow(all.size() == 0 ? offsetMs : all.medianMs());
-            isSure = hasHeardAll || all.hasMajority(nodes(all));
-        } else {
+        boolean hasHeardAll = answered.size() >= ringNodes;
+        if (answered.hasMajority(nodes(answered)) || (hasHeardAll && used.size() == 0)) {
+            follow(answered.medianMs());
+            isSure = true;
+        } else if (used.size() > 0) {
             // A node of release 0.1.0 answers with its wall clock even if that is wrong, so wait for further answers.
             follow(used.medianMs());
             isSure = hasHeardAll || own().isNear(offsetMs) || nowMs >= doubtsUntilMs;
+        } else {
+            follow(heard.size() == 0 ? offsetMs : heard.medianMs());
         }
-        isConfirmed = all.near(offsetMs) >= 2;
+        isConfirmed = heard.near(offsetMs) >= 2;
     }
 
-    private ClockVotes firstVotes(long nowMs) {
+    private ClockVotes firstVotes(long nowMs, Predicate<Peer> counts) {
         ClockVotes votes = new ClockVotes();
         if (!own().hasJustJumped(nowMs)) {
             votes.add(own());
         }
         for (Peer peer : peers.values()) {
             ClockReading vote = peer.used == null ? peer.shown : peer.used;
-            if (peer.hasAnswered && vote.isFresh(nowMs) && !vote.hasJustJumped(nowMs)) {
+            if (counts.test(peer) && vote.isFresh(nowMs) && !vote.hasJustJumped(nowMs)) {
                 votes.add(vote);
             }
         }
