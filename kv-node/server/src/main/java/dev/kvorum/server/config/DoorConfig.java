@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  *     connection is closed. A shorter time frees the memory of slow senders sooner; a longer one tolerates bad
  *     networks.
  * @param clientMemoryBytes the heap that all clients may take together, on all event loops: 4 KiB for each connection,
- *     requests that are still arriving, pipelines that were sent ahead, commands on several keys, and replies that wait.
- *     One command may take two thirds of it. Beyond it, clients get {@code overloaded}, and those that do not read their
- *     replies are disconnected. At most half of the heap.
+ *     requests that are still arriving, pipelines that were sent ahead, commands on several keys, and replies that
+ *     wait. One command may take two thirds of it. Beyond it, clients get {@code overloaded}, and those that do not
+ *     read their replies are disconnected. At most half of the heap.
  * @param halfRequestBytes the most bytes that the arguments of incomplete RESP commands have together on one event
  *     loop, within {@code clientMemoryBytes}. A command that would exceed it is skipped and gets an error. It must hold
  *     the largest commands of all clients that you expect to send at once.

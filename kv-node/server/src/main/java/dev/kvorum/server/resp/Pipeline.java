@@ -26,8 +26,8 @@ final class Pipeline {
     private final KeyOrder order = new KeyOrder();
 
     /**
-     * The multi-key command that still has keys to submit, or null. While there is one, the connection begins no further
-     * command.
+     * The multi-key command that still has keys to submit, or null. While there is one, the connection begins no
+     * further command.
      */
     private @Nullable ManyKeysReply unfinished;
 

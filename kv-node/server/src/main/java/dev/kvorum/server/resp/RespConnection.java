@@ -439,7 +439,7 @@ final class RespConnection {
         }
     }
 
-    /** No event says that a client has stalled, or that a turn's share of the loop is due again, so this sets a timer. */
+    /** Sets a timer if needed, because no event says that a client has stalled or that the next turn is due. */
     private void hold() {
         intake.hold();
         boolean yields = turnReads >= TURN_READS;

@@ -122,14 +122,10 @@ final class ServerCommands {
         if (all || wanted.contains("keyspace")) {
             PendingReply.Later pending = connection.replyLater();
             KeyspaceSize size = connection.client().endpoint() == null ? ofNode : ofCluster;
-            size.line().onSuccess(line -> connection.answered(pending, verbatim(text + line)));
+            size.line().onSuccess(line -> connection.answered(pending, Reply.verbatim(text + line)));
         } else {
-            connection.reply(verbatim(text.toString()));
+            connection.reply(Reply.verbatim(text.toString()));
         }
-    }
-
-    private static Reply verbatim(String text) {
-        return out -> out.verbatim(text);
     }
 
     private void section(String section, RespConnection connection, StringBuilder text) {

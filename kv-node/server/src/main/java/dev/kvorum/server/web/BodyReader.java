@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the body of a request up to a limit. A longer one is refused at once if {@code Content-Length} announces it,
  * else when it passes the limit. The rest is then read and discarded, because many clients read the answer only after
- * they have sent everything. A client that goes on for too long is disconnected. The body is charged to the node's budget
- * while it arrives; without room there, it is refused as overload.
+ * they have sent everything. A client that goes on for too long is disconnected. The body is charged to the node's
+ * budget while it arrives; without room there, it is refused as overload.
  */
 public final class BodyReader {
 

@@ -74,7 +74,8 @@ public final class HttpFuzzIT {
             new Parser(latin(BootstrapJson.writeInvitation(INVITATION)), BootstrapJson::readInvitation),
             new Parser("{\"operator\":\"pod-1\"}", CommandJson::openSession),
             new Parser(
-                    "{\"name\":\"b\",\"mode\":\"quorum\",\"conflict\":\"lww\",\"read\":1,\"write\":\"all\",\"sloppy\":true}",
+                    "{\"name\":\"b\",\"mode\":\"quorum\",\"conflict\":\"lww\","
+                            + "\"read\":1,\"write\":\"all\",\"sloppy\":true}",
                     CommandJson::declareBucket),
             new Parser("{\"epoch\":12}", json -> CommandJson.acceptLoss(0, json)),
             new Parser("{\"clusterId\":\"c\",\"generation\":2}", CommandJson::recover),

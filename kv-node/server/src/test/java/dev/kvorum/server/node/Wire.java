@@ -23,6 +23,8 @@ import java.util.TreeMap;
  */
 record Wire(String host) {
 
+    private static final int HTTP_PORT = 8080;
+    private static final int RESP_PORT = 6379;
     private static final int PATIENCE_MS = 60_000;
     private static final int DATA = 0;
     private static final int HEADERS = 1;
@@ -48,7 +50,7 @@ record Wire(String host) {
     String resp(List<String> words) throws IOException {
         StringBuilder command = new StringBuilder("*" + words.size() + "\r\n");
         words.forEach(word -> command.append(bulk(word)));
-        return exchange(6379, command.toString());
+        return exchange(RESP_PORT, command.toString());
     }
 
     static String bulk(String text) {
@@ -58,8 +60,11 @@ record Wire(String host) {
     Answer http1(Request request) throws IOException {
         StringBuilder text = new StringBuilder(request.method() + " " + request.path() + " HTTP/1.1\r\nHost: x\r\n");
         request.headers().forEach(header -> text.append(header.getKey() + ": " + header.getValue() + "\r\n"));
-        text.append("Content-Length: " + request.body().length() + "\r\n\r\n" + request.body());
-        String[] parts = exchange(8080, text.toString()).split("\r\n\r\n", 2);
+        text.append("Connection: close\r\nContent-Length: " + request.body().length() + "\r\n\r\n" + request.body());
+        String[] parts = exchange(HTTP_PORT, text.toString()).split("\r\n\r\n", 2);
+        if (parts.length < 2) {
+            throw new IOException("the connection was closed after \"" + parts[0] + "\"");
+        }
         String[] lines = parts[0].split("\r\n", -1);
         Map<String, String> headers = new TreeMap<>();
         for (int i = 1; i < lines.length; i++) {
@@ -70,7 +75,7 @@ record Wire(String host) {
     }
 
     Answer http2(Request request) throws IOException, Http2Exception {
-        try (Socket socket = connected(8080)) {
+        try (Socket socket = connected(HTTP_PORT)) {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             out.writeBytes(bytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"));
             // Open the windows of flow control to 16 MiB, so that no answer has to wait.
@@ -117,7 +122,9 @@ record Wire(String host) {
     private String exchange(int port, String request) throws IOException {
         try (Socket socket = connected(port)) {
             socket.getOutputStream().write(bytes(request));
-            socket.shutdownOutput();
+            if (port == RESP_PORT) {
+                socket.shutdownOutput();
+            }
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         }
     }
