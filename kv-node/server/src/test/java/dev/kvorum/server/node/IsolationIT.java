@@ -21,10 +21,7 @@ class IsolationIT {
     void aNodeWithoutLinksToLivingNodesIsUnreadyButASurvivorIsReady() throws Exception {
         try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
             nodes.foundAll();
-            for (int node = 0; node < 3; node++) {
-                int asked = node;
-                LoopbackNodes.awaitTrue("all are ready", () -> isReady(nodes, asked));
-            }
+            LoopbackNodes.awaitTrue("all are ready", () -> isReady(nodes, 0) && isReady(nodes, 1) && isReady(nodes, 2));
 
             LoopbackNodes.await(nodes.server(0).process().closeLinks());
 
