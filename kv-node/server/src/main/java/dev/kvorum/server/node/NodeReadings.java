@@ -37,6 +37,7 @@ final class NodeReadings {
                 "The epoch of the ring in force; 0 without one.",
                 founded == null ? 0 : founded.ring().epoch());
         all.addReplication(loops);
+        all.addClock(loops.getFirst().machines());
         all.addRepair(new Repairs(loops).progress());
         all.addHintsAndRemoval(
                 loops.stream().flatMap(loop -> loop.machines().stream()).toList());
@@ -62,10 +63,6 @@ final class NodeReadings {
                 "loops_steady",
                 "Data loops that have warmed up; in place of the others steady nodes are home.",
                 sum(loops, loop -> loop.isSteady() ? 1 : 0));
-        add(
-                "clock_offset_ms",
-                "How far this node's wall clock is ahead of the cluster's clock; negative if it is behind.",
-                clockOffsetMs(loops.getFirst().machines()));
         add("operations_in_flight", "Client requests on their way in this node.", sum(loops, Loop::operationsInFlight));
         add(
                 "replica_hints",
@@ -77,10 +74,14 @@ final class NodeReadings {
                 sum(loops, loop -> loop.sum(Replication::pendingStores)));
     }
 
-    private static long clockOffsetMs(List<Replication> machines) {
-        return machines.isEmpty()
-                ? 0
-                : Clock.wallMs() - machines.getFirst().clocks().clusterMs(Clock.nowMs());
+    private void addClock(List<Replication> machines) {
+        long nowMs = Clock.nowMs();
+        add(
+                "clock_offset_ms",
+                "How far this node's wall clock is ahead of the cluster's clock; negative if it is behind.",
+                machines.isEmpty()
+                        ? 0
+                        : Clock.wallMs() - machines.getFirst().clocks().clusterMs(nowMs));
     }
 
     private void addRepair(RepairProgress progress) {

@@ -172,7 +172,6 @@ public final class DotChecker {
     public Sibling onWritten(Attempt attempt, ClientReply.Written reply, long nowUs) {
         KeyLedger ledger = ledger(attempt.key());
         Issued written = find(ledger, attempt, reply);
-        Dot dot = written.sibling.dot();
         requireContext(attempt, reply.context(), written);
         ledger.recognize(reply.previous());
         if (attempt.request().operation() instanceof Operation.Modify modify) {
@@ -185,15 +184,23 @@ public final class DotChecker {
         var levels = attempt.request().levels();
         requireAchieved(attempt, reply.achieved(), levels.write());
         if (levels.write() >= terms.write(attempt.key())) {
-            Promise promise = new Promise(
-                    promised(attempt, reply, dot), holders(attempt, reply.achieved()), nowUs, attempt.startedUs());
-            note(attempt.key(), promise);
-            ledger.owe(dot, promise);
-            if (attempt.request().operation() instanceof Operation.Add && 2 * levels.write() > factor) {
-                requireNewCount(attempt, Values.countOf(written.sibling.value()), promise);
-            }
+            promise(attempt, reply, written.sibling, nowUs);
         }
         return written.sibling;
+    }
+
+    private void promise(Attempt attempt, ClientReply.Written reply, Sibling written, long nowUs) {
+        Promise promise = new Promise(
+                promised(attempt, reply, written.dot()),
+                holders(attempt, reply.achieved()),
+                nowUs,
+                attempt.startedUs());
+        note(attempt.key(), promise);
+        ledger(attempt.key()).owe(written.dot(), promise);
+        if (attempt.request().operation() instanceof Operation.Add
+                && 2 * attempt.request().levels().write() > factor) {
+            requireNewCount(attempt, Values.countOf(written.value()), promise);
+        }
     }
 
     private void note(Key key, Promise promise) {
