@@ -75,7 +75,8 @@ final class ClusterCommands {
         List<String> names = founded.ring().nodes().stream().map(RingNode::host).toList();
         PendingReply.Later slot = connection.replyLater();
         hosts.addresses(names)
-                .onSuccess(addresses -> connection.answered(slot, shown.apply(view, addresses)))
+                .map(addresses -> shown.apply(view, addresses))
+                .onSuccess(reply -> connection.answered(slot, reply))
                 .onFailure(failure -> connection.answered(slot, Reply.error("ERR host names: " + failure)));
     }
 

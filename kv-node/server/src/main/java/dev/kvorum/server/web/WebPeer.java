@@ -144,12 +144,13 @@ final class WebPeer extends ChannelDuplexHandler {
      * time, so this checks again after each answer.
      */
     private void closeWhenAnswered() {
-        HttpServerResponse last =
-                begun.isEmpty() ? null : begun.getLast().request().response();
-        if (!watchesBytes || last == null || last.ended()) {
+        if (!watchesBytes || latest == null || context == null) {
             var _ = channel.close();
+        } else if (latest.ended()) {
+            // A plain close would discard the answers that the socket has not taken yet.
+            context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         } else {
-            last.endHandler(sent -> channel.eventLoop().execute(this::closeWhenAnswered));
+            latest.endHandler(sent -> channel.eventLoop().execute(this::closeWhenAnswered));
         }
     }
 

@@ -8,6 +8,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.Charset;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +63,22 @@ class HttpRulesIT extends HttpTalk {
         }
         try (RawSocket socket = new RawSocket(port)) {
             assertThat(socket.endSending().readAll()).isEmpty();
+        }
+    }
+
+    @Test
+    void whoShutsTheSendingSideAfterASweepStillGetsTheAnswer() {
+        int quick = opened(Map.of("KVORUM_HALF_REQUEST_TIMEOUT_MS", "200"));
+        fixture.run(fixture.requests::hold);
+        try (RawSocket socket = new RawSocket(quick);
+                RawSocket swept = new RawSocket(quick)) {
+            socket.send("GET " + KEYS + "k HTTP/1.1\r\nHost: x\r\n\r\n");
+            fixture.waitUntilHeld(1);
+            assertThat(swept.send("GET /").readAll()).startsWith("HTTP/1.1 408 ");
+            socket.endSending();
+            assertThat(socket.isSilentFor(100)).isTrue();
+            fixture.run(fixture.requests::release);
+            assertThat(socket.readAll()).startsWith("HTTP/1.1 404 ").endsWith("}");
         }
     }
 
