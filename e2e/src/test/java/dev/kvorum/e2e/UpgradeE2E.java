@@ -87,9 +87,12 @@ class UpgradeE2E {
         ground.kubectl("delete", "pdb/" + CLUSTER).mustSucceed();
         await().until(() -> ground.kubectl("get", "pdb/" + CLUSTER).code() == 0);
         ground.awaitReady(CLUSTER, LIMIT);
-        assertThat(ground.nodes(CLUSTER))
-                .as("an update of the operator restarts no node")
-                .isEqualTo(before);
+        // An older operator may restart nodes, to take out of their pods what it does not know.
+        if (release.equals(head)) {
+            assertThat(ground.nodes(CLUSTER))
+                    .as("an update of the operator restarts no node")
+                    .isEqualTo(before);
+        }
     }
 
     private void install(Release release) {
