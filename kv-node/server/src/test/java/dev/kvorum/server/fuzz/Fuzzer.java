@@ -68,6 +68,8 @@ public record Fuzzer(Class<?> target, String guide, int runs, List<String> examp
                 "-XX:+EnableDynamicAgentLoading",
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
+                // Jazzer looks up the name of every address that its target dials. Keep that from the name server.
+                "-Djdk.net.hosts.file=/etc/hosts",
                 "-Djava.io.tmpdir=" + emptied(directory.resolve("tmp")),
                 "-cp",
                 System.getProperty("java.class.path"),

@@ -75,6 +75,9 @@ class RecoverIT {
 
     private static void moveWithoutNodeZero(LoopbackNodes nodes, Administrator admin, List<Long> before)
             throws Exception {
+        for (int node = 0; node < 5; node++) {
+            AuthorityIT.awaitRegistered(nodes, node);
+        }
         admin.ask(1, "PATCH", "ring/settings", "{\"maxConcurrentMovesPerNode\":32}");
         LoopbackNodes.awaitTrue(
                 "node 0 may move shards",
