@@ -78,6 +78,8 @@ public record Fuzzer(Class<?> target, String guide, int runs, List<String> examp
                 "--instrumentation_includes=" + guide,
                 "--custom_hook_includes=" + guide,
                 "-artifact_prefix=" + directory + "/",
+                // libFuzzer would count the peak memory of the JVM that starts it. The heap's limit finds leaks.
+                "-rss_limit_mb=0",
                 "-timeout=120"));
         String input = System.getProperty("kvorum.fuzz.input");
         command.addAll(input == null ? search(directory) : List.of(input));

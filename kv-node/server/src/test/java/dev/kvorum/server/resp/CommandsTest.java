@@ -24,7 +24,7 @@ class CommandsTest {
     @Test
     void theReferencePageNamesEveryCommandAndNoOther() throws IOException {
         Set<String> onThePage = new TreeSet<>();
-        String commands = Files.readString(PAGE).split("\n## ", -1)[1];
+        String commands = Files.readString(PAGE).split("\n## Commands\n", -1)[1].split("\n## ", -1)[0];
         for (String line : commands.lines().toList()) {
             Matcher name = NAME.matcher(line.startsWith("| ") ? line.replaceAll("\\(`[^)]*`\\)", "") : "");
             while (name.find()) {
