@@ -6,11 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A simplified server-side apply for the fake API server. Maps are merged, lists are merged by the keys of their items,
- * and selectors are replaced. Fields that the previous apply set and this one omits are removed.
+ * and selectors are replaced. Fields and items that the previous apply set and this one omits are removed.
  */
 final class ApplyMerge {
 
@@ -34,8 +35,20 @@ final class ApplyMerge {
                 live.remove(name);
             } else if (field.getValue().isObject() && live.get(name) instanceof ObjectNode inner) {
                 removeDropped(inner, field.getValue(), now.get(name));
+            } else if (field.getValue().path(0).has("name") && live.get(name) instanceof ArrayNode list) {
+                field.getValue().forEach(item -> removeDroppedItem(list, item, now.get(name)));
             }
         });
+    }
+
+    private static void removeDroppedItem(ArrayNode live, JsonNode before, JsonNode now) {
+        Predicate<JsonNode> isSame = item -> key(item).equals(key(before));
+        Optional<JsonNode> kept = now.valueStream().filter(isSame).findFirst();
+        if (kept.isPresent()) {
+            live.valueStream().filter(isSame).forEach(item -> removeDropped((ObjectNode) item, before, kept.get()));
+        } else {
+            live.removeIf(isSame);
+        }
     }
 
     /**
