@@ -129,6 +129,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
         reach(door);
         Volume volume = volume(door.host());
         BootstrapDocument document = volume.document;
+        List<Node> founders = document == null ? List.of() : document.nodes();
         return new NodeReport(
                 volume.id,
                 volume.pod,
@@ -142,9 +143,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
                 document == null ? 0 : document.shards(),
                 document == null ? 0 : document.factor(),
                 document == null ? List.of() : authority(document).buckets(),
-                document == null
-                        ? List.of()
-                        : document.nodes().stream().map(Node::id).toList(),
+                founders.stream().map(Node::id).toList(),
                 links.isFirstRelease(door.host()) ? null : Boolean.valueOf(!links.isIsolated(door.host())),
                 volume.isFull,
                 volume.settings);
