@@ -31,6 +31,17 @@ public record Fuzzer(Class<?> target, String guide, int runs, List<String> examp
     private static final int PATIENCE_S = 600;
     private static final int SHOWN_CHARACTERS = 6_000;
 
+    private static final List<String> JAVA = List.of(
+            ProcessHandle.current().info().command().orElseThrow(),
+            "-Xmx512m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+EnableDynamicAgentLoading",
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow",
+            // Jazzer looks up the name of every address that its target dials. Keep that from the name server.
+            "-Djdk.net.hosts.file=/etc/hosts");
+
     /** Whether this is a search with a fresh seed, whose inputs need not be the same each time. */
     public static boolean searches() {
         return SECONDS > 0;
@@ -60,16 +71,8 @@ public record Fuzzer(Class<?> target, String guide, int runs, List<String> examp
     }
 
     private List<String> command(Path directory) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-Xmx512m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+EnableDynamicAgentLoading",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                // Jazzer looks up the name of every address that its target dials. Keep that from the name server.
-                "-Djdk.net.hosts.file=/etc/hosts",
+        List<String> command = new ArrayList<>(JAVA);
+        command.addAll(List.of(
                 "-Djava.io.tmpdir=" + emptied(directory.resolve("tmp")),
                 "-cp",
                 System.getProperty("java.class.path"),
