@@ -4,6 +4,7 @@ import dev.kvorum.core.authority.AuthorityEffect.RingChanged;
 import dev.kvorum.core.authority.Command.BarrierPassed;
 import dev.kvorum.core.authority.Command.Rebuilt;
 import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ final class Adoption {
     RingChanged adopt(AuthorityState state) {
         AuthorityState next = state;
         if (!next.isFounded() && document != null) {
-            next = AuthorityState.of(document);
+            next = Rules.found(document);
         }
         if (!next.isFounded() || (adopted != null && adopted.isEqualForNodes(next))) {
             return null;
@@ -84,7 +85,7 @@ final class Adoption {
                 .limit(MOST_REPORTED)
                 .map(each -> new ShardEpoch(each.getKey(), each.getValue()))
                 .toList();
-        boolean isKnown = durable.featureLevel() >= FeatureLevels.REBUILDS;
+        boolean isKnown = durable.featureLevel() >= Feature.REBUILDS_LEVEL;
         return reported.isEmpty() || !isKnown || !durable.isCurrent(self, volume)
                 ? null
                 : new Rebuilt(self, volume, reported);

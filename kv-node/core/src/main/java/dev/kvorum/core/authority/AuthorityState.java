@@ -1,6 +1,5 @@
 package dev.kvorum.core.authority;
 
-import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
@@ -73,14 +72,6 @@ public record AuthorityState(
         settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
     }
 
-    /**
-     * The state of a new cluster: its initial configuration, {@code document}, applied as the first command of the log.
-     */
-    public static AuthorityState of(Bootstrap document) {
-        Submission founding = new Submission(new CommandId(0, 0), 0, 0, new Command.Found(document));
-        return Rules.standard().apply(EMPTY, 1, founding).state();
-    }
-
     public boolean isFounded() {
         return epoch > 0;
     }
@@ -137,7 +128,7 @@ public record AuthorityState(
         boolean awaitsUpdate = nodes.values().stream()
                 .anyMatch(other -> other.isCurrent()
                         && other.registered() != null
-                        && other.featureLevel() < FeatureLevels.REBUILDS);
+                        && other.featureLevel() < Feature.REBUILDS_LEVEL);
         return !awaitsUpdate && shards.stream().anyMatch(shard -> shard.isLackedBy(node));
     }
 

@@ -12,15 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class FeatureLevels {
 
-    /** The highest feature level (version of the cluster's protocols) that this build supports. */
-    static final int KNOWN = 5;
-
-    /**
-     * The first version of the cluster's protocols in which a node can report that it has finished copying or deleting
-     * a shard's data ({@link Command.Rebuilt}).
-     */
-    static final int REBUILDS = 2;
-
     static final int WAY_BACK_MS = 3_600_000;
 
     private int known;
@@ -74,12 +65,14 @@ final class FeatureLevels {
         }
         boolean isDue = nowMs - sinceMs >= WAY_BACK_MS || isNew(state);
         int level = isDue ? lowest : Math.min(lowest, withoutWaiting(applied));
-        return level > state.featureLevel() && (isDue || level >= REBUILDS) ? new RaiseFeatureLevel(level) : null;
+        return level > state.featureLevel() && (isDue || level >= Feature.REBUILDS_LEVEL)
+                ? new RaiseFeatureLevel(level)
+                : null;
     }
 
     /**
      * The level up to which the hour does not apply. One that all builds in the log support shuts none of them out. And
-     * a node that has lost its data cannot get them back below {@link #REBUILDS}, which is worse than losing the way
+     * a node that has lost its data cannot get them back below {@link Feature#REBUILDS_LEVEL}, which is worse than losing the way
      * back to the first release. The level then goes on to that of ring changes, because only there do volumes get a
      * format that the first release refuses instead of taking it for damage.
      */

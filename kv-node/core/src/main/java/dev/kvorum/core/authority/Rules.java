@@ -51,6 +51,14 @@ public final class Rules {
     }
 
     /**
+     * The state of a new cluster: its initial configuration, {@code document}, applied as the first command of the log.
+     */
+    public static AuthorityState found(Bootstrap document) {
+        Submission founding = new Submission(new CommandId(0, 0), 0, 0, new Command.Found(document));
+        return standard().apply(AuthorityState.EMPTY, 1, founding).state();
+    }
+
+    /**
      * The result of applying a log entry.
      *
      * @param index of the entry that the answer belongs to: the one that was applied, or an earlier copy of the same

@@ -1,5 +1,6 @@
 package dev.kvorum.core.authority;
 
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
@@ -20,7 +21,7 @@ public record Start(String clusterId, long generation, RingNode node, VolumeStar
      * The registration data of a process that runs this build, with the highest feature level that the build supports.
      */
     public static Start ofThisBuild(String clusterId, long generation, RingNode node, VolumeStart volume) {
-        return new Start(clusterId, generation, node, volume, FeatureLevels.KNOWN);
+        return new Start(clusterId, generation, node, volume, Feature.KNOWN_LEVEL);
     }
 
     /**

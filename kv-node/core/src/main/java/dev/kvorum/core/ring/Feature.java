@@ -19,6 +19,12 @@ public enum Feature {
     /** Replicas move between nodes, and shards are split. */
     RING_CHANGES(5);
 
+    /** The highest feature level that this build supports. */
+    public static final int KNOWN_LEVEL = 5;
+
+    /** The first level at which a node can report that it has finished copying or deleting a shard's data. */
+    public static final int REBUILDS_LEVEL = 2;
+
     private final int level;
 
     Feature(int level) {

@@ -30,7 +30,7 @@ record ClusterWalk(RespConnection connection, ClusterKeys cluster, Founded.Bucke
 
     @Override
     public Future<Found> after(ScanPosition position, int limit) {
-        if (!connection.door().connections().contains(connection)) {
+        if (!connection.loop().connections().contains(connection)) {
             return Future.failedFuture(new Refusal("ERR the connection is closed"));
         }
         Context loop = Objects.requireNonNull(Vertx.currentContext());
@@ -82,9 +82,9 @@ record ClusterWalk(RespConnection connection, ClusterKeys cluster, Founded.Bucke
 
     private Future<Void> read(Key key, Predicate<Sibling> wanted, Set<Key> unwanted) {
         Promise<Void> read = Promise.promise();
-        int timeoutMs = connection.door().config().requestTimeoutMs();
+        int timeoutMs = connection.loop().config().requestTimeoutMs();
         var request = new ClientRequest(key, new Operation.Read(), bucket.levels(), null, 0, timeoutMs);
-        connection.door().requests().submit(request, reply -> {
+        connection.loop().requests().submit(request, reply -> {
             if (reply instanceof ClientReply.Failed failed) {
                 read.fail(new Refusal(ErrorLines.of(failed)));
                 return;

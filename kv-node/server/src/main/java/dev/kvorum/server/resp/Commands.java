@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * The table of all commands, and a second one of commands that are known only so that they can be refused with a useful
  * message, such as transactions and scripts.
  */
-final class Commands {
+final class Commands implements Interpreter {
 
     private static final List<String> ANYTIME = List.of("loading", "stale", "fast");
     private static final List<String> READ = List.of("readonly", "fast");
@@ -142,8 +142,8 @@ final class Commands {
         return table;
     }
 
-    /** Carries out the command that the client has sent, or refuses it. */
-    void run(RespConnection connection, Arguments arguments) {
+    @Override
+    public void run(RespConnection connection, Arguments arguments) {
         Command command = arguments.find(table);
         command = command == null ? arguments.find(refused) : command;
         if (command == null) {
@@ -171,13 +171,8 @@ final class Commands {
         return refused.all().contains(command) || ALSO_IN_TRANSACTION.contains(command.name());
     }
 
-    /**
-     * The error line for a command that the parser has skipped because it exceeds a limit. If the command does not
-     * exist at all, the line says that instead.
-     *
-     * @param name empty if the name itself was not read
-     */
-    String skipped(String name, String problem) {
+    @Override
+    public String skipped(String name, String problem) {
         if (name.isEmpty() || table.find(name) != null) {
             return "ERR " + problem;
         }

@@ -125,7 +125,7 @@ final class ConnectionCommands {
             case "info 0" -> connection.reply(Reply.verbatim(connection.clientLine() + '\n'));
             case "list 0" ->
                 connection.reply(
-                        Reply.verbatim(lines(List.copyOf(connection.door().connections()))));
+                        Reply.verbatim(lines(List.copyOf(connection.loop().connections()))));
             default -> throw Refusal.subcommand("client", subcommand, SUBCOMMANDS);
         }
     }

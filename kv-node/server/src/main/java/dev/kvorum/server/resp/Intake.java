@@ -15,13 +15,13 @@ final class Intake {
     static final int STALL_MS = 50;
 
     private final NetSocketInternal socket;
-    private final RespDoor door;
+    private final RespLoop loop;
     private final RespOutput output;
     private boolean paused;
 
-    Intake(NetSocketInternal socket, RespDoor door, RespOutput output) {
+    Intake(NetSocketInternal socket, RespLoop loop, RespOutput output) {
         this.socket = socket;
-        this.door = door;
+        this.loop = loop;
         this.output = output;
     }
 
@@ -36,8 +36,8 @@ final class Intake {
 
     /** The connection's commands have to wait. Reads on only if the client is stalled and memory is to spare. */
     void hold() {
-        if (output.stalledMs(door.nowMs()) >= STALL_MS
-                && door.budget().clients().hasSpare()) {
+        if (output.stalledMs(loop.nowMs()) >= STALL_MS
+                && loop.budget().clients().hasSpare()) {
             flow();
         } else if (!paused) {
             paused = true;
@@ -57,7 +57,7 @@ final class Intake {
      */
     boolean isHopeless(long nowMs) {
         long stalledMs = output.stalledMs(nowMs);
-        return (stalledMs >= STALL_MS && door.budget().isOverdrawn())
-                || (stalledMs > door.config().halfRequestTimeoutMs() && door.isShortOfMemory());
+        return (stalledMs >= STALL_MS && loop.budget().isOverdrawn())
+                || (stalledMs > loop.config().halfRequestTimeoutMs() && loop.isShortOfMemory());
     }
 }

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ManyKeysReply extends PendingReply {
 
+    private static final Operation READ = new Operation.Read();
+
     /** How the answers for the keys are combined into one reply. */
     enum Total {
         /** The reply of {@code MGET}: a list with the value of each key. */
@@ -63,7 +65,7 @@ final class ManyKeysReply extends PendingReply {
         this.operations = operations;
         this.values = new @Nullable Sibling[total == Total.VALUES ? keys.length : 0];
         this.startNs = connection.turnNs();
-        this.holding = new Holding(connection.door().budget().clients());
+        this.holding = new Holding(connection.loop().budget().clients());
         for (int place = 0; place < keys.length; place++) {
             unbegunBytes += Gate.bytesOf(keys[place], operations[place]);
         }
@@ -81,7 +83,7 @@ final class ManyKeysReply extends PendingReply {
     /** Begins no further key, and frees their memory. */
     void abandon() {
         Arrays.fill(keys, BEGUN);
-        Arrays.fill(operations, KeyCommands.READ);
+        Arrays.fill(operations, READ);
         begun = keys.length;
         holding.release();
     }
@@ -98,7 +100,7 @@ final class ManyKeysReply extends PendingReply {
      */
     long unbegunBytes() {
         long beyond =
-                Math.max(0, keys.length - begun - connection.door().config().respPipelineDepth());
+                Math.max(0, keys.length - begun - connection.loop().config().respPipelineDepth());
         return begun == keys.length ? 0 : unbegunBytes - beyond * Gate.REQUEST_BYTES;
     }
 
@@ -126,7 +128,7 @@ final class ManyKeysReply extends PendingReply {
         unbegunBytes -= Gate.bytesOf(keys[place], operation);
         // This reply may wait for long behind others, and must not keep the keys and values in memory meanwhile.
         keys[place] = BEGUN;
-        operations[place] = KeyCommands.READ;
+        operations[place] = READ;
         if (total == Total.VALUES) {
             connection.output().ask();
         }

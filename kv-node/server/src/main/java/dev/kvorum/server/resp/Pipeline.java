@@ -20,7 +20,7 @@ final class Pipeline {
 
     private static final Reply BUSY = Reply.error(ErrorLines.of(Gate.REFUSAL));
 
-    private final RespDoor door;
+    private final RespLoop loop;
     private final RespConnection connection;
     private final Caller caller;
     private final KeyOrder order = new KeyOrder();
@@ -34,15 +34,15 @@ final class Pipeline {
     private int open;
     private boolean closed;
 
-    Pipeline(RespDoor door, RespConnection connection) {
-        this.door = door;
+    Pipeline(RespLoop loop, RespConnection connection) {
+        this.loop = loop;
         this.connection = connection;
-        this.caller = new Caller(door.requests().gate());
+        this.caller = new Caller(loop.requests().gate());
     }
 
     /** Whether the pipeline is at its maximum depth, or a multi-key command still has keys to submit. */
     boolean isFull() {
-        return unfinished != null || open >= door.config().respPipelineDepth();
+        return unfinished != null || open >= loop.config().respPipelineDepth();
     }
 
     /**
@@ -60,7 +60,7 @@ final class Pipeline {
         if (caller.admit(connection.turnNs() / 1_000_000)) {
             return true;
         }
-        door.meter().finished(first, Gate.REFUSAL, connection.turnNs(), System.nanoTime());
+        loop.meter().finished(first, Gate.REFUSAL, connection.turnNs(), System.nanoTime());
         connection.reply(BUSY);
         return false;
     }
@@ -81,7 +81,7 @@ final class Pipeline {
         long readNs = connection.turnNs();
         order.await(key, former -> {
             if (former == Former.TIMED_OUT
-                    && System.nanoTime() - readNs > door.config().requestTimeoutMs() * 1_000_000L) {
+                    && System.nanoTime() - readNs > loop.config().requestTimeoutMs() * 1_000_000L) {
                 sink.reply(ClientReply.Failed.notApplied(
                         ErrorCode.TIMEOUT, "an earlier command of this connection on this key took all the time"));
             } else {
@@ -92,8 +92,8 @@ final class Pipeline {
 
     private void send(Founded.Bucket bucket, Key key, Operation operation, ReplySink sink) {
         ClientRequest request = new ClientRequest(
-                key, operation, bucket.levels(), null, 0, door.config().requestTimeoutMs());
-        door.requests().admitted().submit(request, sink);
+                key, operation, bucket.levels(), null, 0, loop.config().requestTimeoutMs());
+        loop.requests().admitted().submit(request, sink);
     }
 
     /** A request of this connection was answered, so the next one on the same key may begin. */
@@ -105,7 +105,7 @@ final class Pipeline {
         try {
             order.pass(key, timedOut ? Former.TIMED_OUT : Former.ANSWERED);
             beginUnfinished();
-            door.meter().finished(operation, reply, startNs, nowNs);
+            loop.meter().finished(operation, reply, startNs, nowNs);
         } catch (Throwable bug) {
             abandonUnfinished();
             connection.fail(bug);
@@ -121,7 +121,7 @@ final class Pipeline {
      *     limit
      */
     boolean mayBegin(int keysInFlight, int keys, boolean forValue) {
-        return open < door.config().respPipelineDepth()
+        return open < loop.config().respPipelineDepth()
                 && !caller.holdsNextKey(keysInFlight, keys)
                 && (!forValue || (connection.output().hasRoom() && !closed));
     }

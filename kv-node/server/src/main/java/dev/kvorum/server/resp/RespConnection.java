@@ -27,7 +27,7 @@ final class RespConnection {
     /** How many waiting reads one turn works off, so that a long pipeline does not keep the loop from other work. */
     private static final int TURN_READS = 4;
 
-    private final RespDoor door;
+    private final RespLoop loop;
     private final NetSocketInternal socket;
     private final RespClient client;
     private final RespParser parser;
@@ -52,30 +52,30 @@ final class RespConnection {
     private boolean ending;
     private boolean closed;
 
-    RespConnection(RespDoor door, NetSocketInternal socket) {
-        this.door = door;
+    RespConnection(RespLoop loop, NetSocketInternal socket) {
+        this.loop = loop;
         this.socket = socket;
-        this.lastReadMs = door.nowMs();
+        this.lastReadMs = loop.nowMs();
         this.client = new RespClient(
                 String.valueOf(socket.remoteAddress()), String.valueOf(socket.localAddress()), lastReadMs);
         this.parser = new RespParser(
-                door.config().respArrayElements(),
-                new EarlyArguments(door.budget(), door.shared(), door.config().halfRequestBytes()));
+                loop.config().respArrayElements(),
+                new EarlyArguments(loop.budget(), loop.shared(), loop.config().halfRequestBytes()));
         this.arguments = new Arguments(parser);
-        this.input = new InputBuffer(door.shared(), door.budget().clients());
-        this.output = new RespOutput(socket, client, door, door.onLoop(this::onDrained));
-        this.intake = new Intake(socket, door, output);
-        this.pipeline = new Pipeline(door, this);
+        this.input = new InputBuffer(loop.shared(), loop.budget().clients());
+        this.output = new RespOutput(socket, client, loop, loop.onLoop(this::onDrained));
+        this.intake = new Intake(socket, loop, output);
+        this.pipeline = new Pipeline(loop, this);
         socket.messageHandler(this::onMessage);
         socket.closeHandler(gone -> onClosed());
         socket.exceptionHandler(broken -> socket.close());
         socket.shutdownHandler(stopping -> leave());
         SocketEvents.watch(
-                socket.channelHandlerContext(), door.onLoop(this::onHalfClosed), door.onLoop(this::onDrained));
+                socket.channelHandlerContext(), loop.onLoop(this::onHalfClosed), loop.onLoop(this::onDrained));
     }
 
-    RespDoor door() {
-        return door;
+    RespLoop loop() {
+        return loop;
     }
 
     RespClient client() {
@@ -96,7 +96,7 @@ final class RespConnection {
     }
 
     String clientLine() {
-        long nowMs = door.nowMs();
+        long nowMs = loop.nowMs();
         return client.line(nowMs, nowMs - lastReadMs);
     }
 
@@ -192,12 +192,12 @@ final class RespConnection {
      * client takes no replies while memory is short.
      */
     void sweep(long nowMs) {
-        long idleMs = door.config().idleTimeoutMs();
+        long idleMs = loop.config().idleTimeoutMs();
         if (!closed && intake.isHopeless(nowMs)) {
             giveUp(nowMs);
-        } else if (halfSinceMs != 0 && nowMs - halfSinceMs > door.config().halfRequestTimeoutMs()) {
+        } else if (halfSinceMs != 0 && nowMs - halfSinceMs > loop.config().halfRequestTimeoutMs()) {
             refuseAndEnd("ERR Protocol error: request is not complete after "
-                    + door.config().halfRequestTimeoutMs() + " ms");
+                    + loop.config().halfRequestTimeoutMs() + " ms");
         } else if (owed.isEmpty() && idleMs > 0 && nowMs - lastReadMs > idleMs) {
             endWhenAnswered();
         } else if (held && !closed) {
@@ -230,7 +230,7 @@ final class RespConnection {
             if (!ending && !input.append(received)) {
                 endForLackOfMemory();
             }
-            lastReadMs = door.nowMs();
+            lastReadMs = loop.nowMs();
             if (held) {
                 keepInput();
                 hold();
@@ -316,7 +316,7 @@ final class RespConnection {
                 return false;
             }
             case COMMAND -> command();
-            case REFUSED -> refuse(door.commands().skipped(parser.skippedName(), parser.problem()));
+            case REFUSED -> refuse(loop.commands().skipped(parser.skippedName(), parser.problem()));
             case SKIPPED -> {}
             case NO_ROOM -> refuse(NO_ROOM);
             case MALFORMED -> refuseAndEnd("ERR " + parser.problem());
@@ -329,9 +329,9 @@ final class RespConnection {
         if (arguments.count() == 0) {
             return;
         }
-        door.meter().command();
+        loop.meter().command();
         try {
-            door.commands().run(this, arguments);
+            loop.commands().run(this, arguments);
         } catch (Refusal refusal) {
             refuse(refusal.line());
         }
@@ -339,7 +339,7 @@ final class RespConnection {
 
     /** Replies to the present command with an error, and counts it as refused. */
     void refuse(String line) {
-        door.meter().refused();
+        loop.meter().refused();
         reply(Reply.error(line));
     }
 
@@ -353,7 +353,7 @@ final class RespConnection {
         if (!hasInput() || ending || held) {
             halfSinceMs = 0;
         } else if (progress || halfSinceMs == 0) {
-            halfSinceMs = door.nowMs();
+            halfSinceMs = loop.nowMs();
         }
     }
 
@@ -383,7 +383,7 @@ final class RespConnection {
         }
         if (!inTurn && !flushDue && (wrote || held)) {
             flushDue = true;
-            door.flushLater(this);
+            loop.flushLater(this);
         }
     }
 
@@ -443,24 +443,24 @@ final class RespConnection {
     private void hold() {
         intake.hold();
         boolean yields = turnReads >= TURN_READS;
-        boolean mayStall = output.hasUnsent() && intake.isPaused() && output.stalledMs(door.nowMs()) < Intake.STALL_MS;
+        boolean mayStall = output.hasUnsent() && intake.isPaused() && output.stalledMs(loop.nowMs()) < Intake.STALL_MS;
         if (!lookDue && (yields || mayStall)) {
             lookDue = true;
-            door.after(yields ? 1 : Intake.STALL_MS, this::lookAgain);
+            loop.after(yields ? 1 : Intake.STALL_MS, this::lookAgain);
         }
     }
 
     private void lookAgain() {
         lookDue = false;
         turnReads = 0;
-        if (!closed && intake.isHopeless(door.nowMs())) {
-            giveUp(door.nowMs());
+        if (!closed && intake.isHopeless(loop.nowMs())) {
+            giveUp(loop.nowMs());
         }
         onDrained();
     }
 
     private boolean mustHold() {
-        int most = door.config().respPipelineDepth();
+        int most = loop.config().respPipelineDepth();
         // Pausing a socket costs two system calls, so under load pause only a client that has more input waiting.
         boolean heldBack = !input.isEmpty() && pipeline.isHeldBack();
         return heldBack || turnReads >= TURN_READS || pipeline.isFull() || owed.size() >= most || !output.hasRoom();
@@ -473,6 +473,6 @@ final class RespConnection {
         parser.forget();
         output.close();
         pipeline.close();
-        door.forget(this);
+        loop.forget(this);
     }
 }

@@ -25,7 +25,7 @@ final class RespOutput {
     private final NetSocketInternal socket;
     private final Channel channel;
     private final RespClient client;
-    private final RespDoor door;
+    private final RespLoop loop;
     private final Budget budget;
     private final Runnable sent;
     private final Holding encoded;
@@ -47,16 +47,16 @@ final class RespOutput {
      *
      * @param sent called when the socket has taken replies, if something has had to wait for room since the last call
      */
-    RespOutput(NetSocketInternal socket, RespClient client, RespDoor door, Runnable sent) {
+    RespOutput(NetSocketInternal socket, RespClient client, RespLoop loop, Runnable sent) {
         this.socket = socket;
         this.channel = socket.channelHandlerContext().channel();
         this.client = client;
-        this.door = door;
-        this.budget = door.budget();
+        this.loop = loop;
+        this.budget = loop.budget();
         this.sent = sent;
         this.encoded = new Holding(budget.replies());
         this.kept = new Holding(budget.clients());
-        this.mostBytes = door.config().outputBufferBytes();
+        this.mostBytes = loop.config().outputBufferBytes();
         this.expectedBytes = Math.min(RespParser.ARGUMENT_MOST_BYTES, mostBytes / 2);
         socket.setWriteQueueMaxSize(mostBytes / 2);
     }
@@ -131,7 +131,7 @@ final class RespOutput {
             out = null;
             writer = null;
             lastBytes = Math.clamp(bytes, FIRST_BYTES, LAST_MOST_BYTES);
-            movedAtMs = unsentBytes == 0 ? door.nowMs() : movedAtMs;
+            movedAtMs = unsentBytes == 0 ? loop.nowMs() : movedAtMs;
             unsentBytes += bytes;
             socket.writeMessage(full).onComplete(taken -> onSent(bytes));
         }
@@ -166,7 +166,7 @@ final class RespOutput {
 
     private void onSent(int bytes) {
         unsentBytes -= bytes;
-        movedAtMs = unsentBytes == 0 ? movedAtMs : door.nowMs();
+        movedAtMs = unsentBytes == 0 ? movedAtMs : loop.nowMs();
         encoded.resize(closed ? 0 : writtenBytes());
         if (awaited) {
             awaited = false;

@@ -94,12 +94,12 @@ final class ServerCommands {
         settings.put("appendonly", "yes");
         settings.put("cluster-enabled", "yes");
         settings.put("databases", "1");
-        settings.put("maxclients", Integer.toString(connection.door().config().connections()));
+        settings.put("maxclients", Integer.toString(connection.loop().config().connections()));
         settings.put("maxmemory", "0");
         settings.put("maxmemory-policy", "noeviction");
         settings.put("proto-max-bulk-len", Integer.toString(Limits.ENTRY_MOST_BYTES));
         settings.put("save", "");
-        settings.put("timeout", Integer.toString(connection.door().config().idleTimeoutMs() / 1_000));
+        settings.put("timeout", Integer.toString(connection.loop().config().idleTimeoutMs() / 1_000));
         return settings;
     }
 
@@ -136,12 +136,12 @@ final class ServerCommands {
         switch (section) {
             case "server" -> server(connection.client(), text);
             case "clients" -> {
-                line(text, "connected_clients", connection.door().meter().onAllLoops(RequestMeter::connections));
+                line(text, "connected_clients", connection.loop().meter().onAllLoops(RequestMeter::connections));
                 line(text, "blocked_clients", 0);
             }
             case "memory" -> memory(text);
             case "persistence" -> line(text, "loading", node.founded() == null ? 1 : 0);
-            case "stats" -> stats(connection.door().meter(), text);
+            case "stats" -> stats(connection.loop().meter(), text);
             case "replication" -> {
                 line(text, "role", "master");
                 line(text, "connected_slaves", 0);

@@ -76,7 +76,7 @@ final class Decisions {
                 NODES.subList(0, FACTOR),
                 List.of(id(0)),
                 List.of(BucketSettings.named(Bootstrap.DEFAULT_BUCKET)));
-        Decisions decided = new Decisions(AuthorityState.of(document), List.of(), new HashMap<>());
+        Decisions decided = new Decisions(Rules.found(document), List.of(), new HashMap<>());
         for (int node = 0; node < NODES.size(); node++) {
             decided = decided.after(new Command.Register(start(node, 1)));
         }
