@@ -28,7 +28,7 @@ final class AuthoritySteps {
      * Blocks all steps of the reconciliation if another operator has opened a later session with the cluster. Otherwise
      * the two operators would work against each other.
      */
-    static Step check(Observed seen, Design design) {
+    static Step check(Observed seen, DesiredState desired) {
         return switch (seen.session()) {
             case Session.None _, Session.Open _ -> Step.done("check the session");
             case Session.Superseded(String why) ->
@@ -44,7 +44,7 @@ final class AuthoritySteps {
      * Opens a session with the cluster's Raft group, unless this process has done so before. From then on the group
      * refuses requests that an earlier operator process still has under way.
      */
-    static Step open(Observed seen, Design design) {
+    static Step open(Observed seen, DesiredState desired) {
         return switch (seen.session()) {
             case Session.None _ ->
                 Step.proceed("open a session", opening(seen).stream().toList());
@@ -57,7 +57,7 @@ final class AuthoritySteps {
     }
 
     /** Creates the buckets (named key spaces) that are new in the spec, and changes the settings of existing ones. */
-    static Step declareBuckets(Observed seen, Design design) {
+    static Step declareBuckets(Observed seen, DesiredState desired) {
         List<Bucket> fresh = Buckets.fresh(seen);
         List<Bucket> altered = Buckets.altered(seen);
         if ((fresh.isEmpty() && altered.isEmpty()) || seen.ring().isEmpty()) {

@@ -29,18 +29,18 @@ final class Findings {
     static final Duration RESTART_PATIENCE = Duration.ofMinutes(3);
 
     private final Observed seen;
-    private final Design design;
+    private final DesiredState desired;
     private final Rebuilds rebuilds;
     private final List<Finding> findings = new ArrayList<>();
 
-    private Findings(Observed seen, Design design, Instant now) {
+    private Findings(Observed seen, DesiredState desired, Instant now) {
         this.seen = seen;
-        this.design = design;
-        this.rebuilds = new Rebuilds(seen, design, now);
+        this.desired = desired;
+        this.rebuilds = new Rebuilds(seen, desired, now);
     }
 
-    static List<Finding> of(FollowedSpec followed, Design design, Instant now) {
-        var remarks = new Findings(followed.seen(), design, now);
+    static List<Finding> of(FollowedSpec followed, DesiredState desired, Instant now) {
+        var remarks = new Findings(followed.seen(), desired, now);
         remarks.findings.addAll(paused(followed.seen()));
         remarks.sayNamesTaken();
         remarks.sayFenced();
@@ -51,8 +51,8 @@ final class Findings {
         remarks.sayFailing();
         remarks.sayRefusedPods();
         remarks.sayNoHost(now);
-        remarks.findings.addAll(new Holdups(followed.seen(), design.roster()).findings());
-        remarks.findings.addAll(design.roster().leavers().findings());
+        remarks.findings.addAll(new Holdups(followed.seen(), desired.roster()).findings());
+        remarks.findings.addAll(desired.roster().leavers().findings());
         remarks.sayClaimsDeleted();
         remarks.sayRefused(followed.broken());
         remarks.sayRingChange();
@@ -77,7 +77,7 @@ final class Findings {
     }
 
     private void sayNamesTaken() {
-        List<HasMetadata> taken = design.objects().stream()
+        List<HasMetadata> taken = desired.objects().stream()
                 .flatMap(wanted -> seen.object(wanted).stream())
                 .filter(live -> !seen.cluster().owns(live))
                 .toList();
@@ -91,7 +91,7 @@ final class Findings {
                                     .collect(Collectors.joining(", "))
                             + (taken.size() == 1 ? " was" : " were")
                             + " not made for this KVCluster; delete it, or give the KVCluster another name"
-                            + (Planner.wouldUseForeign(seen, design)
+                            + (Planner.wouldUseForeign(seen, desired)
                                     ? ". Until then no StatefulSet is made or changed"
                                     : ""));
         }
@@ -101,7 +101,7 @@ final class Findings {
         String fenced = seen.pods().stream()
                 .filter(pod -> Roster.is(pod, NodeReport.State.FENCED)
                         && !Rebuilds.isRenamed(pod)
-                        && !design.roster().leavers().isGivenUp(pod.name()))
+                        && !desired.roster().leavers().isGivenUp(pod.name()))
                 .map(pod -> pod.name() + " refuses to serve: " + pod.trouble())
                 .collect(Collectors.joining("; "));
         if (!fenced.isEmpty()) {
@@ -113,7 +113,7 @@ final class Findings {
     private void sayClaimsDeleted() {
         String claims = seen.pods().stream()
                 .filter(pod -> pod.running() && !pod.terminating() && seen.isLosingClaim(pod.name()))
-                .filter(pod -> design.roster().isNeeded(pod.name()))
+                .filter(pod -> desired.roster().isNeeded(pod.name()))
                 .map(pod -> ClusterRef.claimOf(pod.name()))
                 .collect(Collectors.joining(", "));
         if (!claims.isEmpty()) {
@@ -130,12 +130,12 @@ final class Findings {
 
     private void sayNoLeader() {
         if (AuthoritySteps.lostLeader(seen)) {
-            String troubles = Planner.troubles(seen, design);
+            String troubles = Planner.troubles(seen, desired);
             say(
                     ConditionType.DEGRADED,
                     Reason.NO_LEADER,
                     "no node that serves knows who leads the authority: "
-                            + (RingHealth.of(seen, design.running()).isServing() ? "reads and writes go on, " : "")
+                            + (RingHealth.of(seen, desired.running()).isServing() ? "reads and writes go on, " : "")
                             + "what only it decides waits until more than half of status.ring.voters are back"
                             + " and see each other"
                             + Planner.now(troubles));
@@ -143,7 +143,7 @@ final class Findings {
     }
 
     private void sayNodesDown(Instant now) {
-        String troubles = Planner.troubles(seen, design);
+        String troubles = Planner.troubles(seen, desired);
         if (!rebuilds.explainAllMissing() && Served.before(seen.status()) && !isRestarting(now)) {
             say(ConditionType.DEGRADED, Reason.NODE_DOWN, troubles);
         }
@@ -154,12 +154,12 @@ final class Findings {
      * node is not reported as down.
      */
     private boolean isRestarting(Instant now) {
-        List<String> missing = design.running().pods(seen.cluster()).stream()
+        List<String> missing = desired.running().pods(seen.cluster()).stream()
                 .filter(pod -> seen.pod(pod).filter(PodSeen::ready).isEmpty())
                 .toList();
         return missing.size() == 1
                 && !Served.saidDown(seen.status())
-                && Restarts.progress(seen, design).isPresent()
+                && Restarts.progress(seen, desired).isPresent()
                 && seen.pod(missing.getFirst())
                         .filter(pod -> pod.isBroken()
                                 || (pod.made() != null
@@ -169,10 +169,10 @@ final class Findings {
     }
 
     private void sayRolling() {
-        Restarts.progress(seen, design).ifPresent(progress -> {
-            List<String> pods = design.running().pods(seen.cluster());
+        Restarts.progress(seen, desired).ifPresent(progress -> {
+            List<String> pods = desired.running().pods(seen.cluster());
             String trouble = Others.trouble(seen, pods)
-                    .map(why -> ". Now: " + why + new Remedies(seen, design.roster()).ifStuck(pods))
+                    .map(why -> ". Now: " + why + new Remedies(seen, desired.roster()).ifStuck(pods))
                     .orElse("");
             say(ConditionType.PROGRESSING, Reason.ROLLING, progress + trouble);
         });
@@ -180,7 +180,7 @@ final class Findings {
 
     /** Reports nodes that have not yet accepted a changed setting that needs no restart, such as a timeout. */
     private void saySettings() {
-        String missing = design.live().missing(seen);
+        String missing = desired.live().missing(seen);
         if (!missing.isEmpty()) {
             say(
                     ConditionType.PROGRESSING,
@@ -196,8 +196,8 @@ final class Findings {
     private void sayFailing() {
         String failing = seen.pods().stream()
                 .filter(pod -> pod.isBroken()
-                        && !design.roster().leavers().isGivenUp(pod.name())
-                        && !(Served.before(seen.status()) && design.roster().isNeeded(pod.name())))
+                        && !desired.roster().leavers().isGivenUp(pod.name())
+                        && !(Served.before(seen.status()) && desired.roster().isNeeded(pod.name())))
                 .map(pod -> pod.name() + " " + pod.trouble())
                 .collect(Collectors.joining("; "));
         if (!failing.isEmpty()) {
@@ -206,7 +206,7 @@ final class Findings {
     }
 
     private void sayRefusedPods() {
-        String refused = design.running().pods(seen.cluster()).stream()
+        String refused = desired.running().pods(seen.cluster()).stream()
                 .filter(pod -> seen.pod(pod).isEmpty() && seen.isRefused(pod))
                 .map(pod -> pod + " " + seen.absence(pod))
                 .collect(Collectors.joining("; "));
@@ -217,11 +217,11 @@ final class Findings {
 
     private void sayNoHost(Instant now) {
         unscheduled(seen).stream()
-                .filter(pod -> design.roster().isNeeded(pod.name()) || isNew(pod))
+                .filter(pod -> desired.roster().isNeeded(pod.name()) || isNew(pod))
                 .filter(pod -> pod.unscheduledSince() != null
                         && pod.unscheduledSince().plus(SCHEDULING_PATIENCE).isBefore(now))
                 .findFirst()
-                .map(pod -> Homeless.why(seen, design.roster(), zone(pod), pod))
+                .map(pod -> Homeless.why(seen, desired.roster(), zone(pod), pod))
                 .ifPresent(why -> {
                     findings.add(why);
                     if (unscheduled(seen).stream().anyMatch(this::isNew)) {
@@ -237,12 +237,12 @@ final class Findings {
     }
 
     private boolean isNew(PodSeen pod) {
-        return !design.roster().isNeeded(pod.name()) && design.roster().wanted().has(pod.place());
+        return !desired.roster().isNeeded(pod.name()) && desired.roster().wanted().has(pod.place());
     }
 
     private Zone zone(PodSeen pod) {
         String name = pod.place().zone();
-        return Optional.ofNullable(design.blueprint().zoneSettings().get(name))
+        return Optional.ofNullable(desired.blueprint().zoneSettings().get(name))
                 .map(zoneSettings -> zoneSettings.zone(name))
                 .orElseGet(() -> new Zone(name, 1, null));
     }
@@ -286,7 +286,7 @@ final class Findings {
     }
 
     private void sayRingChange() {
-        findings.addAll(new Scaling(seen, design.roster()).findings());
+        findings.addAll(new Scaling(seen, desired.roster()).findings());
         int asked = seen.spec().replication().factor();
         seen.ring()
                 .filter(ring -> ring.factor() != asked)
@@ -310,21 +310,21 @@ final class Findings {
     }
 
     private String alsoTemplate() {
-        return design.fixed().isEmpty() ? "" : "; these stay, too: " + String.join(", ", design.fixed());
+        return desired.fixed().isEmpty() ? "" : "; these stay, too: " + String.join(", ", desired.fixed());
     }
 
     private void sayTemplate() {
-        if (!design.fixed().isEmpty()) {
+        if (!desired.fixed().isEmpty()) {
             say(
                     ConditionType.UPDATE_AVAILABLE,
                     Reason.TEMPLATE_CHANGED,
-                    "this release cannot change these, so they stay: " + String.join(", ", design.fixed()));
+                    "this release cannot change these, so they stay: " + String.join(", ", desired.fixed()));
         }
-        if (!design.later().isEmpty()) {
+        if (!desired.later().isEmpty()) {
             say(
                     ConditionType.UPDATE_AVAILABLE,
                     Reason.OPERATOR_CHANGED,
-                    "this version of the operator makes nodes otherwise: " + String.join(", ", design.later())
+                    "this version of the operator makes nodes otherwise: " + String.join(", ", desired.later())
                             + "; they take it with the next change of the spec that restarts them");
         }
     }

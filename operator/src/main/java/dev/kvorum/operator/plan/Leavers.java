@@ -79,13 +79,13 @@ final class Leavers {
      * Ends the pods of given-up nodes that have left. Kubernetes keeps a deleted pod until its kubelet confirms the
      * end, and its claim with it. Not waiting is safe, because a retired node never counts again.
      */
-    static Step removePods(Observed seen, Design design) {
+    static Step removePods(Observed seen, DesiredState desired) {
         return Step.proceed(
                 "remove pods",
                 seen.pods().stream()
                         .filter(pod -> seen.leader().isPresent()
                                 && pod.terminating()
-                                && !design.running().has(pod.place()))
+                                && !desired.running().has(pod.place()))
                         .filter(pod -> seen.isLosingClaim(pod.name())
                                 || seen.claim(pod.name())
                                         .filter(ClaimSeen::isGivenUp)

@@ -73,8 +73,8 @@ record LiveSettings(Map<String, @Nullable String> wanted, Map<String, @Nullable 
     }
 
     /** Sends the spec's values of the settings that need no restart to each node that has other values. */
-    static Step change(Observed seen, Design design) {
-        Map<String, @Nullable String> wanted = design.live().wanted();
+    static Step change(Observed seen, DesiredState desired) {
+        Map<String, @Nullable String> wanted = desired.live().wanted();
         return Step.proceed(
                 "change settings",
                 founded(seen)

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public final class Planner {
 
     /** The steps of a plan, in order. If a step waits or is blocked, the later ones do not run. */
-    private static final List<BiFunction<Observed, Design, Step>> STEPS = List.of(
+    private static final List<BiFunction<Observed, DesiredState, Step>> STEPS = List.of(
             AuthoritySteps::check,
             Planner::compareVolumes,
             Planner::makeObjects,
@@ -49,7 +49,7 @@ public final class Planner {
      * The only step while the KVCluster is paused. It replaces disruption budgets that allow no eviction, which would
      * otherwise block every drain of a host until the pause ends.
      */
-    private static final List<BiFunction<Observed, Design, Step>> WHILE_PAUSED = List.of(Planner::freeHosts);
+    private static final List<BiFunction<Observed, DesiredState, Step>> WHILE_PAUSED = List.of(Planner::freeHosts);
 
     /** Time until the next reconciliation while pods are missing or nodes are being restarted. */
     private static final Duration PODS_PATIENCE = Duration.ofSeconds(5);
@@ -74,7 +74,7 @@ public final class Planner {
         FollowedSpec followed = FollowedSpec.of(seen);
         return followed.isHopeless()
                 ? List.of()
-                : Design.of(followed.seen(), site).objects();
+                : DesiredState.of(followed.seen(), site).objects();
     }
 
     /**
@@ -103,17 +103,17 @@ public final class Planner {
             return refusal(followed);
         }
         Observed seen = followed.seen();
-        Design design = Design.of(seen, site);
+        DesiredState desired = DesiredState.of(seen, site);
         var steps = new ArrayList<Step>();
         for (var step : seen.spec().paused() ? WHILE_PAUSED : STEPS) {
-            Step next = step.apply(seen, design);
+            Step next = step.apply(seen, desired);
             steps.add(next);
             if (stops(next)) {
                 break;
             }
         }
         return new Plan(
-                steps, Findings.of(followed, design, now), design.running(), accepted(seen), lookAgain(seen, design));
+                steps, Findings.of(followed, desired, now), desired.running(), accepted(seen), lookAgain(seen, desired));
     }
 
     /**
@@ -121,20 +121,20 @@ public final class Planner {
      * Some states must be checked on a timer, such as a pod that stays unscheduled or a StatefulSet that cannot create
      * its pods.
      */
-    private static Optional<Duration> lookAgain(Observed seen, Design design) {
-        boolean lacksPods = design.running().pods(seen.cluster()).stream()
+    private static Optional<Duration> lookAgain(Observed seen, DesiredState desired) {
+        boolean lacksPods = desired.running().pods(seen.cluster()).stream()
                 .anyMatch(pod -> seen.pod(pod).isEmpty());
         if (lacksPods) {
             return Optional.of(PODS_PATIENCE);
         }
-        if (!new Scaling(seen, design.roster()).findings().isEmpty()) {
+        if (!new Scaling(seen, desired.roster()).findings().isEmpty()) {
             return Optional.of(RING_PATIENCE);
         }
         if (!Findings.unscheduled(seen).isEmpty()) {
             return Optional.of(Findings.SCHEDULING_PATIENCE);
         }
         // In a rolling restart, try again soon: the disruption budget may have refused an eviction.
-        return Restarts.progress(seen, design).map(rolling -> PODS_PATIENCE);
+        return Restarts.progress(seen, desired).map(rolling -> PODS_PATIENCE);
     }
 
     private static boolean stops(Step step) {
@@ -155,8 +155,8 @@ public final class Planner {
                 Optional.empty());
     }
 
-    private static Step compareVolumes(Observed seen, Design design) {
-        return switch (design.identity()) {
+    private static Step compareVolumes(Observed seen, DesiredState desired) {
+        return switch (desired.identity()) {
             case Identity.Fresh _, Identity.Known _ -> Step.done("compare volumes");
             case Identity.Mixture mixture ->
                 Step.blocked(
@@ -168,10 +168,10 @@ public final class Planner {
         };
     }
 
-    private static Step makeObjects(Observed seen, Design design) {
+    private static Step makeObjects(Observed seen, DesiredState desired) {
         var actions = new ArrayList<Action>();
-        boolean mayMakePods = !wouldUseForeign(seen, design);
-        for (HasMetadata wanted : design.objects()) {
+        boolean mayMakePods = !wouldUseForeign(seen, desired);
+        for (HasMetadata wanted : desired.objects()) {
             if (wanted instanceof StatefulSet && !mayMakePods) {
                 continue;
             }
@@ -193,8 +193,8 @@ public final class Planner {
      * Whether the Secret, ConfigMap or ServiceAccount that pods name belongs to somebody else. Whoever may create a
      * KVCluster chooses its image, and could read or use that object from the pods.
      */
-    static boolean wouldUseForeign(Observed seen, Design design) {
-        return design.objects().stream()
+    static boolean wouldUseForeign(Observed seen, DesiredState desired) {
+        return desired.objects().stream()
                 .filter(wanted ->
                         wanted instanceof Secret || wanted instanceof ConfigMap || wanted instanceof ServiceAccount)
                 .flatMap(wanted -> seen.object(wanted).stream())
@@ -205,10 +205,10 @@ public final class Planner {
      * Replaces disruption budgets that use {@code maxUnavailable}. Earlier versions of the operator created such
      * budgets and set them to 0 while a node was down, which blocks every drain of a host.
      */
-    private static Step freeHosts(Observed seen, Design design) {
+    private static Step freeHosts(Observed seen, DesiredState desired) {
         return Step.proceed(
                 "free hosts",
-                design.objects().stream()
+                desired.objects().stream()
                         .filter(PodDisruptionBudget.class::isInstance)
                         .flatMap(wanted -> seen
                                 .object(wanted)
@@ -227,8 +227,8 @@ public final class Planner {
      * Deletes objects that are no longer wanted. This happens to the disruption budget when only one node is left. It
      * also happens to the StatefulSet of a zone that was removed from the spec, once its nodes have left the cluster.
      */
-    private static Step removeObjects(Observed seen, Design design) {
-        List<HasMetadata> wanted = design.objects();
+    private static Step removeObjects(Observed seen, DesiredState desired) {
+        List<HasMetadata> wanted = desired.objects();
         return Step.proceed(
                 "remove objects",
                 seen.objects().stream()
@@ -245,54 +245,54 @@ public final class Planner {
                 && one.getMetadata().getName().equals(other.getMetadata().getName());
     }
 
-    private static Step found(Observed seen, Design design) {
-        return switch (design.identity()) {
-            case Identity.Fresh _ -> foundNew(seen, design);
-            case Identity.Known _ -> completeFounding(seen, design);
+    private static Step found(Observed seen, DesiredState desired) {
+        return switch (desired.identity()) {
+            case Identity.Fresh _ -> foundNew(seen, desired);
+            case Identity.Known _ -> completeFounding(seen, desired);
             case Identity.Mixture _ -> throw new IllegalStateException("a mixture is stopped before");
         };
     }
 
-    private static Step foundNew(Observed seen, Design design) {
-        List<String> silent = design.running().pods(seen.cluster()).stream()
+    private static Step foundNew(Observed seen, DesiredState desired) {
+        List<String> silent = desired.running().pods(seen.cluster()).stream()
                 .filter(pod -> seen.pod(pod)
                         .flatMap(there -> there.answer().heard())
                         .filter(NodeReport::isEmpty)
                         .isEmpty())
                 .map(pod -> pod + " " + seen.pod(pod).map(PodSeen::trouble).orElseGet(() -> seen.absence(pod)))
                 .toList();
-        if (!silent.isEmpty() || design.document().isEmpty()) {
+        if (!silent.isEmpty() || desired.document().isEmpty()) {
             return Step.waiting(
                     "found the ring",
                     Reason.NODES_STARTING,
                     "waits until every first node answers; then it hands them the ring. Now: "
                             + String.join("; ", silent));
         }
-        BootstrapDocument document = design.document().get();
-        if (!seen.document().equals(design.document())) {
+        BootstrapDocument document = desired.document().get();
+        if (!seen.document().equals(desired.document())) {
             return Step.waiting(
                     "found the ring", Reason.FOUNDING, "writes the bootstrap document down before it sends it");
         }
-        return Step.proceed("found the ring", sendTo(seen, design, document));
+        return Step.proceed("found the ring", sendTo(seen, desired, document));
     }
 
     /**
      * Finishes creating a cluster whose id some node, volume claim or the status already names. The operator may have
      * crashed while it sent the bootstrap document to the first nodes, so those that are still empty get it now.
      */
-    private static Step completeFounding(Observed seen, Design design) {
-        Optional<BootstrapDocument> document = design.document().or(() -> Adoption.document(seen));
+    private static Step completeFounding(Observed seen, DesiredState desired) {
+        Optional<BootstrapDocument> document = desired.document().or(() -> Adoption.document(seen));
         if (document.isEmpty()) {
             return Step.waiting(
                     "found the ring",
                     Reason.NODES_STARTING,
-                    "the volumes hold data; waits for nodes that say which ring" + now(troubles(seen, design)));
+                    "the volumes hold data; waits for nodes that say which ring" + now(troubles(seen, desired)));
         }
-        Optional<String> missing = design.document().isPresent() ? Optional.empty() : Adoption.missingVoters(seen);
+        Optional<String> missing = desired.document().isPresent() ? Optional.empty() : Adoption.missingVoters(seen);
         if (missing.isPresent()) {
             return Step.waiting("found the ring", Reason.VOTERS_MISSING, missing.get());
         }
-        return Step.proceed("found the ring", sendTo(seen, design, document.get()));
+        return Step.proceed("found the ring", sendTo(seen, desired, document.get()));
     }
 
     /**
@@ -303,14 +303,14 @@ public final class Planner {
      * members are too old to issue one, the node gets the document instead, provided that this names its pod. The
      * cluster's Raft group then decides whether the node may take its former place.
      */
-    private static List<Action> sendTo(Observed seen, Design design, BootstrapDocument document) {
-        boolean isOld = design.roster().hasOldNodes();
+    private static List<Action> sendTo(Observed seen, DesiredState desired, BootstrapDocument document) {
+        boolean isOld = desired.roster().hasOldNodes();
         return seen.pods().stream()
                 .filter(pod -> pod.address() != null
                         && pod.answer()
                                 .heard()
                                 .filter(report -> report.isEmpty()
-                                        && (isFounder(design, report) || (isOld && document.hasPlaceFor(pod.name()))))
+                                        && (isFounder(desired, report) || (isOld && document.hasPlaceFor(pod.name()))))
                                 .isPresent())
                 .<Action>map(pod -> new Action.Found(pod.name(), Objects.requireNonNull(pod.address()), document))
                 .toList();
@@ -320,8 +320,8 @@ public final class Planner {
      * Makes empty nodes join the running cluster. These are new nodes of a scale-up, and former members that have lost
      * their volume.
      */
-    private static Step invite(Observed seen, Design design) {
-        Roster roster = design.roster();
+    private static Step invite(Observed seen, DesiredState desired) {
+        Roster roster = desired.roster();
         Optional<String> member = roster.inviter().map(PodSeen::address);
         if (member.isEmpty() || roster.hasOldNodes()) {
             return Step.done("invite nodes");
@@ -331,25 +331,25 @@ public final class Planner {
                 seen.pods().stream()
                         .filter(pod -> pod.answer()
                                 .heard()
-                                .filter(node -> node.isEmpty() && !isFounder(design, node))
+                                .filter(node -> node.isEmpty() && !isFounder(desired, node))
                                 .isPresent())
                         .filter(roster::welcomes)
                         .map(pod -> new Action.Join(pod.name(), Objects.requireNonNull(pod.address()), member.get()))
                         .toList());
     }
 
-    private static boolean isFounder(Design design, NodeReport report) {
-        return design.document().filter(document -> document.names(report.id())).isPresent();
+    private static boolean isFounder(DesiredState desired, NodeReport report) {
+        return desired.document().filter(document -> document.names(report.id())).isPresent();
     }
 
-    private static Step awaitNodes(Observed seen, Design design) {
-        String troubles = troubles(seen, design);
+    private static Step awaitNodes(Observed seen, DesiredState desired) {
+        String troubles = troubles(seen, desired);
         if (troubles.isEmpty()) {
             return Step.done("await nodes");
         }
         String why = troubles
-                + new Remedies(seen, design.roster()).ifStuck(design.running().pods(seen.cluster()));
-        return Restarts.progress(seen, design)
+                + new Remedies(seen, desired.roster()).ifStuck(desired.running().pods(seen.cluster()));
+        return Restarts.progress(seen, desired)
                 .map(progress -> Step.waiting("await nodes", Reason.ROLLING, progress + ". Now: " + why))
                 .orElseGet(() -> Step.waiting("await nodes", Reason.NODES_STARTING, "waits for: " + why));
     }
@@ -362,11 +362,11 @@ public final class Planner {
      * Text for the KVCluster's status on which nodes do not serve, and why. Only nodes that hold shards or are about to
      * get some are considered.
      */
-    static String troubles(Observed seen, Design design) {
+    static String troubles(Observed seen, DesiredState desired) {
         return troubles(
                 seen,
-                design.running().pods(seen.cluster()).stream()
-                        .filter(design.roster()::isNeeded)
+                desired.running().pods(seen.cluster()).stream()
+                        .filter(desired.roster()::isNeeded)
                         .toList());
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Finds the nodes that must copy their data from other replicas before they serve. Such a node has lost its volume, or
  * may have lost unsynced writes when its host rebooted.
  */
-record Rebuilds(Observed seen, Design design, Instant now) {
+record Rebuilds(Observed seen, DesiredState desired, Instant now) {
 
     private static final String CAME_BACK_EMPTY = " came back with an empty volume: ";
 
@@ -43,15 +43,15 @@ record Rebuilds(Observed seen, Design design, Instant now) {
      * condition Degraded does not report any node as down.
      */
     boolean explainAllMissing() {
-        return design.running().pods(seen.cluster()).stream()
-                .filter(design.roster()::isNeeded)
+        return desired.running().pods(seen.cluster()).stream()
+                .filter(desired.roster()::isNeeded)
                 .allMatch(name -> seen.pod(name)
                         .filter(pod -> pod.ready() || includes(pod))
                         .isPresent());
     }
 
     private boolean includes(PodSeen pod) {
-        return design.roster().isNeeded(pod.name()) && (lacksData(pod) || isTakingItsPlace(pod));
+        return desired.roster().isNeeded(pod.name()) && (lacksData(pod) || isTakingItsPlace(pod));
     }
 
     /** Whether the node is about to end, because it has learnt the id of the member whose place it takes. */
@@ -107,7 +107,7 @@ record Rebuilds(Observed seen, Design design, Instant now) {
      * with a known id may be one of the first nodes, which has not got the bootstrap document yet.
      */
     private boolean hasLostItsVolume(NodeReport empty) {
-        return design.identity() instanceof Identity.Known
+        return desired.identity() instanceof Identity.Known
                 && seen.reports().noneMatch(report -> report.nodes().contains(empty.id()))
                 && seen.document()
                         .filter(document -> document.names(empty.id()))

@@ -21,18 +21,18 @@ final class Restarts {
      * Deletes pods of an outdated pod template whose node does not run and is not going to start. They are deleted and
      * not evicted, because they serve nobody.
      */
-    static Step replaceStuckPods(Observed seen, Design design) {
+    static Step replaceStuckPods(Observed seen, DesiredState desired) {
         return Step.proceed(
                 "replace stuck pods",
                 obsolete(seen)
-                        .filter(pod -> !pod.running() && hasNothingToLose(seen, design, pod))
+                        .filter(pod -> !pod.running() && hasNothingToLose(seen, desired, pod))
                         .map(pod ->
                                 new Action.Remove(PodRef.of(seen.cluster(), pod), Reason.PODS_REPLACED, pod.trouble()))
                         .toList());
     }
 
-    private static boolean hasNothingToLose(Observed seen, Design design, PodSeen pod) {
-        return switch (design.identity()) {
+    private static boolean hasNothingToLose(Observed seen, DesiredState desired, PodSeen pod) {
+        return switch (desired.identity()) {
             case Identity.Fresh _ -> true;
             case Identity.Known _ ->
                 pod.isBroken()
@@ -46,7 +46,7 @@ final class Restarts {
      * Evicts one running pod of a former template, if all other nodes are healthy. Pods whose node does not serve go
      * first.
      */
-    static Step restartNodes(Observed seen, Design design) {
+    static Step restartNodes(Observed seen, DesiredState desired) {
         List<PodSeen> due = obsolete(seen)
                 .filter(PodSeen::running)
                 .sorted(Comparator.comparing(PodSeen::ready))
@@ -55,7 +55,7 @@ final class Restarts {
             return Step.done("restart nodes");
         }
         PodSeen next = due.getFirst();
-        return held(seen, design, next)
+        return held(seen, desired, next)
                 .map(why -> Step.waiting(
                         "restart nodes",
                         Reason.ROLLING,
@@ -79,16 +79,16 @@ final class Restarts {
         return seen.pods().stream().anyMatch(pod -> Links.isApartByRelease(seen, pod));
     }
 
-    private static Optional<String> held(Observed seen, Design design, PodSeen next) {
-        if (next.ready() && design.roster().isMoving()) {
-            return Optional.of(new Holdups(seen, design.roster()).ofMoves().orElse("shards are moving"));
+    private static Optional<String> held(Observed seen, DesiredState desired, PodSeen next) {
+        if (next.ready() && desired.roster().isMoving()) {
+            return Optional.of(new Holdups(seen, desired.roster()).ofMoves().orElse("shards are moving"));
         }
-        List<String> others = design.running().pods(seen.cluster()).stream()
+        List<String> others = desired.running().pods(seen.cluster()).stream()
                 .filter(pod -> !pod.equals(next.name()))
                 .toList();
         boolean needsBudget = next.ready() && !isBudgetOutOfReach(seen);
         return Others.trouble(seen, others)
-                .map(why -> why + new Remedies(seen, design.roster()).ifStuck(others))
+                .map(why -> why + new Remedies(seen, desired.roster()).ifStuck(others))
                 .or(() -> needsBudget ? spentBudget(seen) : Optional.empty());
     }
 
@@ -115,12 +115,12 @@ final class Restarts {
      * The progress of a rolling update, as text for the KVCluster's status: how many nodes already serve from the new
      * pod template. Empty if no update is under way.
      */
-    static Optional<String> progress(Observed seen, Design design) {
-        List<String> changes = design.rolling();
-        List<String> pods = design.running().pods(seen.cluster());
+    static Optional<String> progress(Observed seen, DesiredState desired) {
+        List<String> changes = desired.rolling();
+        List<String> pods = desired.running().pods(seen.cluster());
         boolean isUnderWay = !changes.isEmpty()
                 || obsolete(seen).findAny().isPresent()
-                || isBeingChanged(seen, design)
+                || isBeingChanged(seen, desired)
                 || (Served.isRolling(seen.status())
                         && (!seen.hasSettingsEverywhere()
                                 || Others.trouble(seen, pods).isPresent()));
@@ -128,7 +128,7 @@ final class Restarts {
             return Optional.empty();
         }
         long done = seen.pods().stream()
-                .filter(pod -> pod.ready() && pods.contains(pod.name()) && isMadeAsWanted(seen, design, pod))
+                .filter(pod -> pod.ready() && pods.contains(pod.name()) && isMadeAsWanted(seen, desired, pod))
                 .count();
         return Optional.of("nodes take a changed template one after the other, " + done + " of " + pods.size()
                 + " serve from it" + (changes.isEmpty() ? "" : "; to come: " + String.join(", ", changes)));
@@ -138,8 +138,8 @@ final class Restarts {
      * Whether this reconciliation changes the pod template of a zone. The rolling update is under way from then on,
      * although no pod counts as outdated until the StatefulSet controller has seen the change.
      */
-    private static boolean isBeingChanged(Observed seen, Design design) {
-        return design.blueprint().zoneSettings().entrySet().stream()
+    private static boolean isBeingChanged(Observed seen, DesiredState desired) {
+        return desired.blueprint().zoneSettings().entrySet().stream()
                 .anyMatch(zone -> seen.zoneSettings(zone.getKey())
                         .filter(present -> present.names(zone.getKey()))
                         .filter(present -> !present.mark(zone.getKey())
@@ -147,10 +147,10 @@ final class Restarts {
                         .isPresent());
     }
 
-    private static boolean isMadeAsWanted(Observed seen, Design design, PodSeen pod) {
+    private static boolean isMadeAsWanted(Observed seen, DesiredState desired, PodSeen pod) {
         String zone = pod.place().zone();
-        String wanted = design.blueprint().zoneSettings(zone).mark(zone);
-        return !design.isWaiting(zone)
+        String wanted = desired.blueprint().zoneSettings(zone).mark(zone);
+        return !desired.isWaiting(zone)
                 && seen.madeFrom(pod)
                         .filter(made -> made.mark(zone).equals(wanted))
                         .isPresent();

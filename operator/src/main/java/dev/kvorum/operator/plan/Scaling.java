@@ -46,12 +46,12 @@ record Scaling(Observed seen, Roster roster) {
      * Plans the next actions of a resize, and updates the rate limit for moving shards. This step never blocks the
      * later steps of the reconciliation, because a stuck resize may need one of them, such as a restart of nodes.
      */
-    static Step step(Observed seen, Design design) {
-        var scaling = new Scaling(seen, design.roster());
+    static Step step(Observed seen, DesiredState desired) {
+        var scaling = new Scaling(seen, desired.roster());
         var actions = new ArrayList<Action>();
         if (scaling.mayOrder()) {
             scaling.throttle().ifPresent(actions::add);
-            actions.addAll(design.roster().leavers().giveUp());
+            actions.addAll(desired.roster().leavers().giveUp());
             scaling.turn().ifPresent(turn -> actions.addAll(turn.actions()));
         }
         return Step.proceed("change the ring", actions);

@@ -18,16 +18,16 @@ import java.util.Optional;
 final class VolumeClaims {
     private VolumeClaims() {}
 
-    static Step mark(Observed seen, Design design) {
+    static Step mark(Observed seen, DesiredState desired) {
         return Step.proceed(
                 "mark claims",
                 seen.claims().stream()
-                        .flatMap(claim -> mark(seen, design, claim).stream())
+                        .flatMap(claim -> mark(seen, desired, claim).stream())
                         .<Action>map(Action.MarkClaim::new)
                         .toList());
     }
 
-    private static Optional<PersistentVolumeClaim> mark(Observed seen, Design design, ClaimSeen claim) {
+    private static Optional<PersistentVolumeClaim> mark(Observed seen, DesiredState desired, ClaimSeen claim) {
         Optional<NodeReport> report =
                 pod(seen, claim).flatMap(pod -> pod.answer().heard()).filter(node -> node.clusterId() != null);
         var mark = new ClaimMark(
@@ -36,8 +36,8 @@ final class VolumeClaims {
                 report.map(NodeReport::clusterId).orElse(claim.clusterId()),
                 report.map(NodeReport::id).orElse(claim.nodeId()),
                 report.isPresent() ? ranAs(seen, claim).orElse(claim.ranAs()) : claim.ranAs(),
-                isRetired(seen, design, claim),
-                isGivenUp(seen, design, claim));
+                isRetired(seen, desired, claim),
+                isGivenUp(seen, desired, claim));
         return isMarked(seen, claim, mark)
                 ? Optional.empty()
                 : Optional.of(mark.of(seen.cluster(), seen.spec().storage().whenDeleted()));
@@ -60,11 +60,11 @@ final class VolumeClaims {
      * If a node is given up by deleting its claim, the StatefulSet makes an empty one. The operator annotates that, so
      * that it goes with the node. It keeps the annotation unless the pod is wanted again.
      */
-    private static boolean isGivenUp(Observed seen, Design design, ClaimSeen claim) {
+    private static boolean isGivenUp(Observed seen, DesiredState desired, ClaimSeen claim) {
         String pod = seen.cluster().pod(claim.place().zone(), claim.place().ordinal());
         return claim.isGivenUp()
-                ? !design.roster().wanted().has(claim.place())
-                : claim.nodeId() == null && design.roster().leavers().isGivenUp(pod);
+                ? !desired.roster().wanted().has(claim.place())
+                : claim.nodeId() == null && desired.roster().leavers().isGivenUp(pod);
     }
 
     private static Optional<String> ranAs(Observed seen, ClaimSeen claim) {
@@ -78,7 +78,7 @@ final class VolumeClaims {
      * Deletes the volume claims of nodes that have left the cluster, once their pods are gone. A claim stays unless
      * {@code storage.whenScaled} is Delete, or it was given up.
      */
-    static Step release(Observed seen, Design design) {
+    static Step release(Observed seen, DesiredState desired) {
         boolean deletes = seen.spec().storage().whenScaled() == Storage.Policy.DELETE;
         return Step.proceed(
                 "release claims",
@@ -86,14 +86,14 @@ final class VolumeClaims {
                         .filter(claim -> (deletes || claim.isGivenUp())
                                 && seen.leader().isPresent()
                                 && claim.isRetired()
-                                && !design.running().has(claim.place())
+                                && !desired.running().has(claim.place())
                                 && pod(seen, claim).isEmpty())
                         .map(claim -> new Action.Remove(reference(seen, claim), Reason.REMOVED, "its node has left"))
                         .toList());
     }
 
-    private static boolean isRetired(Observed seen, Design design, ClaimSeen claim) {
-        return seen.leader().isPresent() ? !design.running().has(claim.place()) : claim.isRetired();
+    private static boolean isRetired(Observed seen, DesiredState desired, ClaimSeen claim) {
+        return seen.leader().isPresent() ? !desired.running().has(claim.place()) : claim.isRetired();
     }
 
     private static Optional<PodSeen> pod(Observed seen, ClaimSeen claim) {

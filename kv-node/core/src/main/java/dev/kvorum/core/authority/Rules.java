@@ -41,7 +41,7 @@ public final class Rules {
     static final long RECOVERY_BLOCK = 1L << 20;
 
     private final Shards shards = new Shards();
-    private final Registrations registrations = new Registrations(shards);
+    private final RegistrationRules registrations = new RegistrationRules(shards);
     private final Buckets buckets = new Buckets();
 
     private Rules() {}

@@ -13,11 +13,11 @@ import java.util.function.Consumer;
  */
 final class Applying {
 
-    private final Own own;
+    private final ReplicaState own;
     private long handedOut;
     private long applied;
 
-    Applying(Own own) {
+    Applying(ReplicaState own) {
         this.own = own;
     }
 

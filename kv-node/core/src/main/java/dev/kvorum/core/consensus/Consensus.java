@@ -46,7 +46,7 @@ public final class Consensus implements Machine<ConsensusInput, ConsensusEffect>
     /** How often the caller must pass in a {@link Tick}, in milliseconds. Timeouts are checked only on a tick. */
     public static final int TICK_MS = 50;
 
-    private final Own own;
+    private final ReplicaState own;
     private final Election election;
     private final Following following;
     private final Applying applying;
@@ -62,7 +62,7 @@ public final class Consensus implements Machine<ConsensusInput, ConsensusEffect>
      * @param random draws the election timeouts; must not be shared, so that a simulated run can be repeated
      */
     public Consensus(int group, ReplicaId id, ConsensusConfig config, RandomGenerator random) {
-        own = new Own(group, id, config);
+        own = new ReplicaState(group, id, config);
         election = new Election(own, random);
         following = new Following(own);
         applying = new Applying(own);

@@ -18,13 +18,13 @@ import java.util.random.RandomGenerator;
  */
 final class Election {
 
-    private final Own own;
+    private final ReplicaState own;
     private final RandomGenerator random;
     private final TreeSet<ReplicaId> granted = new TreeSet<>();
     private long deadlineMs;
     private long leaderHeardMs;
 
-    Election(Own own, RandomGenerator random) {
+    Election(ReplicaState own, RandomGenerator random) {
         this.own = own;
         this.random = random;
     }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Following {
 
-    private final Own own;
+    private final ReplicaState own;
     private @Nullable Mark collecting;
     private long collectedBytes;
 
@@ -36,7 +36,7 @@ final class Following {
      */
     private long agreed;
 
-    Following(Own own) {
+    Following(ReplicaState own) {
         this.own = own;
     }
 

@@ -24,11 +24,11 @@ final class Leadership {
     final Transfers transfers;
     final Requests requests;
 
-    private final Own own;
+    private final ReplicaState own;
     private final TreeMap<ReplicaId, Progress> others = new TreeMap<>();
     private long beatMs;
 
-    Leadership(long nowMs, Own own, long lastTransferId) {
+    Leadership(long nowMs, ReplicaState own, long lastTransferId) {
         this.own = own;
         reads = new Reads(own);
         transfers = new Transfers(own, lastTransferId);

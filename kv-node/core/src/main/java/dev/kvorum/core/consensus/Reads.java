@@ -22,14 +22,14 @@ final class Reads {
      */
     private record Confirmed(long requestId, long index) {}
 
-    private final Own own;
+    private final ReplicaState own;
     private final ArrayDeque<Long> waiting = new ArrayDeque<>();
     private final List<Long> asking = new ArrayList<>();
     private final ArrayDeque<Confirmed> confirmed = new ArrayDeque<>();
     private long round;
     private long index;
 
-    Reads(Own own) {
+    Reads(ReplicaState own) {
         this.own = own;
     }
 

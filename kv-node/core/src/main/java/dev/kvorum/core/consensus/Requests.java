@@ -16,7 +16,7 @@ final class Requests {
 
     private static final Refusal.Busy HANDING_OVER = new Refusal.Busy("the lead is handed over");
 
-    private final Own own;
+    private final ReplicaState own;
     private final Leadership leadership;
 
     /**
@@ -28,7 +28,7 @@ final class Requests {
     private long handoverEndsMs;
     private boolean isAsked;
 
-    Requests(Own own, Leadership leadership) {
+    Requests(ReplicaState own, Leadership leadership) {
         this.own = own;
         this.leadership = leadership;
     }

@@ -20,7 +20,7 @@ final class Transfers {
      */
     private static final int MOST = 2;
 
-    private final Own own;
+    private final ReplicaState own;
     private long lastId;
     private int open;
 
@@ -30,7 +30,7 @@ final class Transfers {
      * @param lastId the last transfer id that this replica used in an earlier term. New transfers get higher ids, so a
      *     late piece of an old transfer is not mistaken for part of a new one
      */
-    Transfers(Own own, long lastId) {
+    Transfers(ReplicaState own, long lastId) {
         this.own = own;
         this.lastId = lastId;
     }

@@ -11,10 +11,10 @@ import dev.kvorum.core.lane.ReplicationMessage.KeepHint;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Look;
 import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class Hints {
      */
     private record Writing(Hint hint, NodeId asker, long askerId) {}
 
-    private final MachineContext here;
+    private final LaneState here;
     private final LocalObjects objects;
     private final Lane lane;
     private final LateWrites late = new LateWrites();
@@ -53,7 +53,7 @@ public final class Hints {
     private volatile int count;
     private volatile long bytes;
 
-    public Hints(MachineContext here, LocalObjects objects, Lane lane) {
+    public Hints(LaneState here, LocalObjects objects, Lane lane) {
         this.here = here;
         this.objects = objects;
         this.lane = lane;

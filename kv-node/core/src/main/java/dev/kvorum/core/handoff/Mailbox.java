@@ -17,9 +17,9 @@ import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Look;
-import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -45,7 +45,7 @@ final class Mailbox {
         DELETING
     }
 
-    private final MachineContext here;
+    private final LaneState here;
     private final LocalObjects objects;
     private final NodeId replica;
     private final Note.Range all;
@@ -79,7 +79,7 @@ final class Mailbox {
     int count;
     long bytes;
 
-    Mailbox(MachineContext here, LocalObjects objects, Lane lane, NodeId replica) {
+    Mailbox(LaneState here, LocalObjects objects, Lane lane, NodeId replica) {
         this.here = here;
         this.objects = objects;
         this.replica = replica;

@@ -34,13 +34,13 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.shard.Claim;
 import dev.kvorum.core.shard.Claims;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.Links;
-import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Replica;
 
 /** Dispatches each replication message from another node to the component of {@link Replication} that handles it. */
 final class MessageRouting {
-    private final MachineContext here;
+    private final LaneState here;
     private final Links links;
     private final Claims claims;
     private final Coordinator coordinator;

@@ -42,10 +42,10 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.Claims;
 import dev.kvorum.core.shard.Clocks;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.Links;
 import dev.kvorum.core.shard.LiveView;
 import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Replica;
 import dev.kvorum.core.shard.Settling;
 import dev.kvorum.core.shard.Table;
@@ -67,7 +67,7 @@ import java.util.random.RandomGenerator;
  */
 public final class Replication implements Machine<ReplicationInput, ReplicationEffect> {
 
-    final MachineContext here;
+    final LaneState here;
     private final LocalObjects objects;
 
     final Links links;
@@ -90,7 +90,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
      *     processes must never share a seed
      */
     public Replication(NodeId self, ReplicationConfig config, Lane lane, RandomGenerator random) {
-        here = new MachineContext(self, config, lane, random);
+        here = new LaneState(self, config, lane, random);
         objects = new LocalObjects(here, new ObjectRouting(this));
 
         links = new Links(here);

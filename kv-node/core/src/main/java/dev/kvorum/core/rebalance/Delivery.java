@@ -11,7 +11,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.ring.SlotRange;
-import dev.kvorum.core.shard.MachineContext;
+import dev.kvorum.core.shard.LaneState;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ final class Delivery {
 
     final Row row;
     final SlotRange slots;
-    private final MachineContext here;
+    private final LaneState here;
     private final TreeMap<Long, Parcel> unanswered = new TreeMap<>();
     private @Nullable Key after;
 
@@ -40,7 +40,7 @@ final class Delivery {
     private boolean isRead;
     private boolean wasRefused;
 
-    Delivery(MachineContext here, Row row) {
+    Delivery(LaneState here, Row row) {
         this.here = here;
         this.row = row;
         this.slots = SlotRange.of(here.ring(), row.shard());

@@ -6,7 +6,7 @@ import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.ring.SlotRange;
-import dev.kvorum.core.shard.MachineContext;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.Settling;
 import java.util.BitSet;
 import java.util.TreeMap;
@@ -37,7 +37,7 @@ public final class Departures {
         }
     }
 
-    private final MachineContext here;
+    private final LaneState here;
     private final Settling settling;
     private final Lane lane;
     private final Strays strays;
@@ -49,7 +49,7 @@ public final class Departures {
      */
     private final BitSet forgotten = new BitSet();
 
-    public Departures(MachineContext here, Settling settling, Lane lane, Strays strays) {
+    public Departures(LaneState here, Settling settling, Lane lane, Strays strays) {
         this.here = here;
         this.settling = settling;
         this.lane = lane;

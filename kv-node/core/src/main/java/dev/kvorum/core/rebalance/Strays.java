@@ -9,7 +9,7 @@ import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.ring.SlotRange;
-import dev.kvorum.core.shard.MachineContext;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public final class Strays {
         UNMARKING
     }
 
-    private final MachineContext here;
+    private final LaneState here;
     private final Lane lane;
 
     /** The slots of the node's strays. Those of other lanes are never looked at. */
@@ -53,7 +53,7 @@ public final class Strays {
     private long storeId;
     private long dueMs = Long.MIN_VALUE;
 
-    public Strays(MachineContext here, Lane lane) {
+    public Strays(LaneState here, Lane lane) {
         this.here = here;
         this.lane = lane;
     }

@@ -14,8 +14,8 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.shard.Fetching;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Settling;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public final class Removal {
     private static final int LOOK_EVERY_MS = 250;
 
     public final Steps steps;
-    private final MachineContext here;
+    private final LaneState here;
     private final Lane lane;
     private final Settling settling;
     private final TreeMap<Integer, SweepPlan> plans = new TreeMap<>();
@@ -42,7 +42,7 @@ public final class Removal {
     private volatile List<Obstacle> obstacles = List.of();
     private volatile long oldestDeadMs;
 
-    public Removal(MachineContext here, LocalObjects objects, Settling settling, Fetching fetching, Lane lane) {
+    public Removal(LaneState here, LocalObjects objects, Settling settling, Fetching fetching, Lane lane) {
         this.here = here;
         this.lane = lane;
         this.settling = settling;

@@ -11,10 +11,10 @@ import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.AfterStore;
 import dev.kvorum.core.shard.Fetching;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Sweeper;
 import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Settling;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
@@ -59,14 +59,14 @@ public final class Steps {
         }
     }
 
-    private final MachineContext here;
+    private final LaneState here;
     private final LocalObjects objects;
     private final Settling settling;
     private final Fetching fetching;
     private final Answers answers;
     private final LongMap<Step> steps = new LongMap<>();
 
-    Steps(MachineContext here, LocalObjects objects, Settling settling, Fetching fetching, Answers answers) {
+    Steps(LaneState here, LocalObjects objects, Settling settling, Fetching fetching, Answers answers) {
         this.here = here;
         this.objects = objects;
         this.settling = settling;

@@ -9,7 +9,7 @@ import dev.kvorum.core.lane.ReplicationMessage.SweepStep;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
-import dev.kvorum.core.shard.MachineContext;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.Settling;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
@@ -38,7 +38,7 @@ final class Sweep {
     record Task(int shard, long horizonMs, long leadMs, SweepPlan plan) {}
 
     final int shard;
-    private final MachineContext here;
+    private final LaneState here;
     private final Steps own;
     private final Settling settling;
     private final long horizonMs;
@@ -66,7 +66,7 @@ final class Sweep {
     /** The size of the keys that were read and are alive, or died after the horizon. */
     long stayedBytes;
 
-    Sweep(MachineContext here, Steps own, Settling settling, Task task) {
+    Sweep(LaneState here, Steps own, Settling settling, Task task) {
         this.here = here;
         this.own = own;
         this.settling = settling;

@@ -11,8 +11,8 @@ import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Replica;
 import java.util.HashSet;
 import java.util.List;
@@ -24,12 +24,12 @@ final class Answers {
 
     private record Asked<M>(NodeId from, M request) {}
 
-    private final MachineContext here;
+    private final LaneState here;
     private final Replica replica;
     private final LongMap<Asked<HashRequest>> hashes = new LongMap<>();
     private final LongMap<Asked<FetchRequest>> scans = new LongMap<>();
 
-    Answers(MachineContext here, Replica replica) {
+    Answers(LaneState here, Replica replica) {
         this.here = here;
         this.replica = replica;
     }

@@ -8,8 +8,8 @@ import dev.kvorum.core.lane.ReplicationMessage.HashAnswer;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.MachineContext;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -28,7 +28,7 @@ final class AntiEntropy {
 
     private static final int BETWEEN_ROUNDS_MS = 1_000;
 
-    private final MachineContext here;
+    private final LaneState here;
     private final LocalObjects objects;
     private final Lane lane;
 
@@ -57,7 +57,7 @@ final class AntiEntropy {
     private long nextRoundMs = Long.MIN_VALUE;
     private long comparisons;
 
-    AntiEntropy(MachineContext here, LocalObjects objects, Lane lane, Rehashes rehashes) {
+    AntiEntropy(LaneState here, LocalObjects objects, Lane lane, Rehashes rehashes) {
         this.here = here;
         this.objects = objects;
         this.lane = lane;

@@ -19,10 +19,10 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.AfterStore;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Merge;
 import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Timers;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,7 +84,7 @@ final class Copies {
         }
     }
 
-    private final MachineContext here;
+    private final LaneState here;
     private final LocalObjects objects;
 
     private final IntConsumer copied;
@@ -105,7 +105,7 @@ final class Copies {
     /**
      * @param copied is called with a shard's number once that shard has been copied from enough replicas
      */
-    Copies(MachineContext here, LocalObjects objects, IntConsumer copied) {
+    Copies(LaneState here, LocalObjects objects, IntConsumer copied) {
 
         this.here = here;
         this.objects = objects;

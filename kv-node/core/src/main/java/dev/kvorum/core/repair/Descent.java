@@ -5,7 +5,7 @@ import dev.kvorum.core.lane.ReplicationMessage.HashAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.HashRequest;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
-import dev.kvorum.core.shard.MachineContext;
+import dev.kvorum.core.shard.LaneState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -25,7 +25,7 @@ final class Descent extends Exchange {
     private List<SlotRange> ranges = List.of();
     private List<Long> theirs = List.of();
 
-    Descent(MachineContext here, NodeId peer) {
+    Descent(LaneState here, NodeId peer) {
         super(here, peer);
     }
 

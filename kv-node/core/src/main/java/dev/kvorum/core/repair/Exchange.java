@@ -1,7 +1,7 @@
 package dev.kvorum.core.repair;
 
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.MachineContext;
+import dev.kvorum.core.shard.LaneState;
 
 /**
  * One phase of anti-entropy with another replica: comparing hashes, or fetching objects. It waits for one answer at a
@@ -12,14 +12,14 @@ abstract sealed class Exchange permits Descent, Fetch {
     /** The timeout for an answer. Without it, a request lost on a broken connection would stall anti-entropy. */
     static final int PATIENCE_MS = 10_000;
 
-    final MachineContext here;
+    final LaneState here;
     final NodeId peer;
 
     private long id;
     private long askedMs;
     private boolean waits;
 
-    Exchange(MachineContext here, NodeId peer) {
+    Exchange(LaneState here, NodeId peer) {
         this.here = here;
         this.peer = peer;
     }

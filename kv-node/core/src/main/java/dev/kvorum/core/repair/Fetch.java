@@ -10,9 +10,9 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.AfterStore;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Merge;
-import dev.kvorum.core.shard.MachineContext;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -41,7 +41,7 @@ final class Fetch extends Exchange {
     private long bytes;
     private int unmerged;
 
-    Fetch(MachineContext here, NodeId peer, LocalObjects objects, Work work) {
+    Fetch(LaneState here, NodeId peer, LocalObjects objects, Work work) {
         super(here, peer);
         this.objects = objects;
 

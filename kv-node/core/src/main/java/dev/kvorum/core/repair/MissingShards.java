@@ -7,8 +7,8 @@ import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.ring.Loss;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.MachineContext;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
@@ -29,7 +29,7 @@ import java.util.function.IntPredicate;
  */
 public final class MissingShards {
 
-    private final MachineContext here;
+    private final LaneState here;
     private final Lane lane;
     final Copies copies;
 
@@ -51,7 +51,7 @@ public final class MissingShards {
      */
     private boolean merged;
 
-    MissingShards(MachineContext here, LocalObjects objects, Lane lane, IntPredicate hasStray) {
+    MissingShards(LaneState here, LocalObjects objects, Lane lane, IntPredicate hasStray) {
         this.hasStray = hasStray;
         this.here = here;
         this.lane = lane;

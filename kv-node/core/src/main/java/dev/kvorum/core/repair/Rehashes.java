@@ -3,7 +3,7 @@ package dev.kvorum.core.repair;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput.Rehashed;
 import dev.kvorum.core.ring.SlotRange;
-import dev.kvorum.core.shard.MachineContext;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.Throttle;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
@@ -24,14 +24,14 @@ final class Rehashes {
 
     private record Piece(long id, SlotRange slots, long begunMs) {}
 
-    private final MachineContext here;
+    private final LaneState here;
     private final Throttle throttle;
     private final BitSet wanted = new BitSet();
     private @Nullable Piece piece;
     private int slotsAtOnce = 1;
     private long notBeforeMs = Long.MIN_VALUE;
 
-    Rehashes(MachineContext here, Throttle throttle) {
+    Rehashes(LaneState here, Throttle throttle) {
         this.here = here;
         this.throttle = throttle;
     }

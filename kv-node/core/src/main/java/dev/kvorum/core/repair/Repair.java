@@ -14,8 +14,8 @@ import dev.kvorum.core.lane.ReplicationMessage.HashRequest;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.Fetching;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Replica;
 import java.util.function.IntPredicate;
 
@@ -27,7 +27,7 @@ public final class Repair implements Fetching {
 
     private static final int PROGRESS_EVERY_MS = 250;
 
-    private final MachineContext here;
+    private final LaneState here;
     private final Lane lane;
 
     private final MissingShards missingShards;
@@ -37,7 +37,7 @@ public final class Repair implements Fetching {
     private volatile RepairProgress progress = RepairProgress.NONE;
     private long nextProgressMs = Long.MIN_VALUE;
 
-    public Repair(MachineContext here, LocalObjects objects, Replica replica, Lane lane, IntPredicate hasStray) {
+    public Repair(LaneState here, LocalObjects objects, Replica replica, Lane lane, IntPredicate hasStray) {
         this.here = here;
         this.lane = lane;
 

@@ -6,8 +6,8 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.MachineContext;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,11 +36,11 @@ final class Admission {
 
     private record Early(Origin origin, ClientRequest request, long deadlineMs) {}
 
-    private final MachineContext here;
+    private final LaneState here;
     final LongMap<ClientOperation> operations;
     private final List<Early> early = new ArrayList<>();
 
-    Admission(MachineContext here, LongMap<ClientOperation> operations) {
+    Admission(LaneState here, LongMap<ClientOperation> operations) {
         this.here = here;
         this.operations = operations;
     }

@@ -2,7 +2,7 @@ package dev.kvorum.core.replication;
 
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.core.shard.MachineContext;
+import dev.kvorum.core.shard.LaneState;
 
 /** A client request that this node is working on. It is answered exactly once. */
 abstract sealed class ClientOperation permits WriteOperation, ReadOperation, ForwardOperation {
@@ -26,7 +26,7 @@ abstract sealed class ClientOperation permits WriteOperation, ReadOperation, For
         return answered;
     }
 
-    void answer(MachineContext here, ClientReply reply) {
+    void answer(LaneState here, ClientReply reply) {
         if (!answered) {
             answered = true;
             origin.answer(here, reply);

@@ -13,12 +13,12 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.Claim;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LiveView;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.ClientWrite;
 import dev.kvorum.core.shard.LocalObjects.Look;
 import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Replica;
 import dev.kvorum.core.shard.Settling;
 import dev.kvorum.core.version.KvObject;
@@ -38,7 +38,7 @@ public final class Coordinator implements Settling.Requests {
         void onAnswered(long id, Key key, List<NodeId> acked);
     }
 
-    private final MachineContext here;
+    private final LaneState here;
     private final Replica replica;
     private final LongMap<ClientOperation> operations = new LongMap<>();
     private final Admission admission;
@@ -48,7 +48,7 @@ public final class Coordinator implements Settling.Requests {
     private final Forwards forwards;
     private final Requests requests;
 
-    public Coordinator(MachineContext here, LocalObjects objects, Replica replica, Unacknowledged unacknowledged) {
+    public Coordinator(LaneState here, LocalObjects objects, Replica replica, Unacknowledged unacknowledged) {
         this.here = here;
         this.replica = replica;
         admission = new Admission(here, operations);

@@ -2,7 +2,7 @@ package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.ReplicationMessage.KeepHint;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.MachineContext;
+import dev.kvorum.core.shard.LaneState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,9 +25,9 @@ final class Fallbacks {
         }
     }
 
-    private final MachineContext here;
+    private final LaneState here;
 
-    Fallbacks(MachineContext here) {
+    Fallbacks(LaneState here) {
         this.here = here;
     }
 

@@ -12,8 +12,8 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Timers;
 import java.util.List;
 import java.util.TreeMap;
@@ -40,14 +40,14 @@ final class Forwards {
      */
     private static final int GRACE_MS = 50;
 
-    private final MachineContext here;
+    private final LaneState here;
     private final Gathers gathers;
     private final LongMap<ClientOperation> operations;
     private final Admission admission;
     private final TreeMap<NodeId, Long> numbers = new TreeMap<>();
     private final TreeMap<NodeId, ReplayWindow> taken = new TreeMap<>();
 
-    Forwards(MachineContext here, Gathers gathers, LongMap<ClientOperation> operations, Admission admission) {
+    Forwards(LaneState here, Gathers gathers, LongMap<ClientOperation> operations, Admission admission) {
         this.here = here;
         this.gathers = gathers;
         this.operations = operations;

@@ -8,10 +8,10 @@ import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
 import dev.kvorum.core.replication.Gather.Answer;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Look;
 import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Timers;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
@@ -32,13 +32,13 @@ final class Gathers {
         void onGatherFailed(Gather gather);
     }
 
-    private final MachineContext here;
+    private final LaneState here;
     private final LocalObjects objects;
     private final Listener listener;
     private final LongMap<Gather> gathers = new LongMap<>();
     private final TreeMap<NodeId, Integer> outstanding = new TreeMap<>();
 
-    Gathers(MachineContext here, LocalObjects objects, Listener listener) {
+    Gathers(LaneState here, LocalObjects objects, Listener listener) {
         this.here = here;
         this.objects = objects;
         this.listener = listener;

@@ -8,7 +8,7 @@ import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
-import dev.kvorum.core.shard.MachineContext;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
@@ -41,9 +41,9 @@ final class Mutations {
      */
     private static final long MAX_AHEAD_MS = 3_600_000L * 3;
 
-    private final MachineContext here;
+    private final LaneState here;
 
-    Mutations(MachineContext here) {
+    Mutations(LaneState here) {
         this.here = here;
     }
 
@@ -59,7 +59,7 @@ final class Mutations {
     }
 
     /** Whether the time of the write's context is hours ahead, and neither the key nor the horizon has reached it. */
-    static boolean hasUnknownTime(MachineContext here, WriteOperation write) {
+    static boolean hasUnknownTime(LaneState here, WriteOperation write) {
         long shownHlc = write.request.contextHlc();
         return Hlc.millis(shownHlc) > here.wallMs() + MAX_AHEAD_MS
                 && Long.compareUnsigned(shownHlc, write.base.highestHlc()) > 0

@@ -5,7 +5,7 @@ import dev.kvorum.core.lane.ReplicationMessage.Detour;
 import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.MachineContext;
+import dev.kvorum.core.shard.LaneState;
 
 /** Where the answer to a request goes. */
 sealed interface Origin {
@@ -16,7 +16,7 @@ sealed interface Origin {
     /** The answer goes to another node, which forwarded the request. */
     record Peer(NodeId node, long id, Detour detour) implements Origin {}
 
-    default void answer(MachineContext here, ClientReply reply) {
+    default void answer(LaneState here, ClientReply reply) {
         switch (this) {
             case Door(long requestId) -> here.emit(new ReplicationEffect.Reply(requestId, reply));
             case Peer(NodeId node, long id, Detour ignored) -> here.send(node, new Forwarded(id, reply));

@@ -4,7 +4,7 @@ import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Row;
-import dev.kvorum.core.shard.MachineContext;
+import dev.kvorum.core.shard.LaneState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether enough nodes hold a write, or can be reached for it: W of them, in as many zones as asked. */
 final class Quorums {
-    private final MachineContext here;
+    private final LaneState here;
     private final Fallbacks fallbacks;
 
-    Quorums(MachineContext here) {
+    Quorums(LaneState here) {
         this.here = here;
         this.fallbacks = new Fallbacks(here);
     }

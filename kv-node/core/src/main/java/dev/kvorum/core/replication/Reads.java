@@ -14,10 +14,10 @@ import dev.kvorum.core.ring.Move;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.shard.AfterStore;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Merge;
 import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Timers;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
@@ -37,13 +37,13 @@ import java.util.stream.Stream;
  */
 final class Reads {
 
-    private final MachineContext here;
+    private final LaneState here;
     private final LocalObjects objects;
     private final Gathers gathers;
     private final LongMap<ClientOperation> operations;
     private final Map<Key, ArrayDeque<ReadOperation>> repairs = new HashMap<>();
 
-    Reads(MachineContext here, LocalObjects objects, Gathers gathers, LongMap<ClientOperation> operations) {
+    Reads(LaneState here, LocalObjects objects, Gathers gathers, LongMap<ClientOperation> operations) {
         this.here = here;
         this.objects = objects;
         this.gathers = gathers;

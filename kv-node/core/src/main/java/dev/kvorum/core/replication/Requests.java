@@ -9,7 +9,7 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.shard.Claim;
-import dev.kvorum.core.shard.MachineContext;
+import dev.kvorum.core.shard.LaneState;
 
 /**
  * Decides which node coordinates a client request, and starts or forwards it. A write goes to the one replica that
@@ -18,14 +18,14 @@ import dev.kvorum.core.shard.MachineContext;
  */
 final class Requests {
 
-    private final MachineContext here;
+    private final LaneState here;
     private final Admission admission;
     private final Quorums quorums;
     private final Writes writes;
     private final Reads reads;
     private final Forwards forwards;
 
-    Requests(MachineContext here, Admission admission, Writes writes, Reads reads, Forwards forwards) {
+    Requests(LaneState here, Admission admission, Writes writes, Reads reads, Forwards forwards) {
         this.here = here;
         this.admission = admission;
         this.quorums = new Quorums(here);

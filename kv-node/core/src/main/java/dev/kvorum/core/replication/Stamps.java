@@ -1,6 +1,6 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.shard.MachineContext;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
@@ -31,7 +31,7 @@ record Stamps(long now, long derived) {
      */
     private static final int LEAP = 1 << 14;
 
-    static Stamps of(MachineContext here, WriteOperation write) {
+    static Stamps of(LaneState here, WriteOperation write) {
         long least = Math.max(write.request.contextHlc(), here.horizons.leastHlc(write.shard));
         long after = Math.max(least, lastOf(write.base, here));
         long leadMs = Hlc.leadMs(here.wallMs(), Hlc.millis(after));
@@ -42,7 +42,7 @@ record Stamps(long now, long derived) {
         return new Stamps(now, isExclusive ? Math.max(asked, after + 1) : now);
     }
 
-    private static long lastOf(KvObject object, MachineContext here) {
+    private static long lastOf(KvObject object, LaneState here) {
         Sibling last = object.latest();
         return last == null ? 0 : last.hlc() + (here.isOwn(last.dot()) ? 0 : LEAP);
     }

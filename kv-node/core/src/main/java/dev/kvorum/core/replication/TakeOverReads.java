@@ -1,7 +1,7 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.ring.Row;
-import dev.kvorum.core.shard.MachineContext;
+import dev.kvorum.core.shard.LaneState;
 
 /**
  * Decides how many other replicas a write coordinator must read before it overwrites a key, so that it does not miss a
@@ -9,10 +9,10 @@ import dev.kvorum.core.shard.MachineContext;
  */
 final class TakeOverReads {
 
-    private final MachineContext here;
+    private final LaneState here;
     private final KeysReadSinceTakeOver readKeys;
 
-    TakeOverReads(MachineContext here) {
+    TakeOverReads(LaneState here) {
         this.here = here;
         this.readKeys = new KeysReadSinceTakeOver(here.config.rememberedKeys(), here.session());
     }

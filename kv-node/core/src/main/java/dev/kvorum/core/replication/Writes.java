@@ -13,11 +13,11 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.AfterStore;
+import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LiveView;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Look;
 import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.MachineContext;
 import dev.kvorum.core.shard.Timers;
 import dev.kvorum.core.version.KvObject;
 import java.util.List;
@@ -34,7 +34,7 @@ final class Writes {
     /** The most queued writes of one key that are applied together. The event loop does nothing else meanwhile. */
     private static final int GROUP_MOST = 256;
 
-    private final MachineContext here;
+    private final LaneState here;
     private final LocalObjects objects;
     private final Gathers gathers;
     private final LongMap<ClientOperation> operations;
@@ -46,7 +46,7 @@ final class Writes {
     private final Coordinator.Unacknowledged unacknowledged;
 
     Writes(
-            MachineContext here,
+            LaneState here,
             LocalObjects objects,
             Gathers gathers,
             Admission admission,

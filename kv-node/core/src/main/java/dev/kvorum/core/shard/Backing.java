@@ -36,7 +36,7 @@ final class Backing {
      */
     private record Asked(Yield claim, @Nullable NodeId told, long sinceMs, long untilMs) {}
 
-    private final MachineContext here;
+    private final LaneState here;
     private final Links links;
     private final TreeMap<Integer, Backed> backed = new TreeMap<>();
     private final TreeMap<Question, Asked> asked = new TreeMap<>();
@@ -48,7 +48,7 @@ final class Backing {
      */
     private final TreeMap<Integer, Long> stoppedMs = new TreeMap<>();
 
-    Backing(MachineContext here, Links links) {
+    Backing(LaneState here, Links links) {
         this.here = here;
         this.links = links;
     }

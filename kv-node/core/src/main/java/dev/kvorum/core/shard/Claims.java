@@ -36,7 +36,7 @@ public final class Claims {
 
     static final int ASK_AGAIN_MS = 100;
 
-    private final MachineContext here;
+    private final LaneState here;
     private final Links links;
     private final Lane lane;
     private final Backing backing;
@@ -52,7 +52,7 @@ public final class Claims {
 
     private boolean begun;
 
-    public Claims(MachineContext here, Links links, Lane lane) {
+    public Claims(LaneState here, Links links, Lane lane) {
         this.here = here;
         this.links = links;
         this.lane = lane;

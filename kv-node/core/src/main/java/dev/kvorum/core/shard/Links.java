@@ -40,7 +40,7 @@ public final class Links {
         long waitingSinceMs = -1;
     }
 
-    private final MachineContext here;
+    private final LaneState here;
     private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
     private TreeSet<NodeId> alive = new TreeSet<>();
     private long lastProbeMs = Long.MIN_VALUE / 2;
@@ -48,7 +48,7 @@ public final class Links {
     private Pace toldPace = Pace.WARMING_UP;
     private boolean changed;
 
-    public Links(MachineContext here) {
+    public Links(LaneState here) {
         this.here = here;
     }
 

@@ -113,7 +113,7 @@ public final class LocalObjects {
         }
     }
 
-    private final MachineContext here;
+    private final LaneState here;
     private final Listener listener;
     private final LongMap<Submitted> submitted = new LongMap<>();
     private final Map<Key, Submitted> pending = new HashMap<>();
@@ -123,7 +123,7 @@ public final class LocalObjects {
     private final LongMap<Look> loadingLooks = new LongMap<>();
     private long newestUnsynced;
 
-    public LocalObjects(MachineContext here, Listener listener) {
+    public LocalObjects(LaneState here, Listener listener) {
         this.here = here;
         this.listener = listener;
     }

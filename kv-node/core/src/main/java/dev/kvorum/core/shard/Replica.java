@@ -47,13 +47,13 @@ public final class Replica {
 
     private record PageFor(NodeId node, long id, int shard) {}
 
-    private final MachineContext here;
+    private final LaneState here;
     private final LocalObjects objects;
     private final LongMap<PageFor> scans = new LongMap<>();
     private final TreeMap<Integer, ArrayDeque<Parked>> parked = new TreeMap<>();
     private int parkedCount;
 
-    public Replica(MachineContext here, LocalObjects objects) {
+    public Replica(LaneState here, LocalObjects objects) {
         this.here = here;
         this.objects = objects;
     }

@@ -81,13 +81,13 @@ public final class Settling {
         boolean hasAny(Round round, long lastId);
     }
 
-    private final MachineContext here;
+    private final LaneState here;
     private final Requests requests;
     private final LocalObjects objects;
     private final Replica replica;
     private final Deque<Round> rounds = new ArrayDeque<>();
 
-    public Settling(MachineContext here, Requests requests, LocalObjects objects, Replica replica) {
+    public Settling(LaneState here, Requests requests, LocalObjects objects, Replica replica) {
         this.here = here;
         this.requests = requests;
         this.objects = objects;

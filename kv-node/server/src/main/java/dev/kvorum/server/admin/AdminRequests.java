@@ -8,7 +8,7 @@ import dev.kvorum.server.config.AdminConfig;
 import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.ClusterControl.Founding;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.json.BootstrapJson;
@@ -167,8 +167,8 @@ final class AdminRequests {
                         request, new Problem(500, "drain_failed", String.valueOf(failure), Outcome.UNKNOWN, 0)));
     }
 
-    private Founded founded() {
-        Founded founded = node.founded();
+    private CurrentRing founded() {
+        CurrentRing founded = node.founded();
         if (founded == null) {
             throw new Refused(new Problem(
                     503,

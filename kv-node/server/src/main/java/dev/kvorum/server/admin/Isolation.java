@@ -3,7 +3,7 @@ package dev.kvorum.server.admin;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.MemberRow;
 import dev.kvorum.server.door.NodeView;
 import java.util.List;
@@ -35,7 +35,7 @@ final class Isolation {
      * alone keep it from serving most shards. With fewer, the fault lies with the nodes at their other ends.
      */
     static @Nullable String reason(NodeView node) {
-        Founded founded = node.founded();
+        CurrentRing founded = node.founded();
         if (founded == null || node.standing().state() != NodeStanding.State.READY) {
             return null;
         }
@@ -49,7 +49,7 @@ final class Isolation {
                 : null;
     }
 
-    private static boolean barMostShards(Founded founded, List<MemberRow> members) {
+    private static boolean barMostShards(CurrentRing founded, List<MemberRow> members) {
         Set<NodeId> missing = members.stream().map(MemberRow::id).collect(Collectors.toSet());
         Ring ring = founded.ring();
         int needed = needed(founded);
@@ -63,7 +63,7 @@ final class Isolation {
     }
 
     /** A majority of the replicas, or fewer if no bucket waits for that many. */
-    private static int needed(Founded founded) {
+    private static int needed(CurrentRing founded) {
         int factor = founded.ring().factor();
         int most = founded.buckets().stream()
                 .mapToInt(bucket ->

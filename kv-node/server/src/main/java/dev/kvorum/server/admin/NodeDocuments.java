@@ -9,7 +9,7 @@ import dev.kvorum.core.ring.Ring;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.AuthorityView;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.Identity;
 import dev.kvorum.server.door.MemberRow;
 import dev.kvorum.server.door.NodeView;
@@ -54,7 +54,7 @@ final class NodeDocuments {
     }
 
     private void cluster(JsonText json) {
-        Founded founded = node.founded();
+        CurrentRing founded = node.founded();
         json.field("clusterId", founded == null ? null : founded.clusterId());
         json.field("epoch", founded == null ? 0 : founded.ring().epoch());
         json.field("ringHash", founded == null ? null : founded.ring().hashText());
@@ -90,7 +90,7 @@ final class NodeDocuments {
      * The bucket settings from this node's copy of the Raft-replicated cluster state. They may be newer than those with
      * which the node serves requests.
      */
-    private List<BucketSettings> buckets(@Nullable Founded founded) {
+    private List<BucketSettings> buckets(@Nullable CurrentRing founded) {
         if (founded == null) {
             return List.of();
         }

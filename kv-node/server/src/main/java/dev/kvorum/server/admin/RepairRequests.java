@@ -4,7 +4,7 @@ import dev.kvorum.core.repair.RepairProgress;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.ClusterControl;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.RepairControl;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.web.Answers;
@@ -25,11 +25,11 @@ final class RepairRequests {
         this.control = control;
     }
 
-    void check(HttpServerRequest request, Founded founded) {
+    void check(HttpServerRequest request, CurrentRing founded) {
         control.repair().check().onComplete(new Guard(request).handler(begun -> show(request, founded)));
     }
 
-    void show(HttpServerRequest request, Founded founded) {
+    void show(HttpServerRequest request, CurrentRing founded) {
         RepairControl repair = control.repair();
         RepairProgress.Comparing comparing = repair.progress().comparing();
         JsonText json = new JsonText().beginObject();

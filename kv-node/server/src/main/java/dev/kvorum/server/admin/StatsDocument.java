@@ -1,6 +1,6 @@
 package dev.kvorum.server.admin;
 
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.json.JsonText;
@@ -45,7 +45,7 @@ final class StatsDocument {
      * Recent#LOOK_MS}.
      */
     void look() {
-        Founded founded = node.founded();
+        CurrentRing founded = node.founded();
         recent.look(System.nanoTime(), founded == null ? null : founded.ring().layout());
     }
 

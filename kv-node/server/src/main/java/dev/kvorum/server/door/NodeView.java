@@ -22,7 +22,7 @@ public interface NodeView {
 
     /** The ring and the buckets that this node uses; null until it has joined a cluster. */
     @Nullable
-    Founded founded();
+    CurrentRing founded();
 
     /**
      * The node that coordinates writes to {@code shard}, as this node sees it. The candidates are the shard's replicas,

@@ -3,7 +3,7 @@ package dev.kvorum.server.http;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.server.config.DoorSettings;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.json.JsonText;
@@ -91,7 +91,7 @@ final class HttpRequests {
         allow(request, "GET, HEAD");
         byte[] segment = Percent.segment(path.substring(BUCKETS.length(), path.lastIndexOf('/')), "the bucket");
         String name = new String(segment, StandardCharsets.UTF_8);
-        Founded.Bucket bucket = founded().bucket(name);
+        CurrentRing.Bucket bucket = founded().bucket(name);
         if (bucket == null) {
             throw new Refused(Problem.of(
                     404,
@@ -101,7 +101,7 @@ final class HttpRequests {
         new KeyListing(request, bucket, requests).answer(query, node.clusterKeys());
     }
 
-    private void document(HttpServerRequest request, Query query, Function<Founded, byte[]> document) {
+    private void document(HttpServerRequest request, Query query, Function<CurrentRing, byte[]> document) {
         allow(request, "GET, HEAD");
         query.end();
         Answers.json(request, document.apply(founded()));
@@ -118,14 +118,14 @@ final class HttpRequests {
                         + "slash in the key is written %2F"));
     }
 
-    private static byte[] buckets(Founded founded) {
+    private static byte[] buckets(CurrentRing founded) {
         JsonText json = new JsonText().beginObject().name("buckets");
         RingJson.buckets(founded.buckets(), json);
         return json.endObject().toBytes();
     }
 
-    private Founded founded() {
-        Founded founded = node.founded();
+    private CurrentRing founded() {
+        CurrentRing founded = node.founded();
         if (founded == null) {
             String reason = node.standing().reason();
             throw new Refused(new Problem(

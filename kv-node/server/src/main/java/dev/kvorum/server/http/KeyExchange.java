@@ -9,7 +9,7 @@ import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.version.ContextToken;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.metrics.RequestMeter;
@@ -48,7 +48,7 @@ final class KeyExchange implements ReplySink {
      * @param key 1 to 1,024 bytes
      */
     @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
-    record Target(Founded.Bucket bucket, byte[] key) {}
+    record Target(CurrentRing.Bucket bucket, byte[] key) {}
 
     KeyExchange(
             HttpServerRequest request,

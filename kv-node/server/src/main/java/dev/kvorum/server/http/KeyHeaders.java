@@ -3,7 +3,7 @@ package dev.kvorum.server.http;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.version.ContextToken;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
@@ -34,7 +34,7 @@ record KeyHeaders(
      * Parses and validates the headers. The causal context in {@code Kvorum-Context} is refused if it was issued for
      * another key than {@code key}.
      */
-    static KeyHeaders of(HttpServerRequest request, Founded.Bucket bucket, byte[] key) {
+    static KeyHeaders of(HttpServerRequest request, CurrentRing.Bucket bucket, byte[] key) {
         MultiMap headers = request.headers();
         String context = null;
         String ttl = null;
@@ -102,7 +102,7 @@ record KeyHeaders(
         return new Expiry.After(Duration.parseMs(ttl.toLowerCase(Locale.ROOT), "header Kvorum-TTL", Expiry.MOST_MS));
     }
 
-    private static ContextToken context(String text, Founded.Bucket bucket, byte[] key) {
+    private static ContextToken context(String text, CurrentRing.Bucket bucket, byte[] key) {
         try {
             return ContextToken.parse(text, bucket.name(), key);
         } catch (IllegalArgumentException wrong) {

@@ -10,7 +10,7 @@ import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import dev.kvorum.server.door.ClusterKeys;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.Problem;
@@ -34,7 +34,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Answers one {@code GET /v1/buckets/{bucket}/keys}: a page of the keys of the whole cluster. */
-record KeyListing(HttpServerRequest request, Founded.Bucket bucket, Requests requests) {
+record KeyListing(HttpServerRequest request, CurrentRing.Bucket bucket, Requests requests) {
     private static final int LIMIT_BY_DEFAULT = 100;
     private static final int READS_AT_ONCE = 32;
     private static final int READ_MS = 2_000;

@@ -3,7 +3,7 @@ package dev.kvorum.server.http;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Level;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ record KeyQuery(Levels levels, int timeoutMs) {
 
     private static final int TIMEOUT_MOST_MS = 600_000;
 
-    static KeyQuery of(Query query, Founded founded, Founded.Bucket bucket, int defaultTimeoutMs) {
+    static KeyQuery of(Query query, CurrentRing founded, CurrentRing.Bucket bucket, int defaultTimeoutMs) {
         Levels defaults = bucket.levels();
         int factor = founded.ring().factor();
         int read = level(query, "r", factor, defaults.read());

@@ -9,7 +9,7 @@ import dev.kvorum.core.version.ContextToken;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Limits;
 import dev.kvorum.server.config.DoorSettings;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.http.KeyExchange.Target;
@@ -48,7 +48,7 @@ final class KeyRequests {
     }
 
     /** Answers a request whose path names a key. */
-    void handle(HttpServerRequest request, Founded founded, String bucketName, String keySegment, Query query) {
+    void handle(HttpServerRequest request, CurrentRing founded, String bucketName, String keySegment, Query query) {
         Target target = new Target(bucket(founded, bucketName), key(keySegment));
         KeyQuery asked =
                 KeyQuery.of(query, founded, target.bucket(), config.now().requestTimeoutMs());
@@ -132,8 +132,8 @@ final class KeyRequests {
         Answers.problem(request, refused.problem());
     }
 
-    private static Founded.Bucket bucket(Founded founded, String name) {
-        Founded.Bucket bucket = founded.bucket(name);
+    private static CurrentRing.Bucket bucket(CurrentRing founded, String name) {
+        CurrentRing.Bucket bucket = founded.bucket(name);
         if (bucket == null) {
             throw new Refused(Problem.of(
                     404,

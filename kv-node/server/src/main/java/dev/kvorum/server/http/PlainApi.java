@@ -11,7 +11,7 @@ import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Limits;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.config.DoorSettings;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.json.InvalidJson;
 import dev.kvorum.server.json.JsonDocument;
@@ -56,7 +56,7 @@ final class PlainApi {
     }
 
     /** {@code GET /api/v1/getValue?key=K}. */
-    void get(HttpServerRequest request, Founded founded, Query query) {
+    void get(HttpServerRequest request, CurrentRing founded, Query query) {
         byte[] key = query.bytes("key");
         if (key == null) {
             throw Refused.badRequest("parameter key is missing; ask for /api/v1/getValue?key=…");
@@ -67,7 +67,7 @@ final class PlainApi {
     }
 
     /** {@code POST /api/v1/put} with {@code {"key":…,"value":…}}. */
-    void put(HttpServerRequest request, Founded founded, Query query) {
+    void put(HttpServerRequest request, CurrentRing founded, Query query) {
         query.end();
         BodyReader.read(
                 request,
@@ -84,7 +84,7 @@ final class PlainApi {
                 refused -> refuse(request, refused));
     }
 
-    private void write(HttpServerRequest request, Founded founded, byte[] body) {
+    private void write(HttpServerRequest request, CurrentRing founded, byte[] body) {
         Map<String, byte[]> fields = JsonDocument.slices(body);
         byte[] key = key(fields.remove("key"));
         byte[] value = fields.remove("value");
@@ -123,8 +123,12 @@ final class PlainApi {
     }
 
     private void submit(
-            HttpServerRequest request, Founded founded, byte[] key, Operation operation, Consumer<ClientReply> answer) {
-        Founded.Bucket bucket = founded.defaultBucket();
+            HttpServerRequest request,
+            CurrentRing founded,
+            byte[] key,
+            Operation operation,
+            Consumer<ClientReply> answer) {
+        CurrentRing.Bucket bucket = founded.defaultBucket();
         long startNs = System.nanoTime();
         ClientRequest asked = new ClientRequest(
                 new Key(bucket.number(), key),

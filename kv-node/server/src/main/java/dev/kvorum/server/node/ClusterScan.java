@@ -16,7 +16,7 @@ import dev.kvorum.core.ring.Loss;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.server.door.ClusterKeys;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -112,7 +112,7 @@ final class ClusterScan implements ClusterKeys {
         }
     }
 
-    private Future<List<Listed>> ask(Founded founded, Row row, Wanted wanted) {
+    private Future<List<Listed>> ask(CurrentRing founded, Row row, Wanted wanted) {
         int level =
                 founded.buckets().get(wanted.bucket()).read().of(founded.ring().factor());
         int needed = row.loss() == Loss.ACCEPTED ? Math.min(level, row.voters().size()) : level;
@@ -144,7 +144,7 @@ final class ClusterScan implements ClusterKeys {
     }
 
     /** An older release cannot parse scan messages and would close the connection, which Raft uses too. */
-    private static boolean knowsScans(Founded founded, NodeId replica) {
+    private static boolean knowsScans(CurrentRing founded, NodeId replica) {
         var registered = founded.state().nodes().get(replica);
         return registered != null && registered.featureLevel() >= Feature.RING_CHANGES.level();
     }
@@ -169,7 +169,7 @@ final class ClusterScan implements ClusterKeys {
                 done.complete(new Found(keys, disputed, reached));
                 return;
             }
-            Founded founded = Objects.requireNonNull(node.founded());
+            CurrentRing founded = Objects.requireNonNull(node.founded());
             Row row = founded.rowOf(reached.slot());
             Failed refusal = refusal(row);
             if (refusal != null) {

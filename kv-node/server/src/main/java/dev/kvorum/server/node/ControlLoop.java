@@ -18,7 +18,7 @@ import dev.kvorum.core.node.ControlMessage;
 import dev.kvorum.core.node.MemberWatch;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.MalformedException;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -106,7 +106,7 @@ final class ControlLoop {
                 .mapEmpty();
     }
 
-    void begin(MembershipConfig config, LocalNode self, Founded first) {
+    void begin(MembershipConfig config, LocalNode self, CurrentRing first) {
         begunMs = Clock.nowMs();
         watch = new MemberWatch(self.id());
         machine = new Membership(config, self, seeds(first), new SplittableRandom());
@@ -115,7 +115,7 @@ final class ControlLoop {
     }
 
     /** Tells the gossip protocol which nodes have joined the cluster or were removed from it, if that has changed. */
-    void adopt(Founded next) {
+    void adopt(CurrentRing next) {
         if (!nodes.equals(next.state().nodes())) {
             nodes = next.state().nodes();
             TreeSet<NodeId> retired = new TreeSet<>(nodes.keySet());
@@ -124,7 +124,7 @@ final class ControlLoop {
         }
     }
 
-    private static List<Seed> seeds(Founded founded) {
+    private static List<Seed> seeds(CurrentRing founded) {
         return founded.ring().nodes().stream().map(Seed::of).toList();
     }
 

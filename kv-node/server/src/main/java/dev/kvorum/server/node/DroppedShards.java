@@ -5,7 +5,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.Slots;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.storage.NodeStorage;
 import java.io.IOException;
@@ -44,7 +44,7 @@ final class DroppedShards {
      * next call.
      */
     long look() {
-        Founded founded = node.founded();
+        CurrentRing founded = node.founded();
         if (founded == null
                 || founded.state().history().changes().isEmpty()
                 || founded.state().shards().equals(handled)) {
@@ -55,7 +55,7 @@ final class DroppedShards {
         return gathers && !store.full() ? LOOK_MS : reclaim(founded);
     }
 
-    private long reclaim(Founded founded) {
+    private long reclaim(CurrentRing founded) {
         try {
             store.upkeep().reclaim(foreign(founded));
         } catch (IOException failed) {
@@ -68,7 +68,7 @@ final class DroppedShards {
     }
 
     /** The ranges of hash slots whose data this node does not hold. Adjacent ranges are merged. */
-    private List<SlotRange> foreign(Founded founded) {
+    private List<SlotRange> foreign(CurrentRing founded) {
         NodeId self = store.identity().nodeId();
         List<SlotRange> ranges = new ArrayList<>();
         int width = Slots.COUNT / founded.ring().shards();

@@ -4,7 +4,7 @@ import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.server.config.EndpointConfig;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -30,7 +30,7 @@ record EndpointOpening(Vertx vertx, NodeView node, IntFunction<Future<Void>> lis
     }
 
     private Future<Void> openUsualPort() {
-        Founded founded = node.founded();
+        CurrentRing founded = node.founded();
         if (node.standing().state() == State.DRAINING || node.standing().state() == State.RETIRED) {
             return Future.succeededFuture();
         }

@@ -25,7 +25,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.server.door.ClusterControl;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
 import io.vertx.core.Context;
@@ -64,10 +64,10 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
          * The node may now serve as a cluster member: it starts gossip and replication with this ring and cluster
          * state.
          */
-        void join(Greetings greetings, Founded founded);
+        void join(Greetings greetings, CurrentRing founded);
 
         /** Makes the node serve requests with this newer ring and cluster state from now on. */
-        void adopt(Founded founded);
+        void adopt(CurrentRing founded);
 
         /**
          * Reports an event that may change the node's lifecycle state, such as starting or ready, which the admin API
@@ -213,11 +213,11 @@ final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node
         }
     }
 
-    private Founded adopted(Ring ring, AuthorityState state) {
+    private CurrentRing adopted(Ring ring, AuthorityState state) {
         greetings.adopt(ring, state);
         links.judgeAgain();
         node.take(new NodeInput.Rebuilds(state.rebuilds(start.id())));
-        return new Founded(state, ring);
+        return new CurrentRing(state, ring);
     }
 
     private void proposeRecovery(long generation) {

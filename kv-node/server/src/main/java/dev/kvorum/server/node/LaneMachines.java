@@ -8,7 +8,7 @@ import dev.kvorum.core.node.Lanes;
 import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.config.RepairConfig;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.storage.NodeStorage;
 import io.vertx.core.Future;
 import java.security.SecureRandom;
@@ -42,7 +42,7 @@ final class LaneMachines {
      * part of {@code cacheBytes} for its object cache.
      */
     static Future<?> begin(
-            List<Loop> loops, List<Replication> machines, NodeStorage store, long cacheBytes, Founded first) {
+            List<Loop> loops, List<Replication> machines, NodeStorage store, long cacheBytes, CurrentRing first) {
         Lanes lanes = new Lanes(machines.size(), loops.size());
         List<Future<Void>> begun = new ArrayList<>();
         for (Loop loop : loops) {

@@ -16,8 +16,8 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.DoorBugs;
-import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.memory.Budget;
@@ -396,7 +396,7 @@ final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLo
     }
 
     /** Makes this loop's replication state machines use a new ring and new bucket settings. */
-    void adopt(Founded founded) {
+    void adopt(CurrentRing founded) {
         step(Rows.of(founded.ring(), founded.state()));
     }
 

@@ -17,7 +17,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.ClusterKeys;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.HomeKeys;
 import dev.kvorum.server.door.Identity;
 import dev.kvorum.server.door.MemberRow;
@@ -66,7 +66,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private volatile List<Note> horizons = List.of();
     private volatile @Nullable HomeScan homeScan;
     private volatile @Nullable VolumeWatch volumeWatch;
-    private volatile @Nullable Founded founded;
+    private volatile @Nullable CurrentRing founded;
     private volatile @Nullable Identity identity;
 
     /**
@@ -191,7 +191,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     // ---- what the authority says, on the control context
 
     @Override
-    public void join(Greetings greetings, Founded first) {
+    public void join(Greetings greetings, CurrentRing first) {
         founded = first.with(config.doors().now().durability());
         if (machine.isFenced()) {
             return;
@@ -221,7 +221,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     }
 
     @Override
-    public void adopt(Founded next) {
+    public void adopt(CurrentRing next) {
         founded = next.with(config.doors().now().durability());
         for (Loop loop : loops) {
             loop.context().runOnContext(here -> loop.adopt(next));
@@ -355,7 +355,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     }
 
     @Override
-    public @Nullable Founded founded() {
+    public @Nullable CurrentRing founded() {
         return founded;
     }
 

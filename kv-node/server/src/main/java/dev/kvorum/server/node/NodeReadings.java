@@ -4,7 +4,7 @@ import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.node.Replication;
 import dev.kvorum.core.removal.Obstacle;
 import dev.kvorum.core.repair.RepairProgress;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.StorageMetrics;
@@ -29,7 +29,7 @@ final class NodeReadings {
             List<Loop> loops,
             PeerLinks links,
             @Nullable NodeStorage store,
-            @Nullable Founded founded,
+            @Nullable CurrentRing founded,
             OwnCluster ownCluster) {
         NodeReadings all = new NodeReadings();
         all.add(

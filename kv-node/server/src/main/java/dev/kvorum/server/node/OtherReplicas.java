@@ -3,7 +3,7 @@ package dev.kvorum.server.node;
 import dev.kvorum.core.authority.NodeEntry;
 import dev.kvorum.core.authority.ShardState;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import java.util.stream.Stream;
 
@@ -18,7 +18,7 @@ record OtherReplicas(NodeView node, NodeId self, String volumeId) {
      * had a write quorum of 1, and that no other replica has lost data.
      */
     boolean holdEverything() {
-        Founded founded = node.founded();
+        CurrentRing founded = node.founded();
         return founded != null
                 && knowsVolume(founded)
                 && founded.state().weakestWrite() > 1
@@ -33,7 +33,7 @@ record OtherReplicas(NodeView node, NodeId self, String volumeId) {
      * must be alive, and must hold every acknowledged write between them.
      */
     boolean canStandIn() {
-        Founded founded = node.founded();
+        CurrentRing founded = node.founded();
         return founded != null
                 && holdEverything()
                 && ownShards(founded)
@@ -46,14 +46,14 @@ record OtherReplicas(NodeView node, NodeId self, String volumeId) {
      * the node rely on that copy when it decides to discard its data. An older one may not show that the other replicas
      * have lost theirs.
      */
-    private boolean knowsVolume(Founded founded) {
+    private boolean knowsVolume(CurrentRing founded) {
         NodeEntry entry = founded.state().node(self);
         return entry != null
                 && entry.registered() != null
                 && entry.registered().volume().toString().equals(volumeId);
     }
 
-    private Stream<ShardState> ownShards(Founded founded) {
+    private Stream<ShardState> ownShards(CurrentRing founded) {
         return founded.state().shards().stream()
                 .filter(shard -> shard.entry().replicas().contains(self));
     }

@@ -10,7 +10,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.Row;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.PageLimits;
@@ -71,7 +71,7 @@ final class ReplicaKeys {
     }
 
     private boolean votes(Ask ask) {
-        Founded founded = node.founded();
+        CurrentRing founded = node.founded();
         if (founded == null
                 || node.standing().state() != NodeStanding.State.READY
                 || ask.wanted().after().isEnd()) {

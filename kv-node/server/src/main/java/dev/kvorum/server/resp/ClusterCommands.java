@@ -5,7 +5,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.Slots;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.Identity;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.resp.SlotView.Master;
@@ -61,7 +61,7 @@ final class ClusterCommands {
 
     private void withView(
             RespConnection connection, Reply unfounded, BiFunction<SlotView, Map<String, String>, Reply> shown) {
-        Founded founded = node.founded();
+        CurrentRing founded = node.founded();
         if (founded == null) {
             connection.reply(unfounded);
             return;
@@ -156,7 +156,7 @@ final class ClusterCommands {
     }
 
     private String info(RespClient client) {
-        Founded founded = node.founded();
+        CurrentRing founded = node.founded();
         int assigned = founded == null ? 0 : Slots.COUNT;
         int served = founded == null ? 0 : servedSlots(founded);
         Ring ring = founded == null ? null : founded.ring();
@@ -179,7 +179,7 @@ final class ClusterCommands {
      * Counts the slots that can serve requests: those with enough live replicas for the consistency levels of the
      * default bucket.
      */
-    private int servedSlots(Founded founded) {
+    private int servedSlots(CurrentRing founded) {
         if (node.standing().state() != NodeStanding.State.READY) {
             return 0;
         }
@@ -195,7 +195,7 @@ final class ClusterCommands {
     }
 
     private NodeId id(RespClient client) {
-        Founded founded = node.founded();
+        CurrentRing founded = node.founded();
         if (founded != null && client.endpoint() != null) {
             return Endpoint.id(founded.clusterId());
         }

@@ -9,7 +9,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.ClusterKeys;
 import dev.kvorum.server.door.ClusterKeys.Found;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -24,7 +24,8 @@ import java.util.function.Predicate;
  * Lists and counts the keys of the whole cluster for one command. Its futures complete on the connection's loop, and
  * fail with a {@link Refusal} if some keys cannot be listed.
  */
-record ClusterWalk(RespConnection connection, ClusterKeys cluster, Founded.Bucket bucket) implements ScanPages.Lister {
+record ClusterWalk(RespConnection connection, ClusterKeys cluster, CurrentRing.Bucket bucket)
+        implements ScanPages.Lister {
 
     private static final int READS_AT_ONCE = 32;
 

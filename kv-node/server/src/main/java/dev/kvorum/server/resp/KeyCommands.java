@@ -4,7 +4,7 @@ import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.version.Kind;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import java.util.Arrays;
 
@@ -27,8 +27,8 @@ final class KeyCommands {
     }
 
     /** The cluster's default bucket, which holds the keys of all Redis clients. */
-    Founded.Bucket bucket() {
-        Founded founded = node.founded();
+    CurrentRing.Bucket bucket() {
+        CurrentRing founded = node.founded();
         if (founded == null) {
             String reason = node.standing().reason();
             throw new Refusal(
@@ -93,7 +93,7 @@ final class KeyCommands {
         if (arguments.count() % 2 == 0) {
             throw new Refusal("ERR wrong number of arguments for 'mset' command");
         }
-        Founded.Bucket bucket = bucket();
+        CurrentRing.Bucket bucket = bucket();
         byte[][] keys = new byte[arguments.count() / 2][];
         Operation[] writes = new Operation[keys.length];
         for (int i = 0; i < keys.length; i++) {
@@ -105,7 +105,7 @@ final class KeyCommands {
     }
 
     void one(RespConnection connection, Arguments arguments, Operation operation, KeyShape shape) {
-        Founded.Bucket bucket = bucket();
+        CurrentRing.Bucket bucket = bucket();
         connection.submit(bucket, arguments.key(1), operation, shape);
     }
 
@@ -116,7 +116,7 @@ final class KeyCommands {
             Expiry expiry,
             Condition condition,
             KeyShape shape) {
-        Founded.Bucket bucket = bucket();
+        CurrentRing.Bucket bucket = bucket();
         byte[] key = arguments.key(1);
         byte[] value = arguments.value(valueAt, key.length);
         Operation put = new Operation.Put(Kind.BYTES, CONTENT_TYPE, value, expiry, condition);
@@ -124,7 +124,7 @@ final class KeyCommands {
     }
 
     private void many(RespConnection connection, Arguments arguments, Operation operation, ManyKeysReply.Total total) {
-        Founded.Bucket bucket = bucket();
+        CurrentRing.Bucket bucket = bucket();
         byte[][] keys = new byte[arguments.count() - 1][];
         for (int i = 0; i < keys.length; i++) {
             keys[i] = arguments.key(i + 1);
@@ -136,7 +136,7 @@ final class KeyCommands {
 
     private static void submitAll(
             RespConnection connection,
-            Founded.Bucket bucket,
+            CurrentRing.Bucket bucket,
             byte[][] keys,
             Operation[] operations,
             ManyKeysReply.Total total) {

@@ -3,7 +3,7 @@ package dev.kvorum.server.resp;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Slots;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.HomeKeys;
 import dev.kvorum.server.door.HomeKeys.Answer;
 import dev.kvorum.server.door.NodeView;
@@ -39,7 +39,7 @@ final class KeyspaceCommands {
     }
 
     private void count(RespConnection connection, int first, int last) {
-        Founded.Bucket bucket = keys.bucket();
+        CurrentRing.Bucket bucket = keys.bucket();
         answer(
                 connection,
                 connection.client().endpoint() == null
@@ -97,7 +97,7 @@ final class KeyspaceCommands {
     }
 
     private ClusterWalk walk(RespConnection connection) {
-        Founded.Bucket bucket = keys.bucket();
+        CurrentRing.Bucket bucket = keys.bucket();
         return new ClusterWalk(connection, node.clusterKeys(), bucket);
     }
 

@@ -1,6 +1,6 @@
 package dev.kvorum.server.resp;
 
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.HomeKeys;
 import dev.kvorum.server.door.HomeKeys.Answer;
 import dev.kvorum.server.door.NodeView;
@@ -37,7 +37,7 @@ final class KeyspaceSize {
 
     /** The line of {@code INFO} for database 0; empty if there are no keys, or if they have not been counted yet. */
     Future<String> line() {
-        Founded founded = node.founded();
+        CurrentRing founded = node.founded();
         if (founded == null) {
             return Future.succeededFuture("");
         }

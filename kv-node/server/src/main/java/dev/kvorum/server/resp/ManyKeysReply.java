@@ -6,7 +6,7 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Sibling;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.memory.Holding;
 import java.util.Arrays;
@@ -34,7 +34,7 @@ final class ManyKeysReply extends PendingReply {
     private static final byte[] BEGUN = {};
 
     private final RespConnection connection;
-    private final Founded.Bucket bucket;
+    private final CurrentRing.Bucket bucket;
     private final Total total;
     private final byte[][] keys;
     private final Operation[] operations;
@@ -57,7 +57,7 @@ final class ManyKeysReply extends PendingReply {
      * @param operations for each element of {@code keys}, the operation to carry out on it
      */
     ManyKeysReply(
-            RespConnection connection, Founded.Bucket bucket, Total total, byte[][] keys, Operation[] operations) {
+            RespConnection connection, CurrentRing.Bucket bucket, Total total, byte[][] keys, Operation[] operations) {
         this.connection = connection;
         this.bucket = bucket;
         this.total = total;

@@ -7,7 +7,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.resp.KeyOrder.Former;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +71,7 @@ final class Pipeline {
     }
 
     /** Submits an operation when the connection's earlier ones on the same key have ended. */
-    void submit(Founded.Bucket bucket, Key key, Operation operation, ReplySink sink) {
+    void submit(CurrentRing.Bucket bucket, Key key, Operation operation, ReplySink sink) {
         open++;
         caller.begin(Gate.bytesOf(key.bytes(), operation));
         if (order.take(key)) {
@@ -90,7 +90,7 @@ final class Pipeline {
         });
     }
 
-    private void send(Founded.Bucket bucket, Key key, Operation operation, ReplySink sink) {
+    private void send(CurrentRing.Bucket bucket, Key key, Operation operation, ReplySink sink) {
         ClientRequest request = new ClientRequest(
                 key, operation, bucket.levels(), null, 0, loop.config().requestTimeoutMs());
         loop.requests().admitted().submit(request, sink);

@@ -4,7 +4,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.Slots;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.Identity;
 import dev.kvorum.server.door.NodeView;
 import java.util.stream.IntStream;
@@ -37,7 +37,7 @@ final class Redirects {
         if (client.endpoint() != null || !(isWatched || (routing.isByMap() && holdsNoShard()))) {
             return false;
         }
-        Founded founded = node.founded();
+        CurrentRing founded = node.founded();
         Identity identity = node.identity();
         if (founded == null || identity == null) {
             return false;
@@ -60,7 +60,7 @@ final class Redirects {
     }
 
     boolean holdsNoShard() {
-        Founded founded = node.founded();
+        CurrentRing founded = node.founded();
         Identity identity = node.identity();
         if (founded != null && identity != null && !isJudged(founded.ring())) {
             judged = founded.ring();

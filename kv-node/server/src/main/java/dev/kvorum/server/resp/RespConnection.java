@@ -2,8 +2,8 @@ package dev.kvorum.server.resp;
 
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.DoorBugs;
-import dev.kvorum.server.door.Founded;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.internal.net.NetSocketInternal;
 import org.slf4j.Logger;
@@ -128,7 +128,7 @@ final class RespConnection {
      * Submits an operation on one key, unless the event loop is overloaded. {@code shape} turns the result into the
      * RESP reply.
      */
-    void submit(Founded.Bucket bucket, byte[] key, Operation operation, KeyShape shape) {
+    void submit(CurrentRing.Bucket bucket, byte[] key, Operation operation, KeyShape shape) {
         if (!pipeline.admit(operation)) {
             return;
         }

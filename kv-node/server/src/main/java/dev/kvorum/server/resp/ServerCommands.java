@@ -1,7 +1,7 @@
 package dev.kvorum.server.resp;
 
 import dev.kvorum.core.version.Limits;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.HomeKeys;
 import dev.kvorum.server.door.Identity;
 import dev.kvorum.server.door.NodeView;
@@ -154,7 +154,7 @@ final class ServerCommands {
 
     private void server(RespClient client, StringBuilder text) {
         Identity identity = node.identity();
-        Founded founded = node.founded();
+        CurrentRing founded = node.founded();
         line(text, "redis_version", ConnectionCommands.REDIS_VERSION);
         line(text, "redis_mode", "cluster");
         line(text, "os", System.getProperty("os.name") + ' ' + System.getProperty("os.arch"));

@@ -33,7 +33,7 @@ public final class FakeNode implements NodeView {
     private volatile List<NodeId> gone = List.of();
     private final FakeKeys keys = new FakeKeys();
     private volatile NodeStanding standing = NodeStanding.of(NodeStanding.State.READY);
-    private volatile @Nullable Founded founded = new Founded(Rules.found(DOCUMENT), RING);
+    private volatile @Nullable CurrentRing founded = new CurrentRing(Rules.found(DOCUMENT), RING);
     private volatile @Nullable Identity identity = new Identity(id(0), "0123456789abcdef0123456789abcdef");
 
     public static NodeId id(int number) {
@@ -112,7 +112,7 @@ public final class FakeNode implements NodeView {
     public void keepLastWrites() {
         var latest = new BucketSettings(
                 "default", BucketSettings.Mode.QUORUM, BucketSettings.Conflict.LWW, Level.QUORUM, Level.QUORUM, false);
-        founded = new Founded(Rules.found(document(latest)), RING);
+        founded = new CurrentRing(Rules.found(document(latest)), RING);
     }
 
     /** Behaves from now on like a new node that has not yet been given the document that bootstraps its cluster. */
@@ -139,7 +139,7 @@ public final class FakeNode implements NodeView {
     }
 
     @Override
-    public @Nullable Founded founded() {
+    public @Nullable CurrentRing founded() {
         return founded;
     }
 
@@ -156,7 +156,7 @@ public final class FakeNode implements NodeView {
         List<RingNode> nodes = new ArrayList<>(RING.nodes().subList(0, 2));
         nodes.add(new RingNode(id(2), "node-2", "zone-2", 1, "127.0.0.3", ports));
         ring = Ring.at(RING.clusterId(), RING.epoch(), RING.factor(), nodes, RING.entries());
-        founded = new Founded(Rules.found(DOCUMENT), ring);
+        founded = new CurrentRing(Rules.found(DOCUMENT), ring);
     }
 
     /** Changes to a ring of 256 shards with one replica each, which these nodes hold in turn. */
@@ -165,7 +165,7 @@ public final class FakeNode implements NodeView {
                 .mapToObj(shard -> List.of(id(nodes[shard % nodes.length])))
                 .toList();
         ring = Ring.founded(DOCUMENT.clusterId(), 1, DOCUMENT.nodes(), sets);
-        founded = new Founded(Rules.found(DOCUMENT), ring);
+        founded = new CurrentRing(Rules.found(DOCUMENT), ring);
     }
 
     /** Behaves from now on as if these nodes had stopped answering. */

@@ -9,8 +9,8 @@ import dev.kvorum.core.version.ContextToken;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Sibling;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.FakeNode;
-import dev.kvorum.server.door.Founded;
 import dev.kvorum.server.fuzz.Fuzzer;
 import dev.kvorum.server.json.BootstrapJson;
 import dev.kvorum.server.json.CommandJson;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
  */
 public final class HttpFuzzIT {
 
-    private static final Founded FOUNDED = Objects.requireNonNull(new FakeNode().founded());
+    private static final CurrentRing FOUNDED = Objects.requireNonNull(new FakeNode().founded());
     private static final byte[] KEY = {'k'};
     private static final String TAG = "\"0123456789abcdef\"";
     private static final String CONTEXT = ContextToken.EMPTY.encode("default", KEY);

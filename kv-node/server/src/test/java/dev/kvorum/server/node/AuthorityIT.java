@@ -10,7 +10,7 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.door.AuthorityControl.Decision;
 import dev.kvorum.server.door.AuthorityView;
-import dev.kvorum.server.door.Founded;
+import dev.kvorum.server.door.CurrentRing;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -118,7 +118,7 @@ class AuthorityIT {
     }
 
     private static boolean hasBucket(LoopbackNodes nodes, int node) {
-        @Nullable Founded founded = nodes.server(node).process().founded();
+        @Nullable CurrentRing founded = nodes.server(node).process().founded();
         return founded != null && founded.bucket("late") != null;
     }
 

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The state that all parts of a replica share: its id, term, vote, role and log, and how much of that is durable. */
-final class Own {
+final class ReplicaState {
 
     final int group;
     final ReplicaId id;
@@ -33,7 +33,7 @@ final class Own {
     private long installOp;
     private boolean isTermUnstored;
 
-    Own(int group, ReplicaId id, ConsensusConfig config) {
+    ReplicaState(int group, ReplicaId id, ConsensusConfig config) {
         this.group = group;
         this.id = id;
         this.config = config;

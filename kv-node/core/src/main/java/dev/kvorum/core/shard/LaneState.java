@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * The state that all parts of one replication state machine share: the time, the ring, the reachable nodes, and whether
  * this node may serve its data. Also collects their output, and issues timestamps and ids for requests and writes.
  */
-public final class MachineContext implements ShardOutlook {
+public final class LaneState implements ShardOutlook {
 
     public final NodeId self;
     public final ReplicationConfig config;
@@ -45,7 +45,7 @@ public final class MachineContext implements ShardOutlook {
 
     private final Lane lane;
     private final RandomGenerator random;
-    private Consumer<? super ReplicationEffect> out = MachineContext::outsideStep;
+    private Consumer<? super ReplicationEffect> out = LaneState::outsideStep;
     private long nowMs;
 
     private @Nullable Table table;
@@ -59,7 +59,7 @@ public final class MachineContext implements ShardOutlook {
     private long lastHlc;
     private long lastId;
 
-    public MachineContext(NodeId self, ReplicationConfig config, Lane lane, RandomGenerator random) {
+    public LaneState(NodeId self, ReplicationConfig config, Lane lane, RandomGenerator random) {
         this.self = self;
         this.config = config;
         this.lane = lane;
@@ -103,7 +103,7 @@ public final class MachineContext implements ShardOutlook {
     }
 
     public void endStep() {
-        out = MachineContext::outsideStep;
+        out = LaneState::outsideStep;
     }
 
     private static void outsideStep(ReplicationEffect effect) {

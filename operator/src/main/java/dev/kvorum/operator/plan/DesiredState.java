@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  *     and if the data is older than the KVCluster
  * @param live the settings that nodes accept without a restart
  */
-record Design(
+record DesiredState(
         Identity identity,
         Roster roster,
         ZoneSettings wantedSettings,
@@ -40,7 +40,7 @@ record Design(
         Blueprint blueprint,
         List<HasMetadata> objects) {
 
-    static Design of(Observed seen, Site site) {
+    static DesiredState of(Observed seen, Site site) {
         KVClusterSpec spec = seen.spec();
         Identity identity = Identity.of(seen);
         var roster = new Roster(seen);
@@ -60,7 +60,8 @@ record Design(
                 document.map(founding -> text(seen, founding)),
                 live.accepted(),
                 site.site());
-        return new Design(identity, roster, wantedSettings, document, live, blueprint, ClusterObjects.of(blueprint));
+        return new DesiredState(
+                identity, roster, wantedSettings, document, live, blueprint, ClusterObjects.of(blueprint));
     }
 
     Topology running() {

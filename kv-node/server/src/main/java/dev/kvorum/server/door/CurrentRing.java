@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The ring and the buckets by which a node serves requests once it belongs to a cluster. Immutable; replaced as a whole
  * when the cluster's Raft group has committed a change.
  */
-public final class Founded {
+public final class CurrentRing {
 
     private final AuthorityState state;
     private final Ring ring;
@@ -37,11 +37,11 @@ public final class Founded {
         }
     }
 
-    public Founded(AuthorityState state, Ring ring) {
+    public CurrentRing(AuthorityState state, Ring ring) {
         this(state, ring, state.charter().durability());
     }
 
-    private Founded(AuthorityState state, Ring ring, Durability durability) {
+    private CurrentRing(AuthorityState state, Ring ring, Durability durability) {
         this.state = state;
         this.ring = ring;
         this.durability = durability;
@@ -98,12 +98,12 @@ public final class Founded {
      *
      * @param wanted {@code os} or {@code fsync}; null for the durability with which the cluster was created
      */
-    public Founded with(@Nullable String wanted) {
+    public CurrentRing with(@Nullable String wanted) {
         Durability next = switch (wanted) {
             case "os", "fsync" -> Durability.parse(wanted);
             case null, default -> state.charter().durability();
         };
-        return next == durability ? this : new Founded(state, ring, next);
+        return next == durability ? this : new CurrentRing(state, ring, next);
     }
 
     private Levels levels(BucketSettings settings) {

@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * <p>A node that lost its data comes back with a new volume. That replaces the former one only with a {@link Proof}
  * that no process uses the former one any more.
  */
-final class Registrations {
+final class RegistrationRules {
 
     private final Shards shards;
 
-    Registrations(Shards shards) {
+    RegistrationRules(Shards shards) {
         this.shards = shards;
     }
 
