@@ -134,7 +134,7 @@ class LayersTest {
     @Test
     void theOperatorMayNotKnowTheCore() throws IOException {
         planted.with("dev.kvorum.core.ring.Ring")
-                .with("dev.kvorum.operator.plan.Plan", "dev.kvorum.core.ring.Ring ring;");
+                .with("dev.kvorum.operator.plan.step.Plan", "dev.kvorum.core.ring.Ring ring;");
         breaks(Layers.KUBERNETES_SIDE_KNOWS_NO_STORE);
     }
 

@@ -2,8 +2,8 @@ package dev.kvorum.server;
 
 import dev.kvorum.server.config.InvalidConfiguration;
 import dev.kvorum.server.config.ServerConfig;
+import dev.kvorum.server.config.SetUpException;
 import dev.kvorum.server.node.NodeServer;
-import dev.kvorum.server.node.SetUpException;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.concurrent.CountDownLatch;

@@ -2,15 +2,15 @@ package dev.kvorum.sim;
 
 import dev.kvorum.sim.authority.AuthorityRun;
 import dev.kvorum.sim.course.Course;
+import dev.kvorum.sim.engine.Dice;
+import dev.kvorum.sim.engine.Trail;
 import dev.kvorum.sim.group.GroupRun;
 import dev.kvorum.sim.group.GroupShellFlaw;
 import dev.kvorum.sim.plant.Mutant;
 import dev.kvorum.sim.plant.Patch;
 import dev.kvorum.sim.swarm.Scenario;
-import dev.kvorum.sim.world.Dice;
 import dev.kvorum.sim.world.Healing;
 import dev.kvorum.sim.world.ShellFlaw;
-import dev.kvorum.sim.world.Trail;
 import dev.kvorum.sim.world.WorldSettings.Area;
 import dev.kvorum.sim.world.WorldSettings.Flaws;
 import java.util.ArrayList;

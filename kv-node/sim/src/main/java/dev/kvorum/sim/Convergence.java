@@ -11,7 +11,7 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.check.DotChecker;
 import dev.kvorum.sim.check.Violation;
 import dev.kvorum.sim.course.Patience;
-import dev.kvorum.sim.world.Dice;
+import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.world.Disk;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.WallClock;

@@ -1,10 +1,10 @@
 package dev.kvorum.sim;
 
+import dev.kvorum.sim.engine.Trail;
 import dev.kvorum.sim.move.MoveSearch;
 import dev.kvorum.sim.search.Bounds;
 import dev.kvorum.sim.search.Search;
 import dev.kvorum.sim.swarm.Scenario;
-import dev.kvorum.sim.world.Trail;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -1,8 +1,8 @@
 package dev.kvorum.sim;
 
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.ring.Move;
-import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.ring.change.Move;
+import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.sim.check.DotChecker;
 import dev.kvorum.sim.check.Violation;
 import dev.kvorum.sim.world.Node;

@@ -1,20 +1,20 @@
 package dev.kvorum.sim;
 
 import dev.kvorum.core.lane.Standing;
-import dev.kvorum.core.node.Replication;
+import dev.kvorum.core.node.data.Replication;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.ring.Loss;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.check.DotChecker;
 import dev.kvorum.sim.check.Violation;
 import dev.kvorum.sim.course.Patience;
+import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.load.Clients;
 import dev.kvorum.sim.swarm.Chaos;
 import dev.kvorum.sim.swarm.WildClocks;
 import dev.kvorum.sim.world.Decided;
-import dev.kvorum.sim.world.Dice;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
 import java.util.ArrayList;

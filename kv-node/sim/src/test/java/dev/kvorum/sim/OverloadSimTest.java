@@ -2,8 +2,8 @@ package dev.kvorum.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.sim.engine.Trail;
 import dev.kvorum.sim.swarm.Scenario;
-import dev.kvorum.sim.world.Trail;
 import dev.kvorum.sim.world.WorldSettings;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,8 @@ package dev.kvorum.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.step.Machine;
+import dev.kvorum.sim.engine.Trail;
 import dev.kvorum.sim.swarm.Scenario;
-import dev.kvorum.sim.world.Trail;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package dev.kvorum.storage;
 
+import dev.kvorum.storage.files.Damage;
+
 /** The result of counting the keys in a range of hash slots. */
 public sealed interface Count {
 

@@ -11,7 +11,15 @@ import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.storage.files.CommitMark;
 import dev.kvorum.storage.files.Completeness;
+import dev.kvorum.storage.files.Damage;
 import dev.kvorum.storage.files.Identity;
+import dev.kvorum.storage.files.StoreFiles;
+import dev.kvorum.storage.files.VolumeFiles;
+import dev.kvorum.storage.recovery.Arrival;
+import dev.kvorum.storage.recovery.ArrivalRecord;
+import dev.kvorum.storage.rocks.RocksStore;
+import dev.kvorum.storage.rocks.StorageConfig;
+import dev.kvorum.storage.rocks.StoredKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -99,7 +107,7 @@ public final class NodeStorage implements AutoCloseable {
      * @throws IOException when it may or may not be durable
      */
     public void forgetArrival() throws IOException {
-        commitBlocking("the arrival of the volume", new Change.Delete(Family.META, RocksStore.ARRIVAL_KEY));
+        commitBlocking("the arrival of the volume", new Change.Delete(Family.META, RocksStore.arrivalKey()));
         arrival = new Arrival.Kept();
     }
 
@@ -125,7 +133,7 @@ public final class NodeStorage implements AutoCloseable {
     public void arriveAnew() throws IOException {
         if (arrival instanceof Arrival.Kept) {
             byte[] unknown = ArrivalRecord.anew(Optional.empty());
-            commitBlocking("the arrival of the volume", new Change.Put(Family.META, RocksStore.ARRIVAL_KEY, unknown));
+            commitBlocking("the arrival of the volume", new Change.Put(Family.META, RocksStore.arrivalKey(), unknown));
             arrival = new Arrival.Anew(Optional.empty());
         }
     }

@@ -2,6 +2,10 @@ package dev.kvorum.storage;
 
 import dev.kvorum.storage.commit.DiskSpace;
 import dev.kvorum.storage.files.DirectoryLock;
+import dev.kvorum.storage.files.VolumeFiles;
+import dev.kvorum.storage.rocks.DamageLog;
+import dev.kvorum.storage.rocks.RocksSink;
+import dev.kvorum.storage.rocks.RocksStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 

@@ -1,5 +1,7 @@
 package dev.kvorum.storage;
 
+import dev.kvorum.storage.rocks.RocksStore;
+import dev.kvorum.storage.rocks.StoredKey;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.kvorum.storage;
 
+import dev.kvorum.storage.files.Damage;
+
 /** What a look-up found. Only {@link Absent} means that the key is not there. */
 @SuppressWarnings("ArrayRecordComponent") // the byte[] in Found is never compared, and copying it would slow reads
 public sealed interface Read {

@@ -1,5 +1,6 @@
 package dev.kvorum.storage;
 
+import dev.kvorum.storage.files.Damage;
 import dev.kvorum.storage.files.Identity;
 import java.util.Optional;
 

@@ -1,5 +1,7 @@
 package dev.kvorum.storage;
 
+import dev.kvorum.storage.rocks.StorageConfig;
+import dev.kvorum.storage.rocks.StoredKey;
 import java.io.IOException;
 import java.util.Optional;
 

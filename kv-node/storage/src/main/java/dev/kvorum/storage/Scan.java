@@ -1,5 +1,6 @@
 package dev.kvorum.storage;
 
+import dev.kvorum.storage.files.Damage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

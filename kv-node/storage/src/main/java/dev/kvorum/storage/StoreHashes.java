@@ -4,6 +4,9 @@ import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.WriteOp;
+import dev.kvorum.storage.rocks.Rehash;
+import dev.kvorum.storage.rocks.StoredKey;
+import dev.kvorum.storage.rocks.StoredTree;
 import java.util.List;
 import java.util.OptionalLong;
 

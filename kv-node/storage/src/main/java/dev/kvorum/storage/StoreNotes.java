@@ -3,6 +3,7 @@ package dev.kvorum.storage;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.Family;
+import dev.kvorum.storage.rocks.StoredKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

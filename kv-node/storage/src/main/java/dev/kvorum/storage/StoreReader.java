@@ -2,6 +2,12 @@ package dev.kvorum.storage;
 
 import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.commit.Gate;
+import dev.kvorum.storage.rocks.DamageLog;
+import dev.kvorum.storage.rocks.Rehash;
+import dev.kvorum.storage.rocks.RocksErrors;
+import dev.kvorum.storage.rocks.RocksStore;
+import dev.kvorum.storage.rocks.StoredKey;
+import dev.kvorum.storage.rocks.StoredTree;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

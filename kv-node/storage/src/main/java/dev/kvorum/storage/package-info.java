@@ -14,7 +14,7 @@
  * </ul>
  *
  * <p>The page {@code docs/internals/storage.md} explains what RocksDB checks by itself and what it does not. Imports
- * {@code core.ring} (node ids), {@code storage.commit}, {@code storage.files}, RocksDB.
+ * {@code core.ring} (node ids), its own sub-packages, and RocksDB.
  */
 @NullMarked
 package dev.kvorum.storage;

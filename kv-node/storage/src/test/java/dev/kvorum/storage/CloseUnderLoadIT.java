@@ -6,6 +6,7 @@ import dev.kvorum.core.ring.Durability;
 import dev.kvorum.storage.commit.RecordedAnswers;
 import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
+import dev.kvorum.storage.rocks.StoredKey;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,6 +11,8 @@ import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.commit.RecordedAnswers;
 import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
+import dev.kvorum.storage.rocks.StorageConfig;
+import dev.kvorum.storage.rocks.StoredKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.Family;
+import dev.kvorum.storage.files.StoreFiles;
+import dev.kvorum.storage.rocks.StorageConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,6 +8,8 @@ import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.commit.RecordedAnswers;
 import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
+import dev.kvorum.storage.rocks.StorageConfig;
+import dev.kvorum.storage.rocks.StoredKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,6 +3,9 @@ package dev.kvorum.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.storage.files.StoreFiles;
+import dev.kvorum.storage.rocks.StorageConfig;
+import dev.kvorum.storage.rocks.StoredKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

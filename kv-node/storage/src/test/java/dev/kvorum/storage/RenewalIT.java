@@ -3,9 +3,11 @@ package dev.kvorum.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.ring.Durability;
-import dev.kvorum.storage.Arrival.FormerVolume;
-import dev.kvorum.storage.Passage.Step;
 import dev.kvorum.storage.files.Identity;
+import dev.kvorum.storage.recovery.Arrival;
+import dev.kvorum.storage.recovery.Arrival.FormerVolume;
+import dev.kvorum.storage.recovery.Passage.Step;
+import dev.kvorum.storage.rocks.StoredKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

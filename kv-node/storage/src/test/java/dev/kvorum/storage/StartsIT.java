@@ -3,7 +3,9 @@ package dev.kvorum.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.ring.Durability;
-import dev.kvorum.storage.Passage.Step;
+import dev.kvorum.storage.files.Damage;
+import dev.kvorum.storage.files.StoreFiles;
+import dev.kvorum.storage.recovery.Passage.Step;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

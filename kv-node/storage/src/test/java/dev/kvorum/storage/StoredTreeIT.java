@@ -10,6 +10,8 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.Family;
+import dev.kvorum.storage.rocks.StoredKey;
+import dev.kvorum.storage.rocks.TreeRecords;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.storage.files.Damage;
+import dev.kvorum.storage.recovery.Arrival;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

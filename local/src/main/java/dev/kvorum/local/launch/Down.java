@@ -2,6 +2,8 @@ package dev.kvorum.local.launch;
 
 import dev.kvorum.local.kubelet.Children;
 import dev.kvorum.local.kubelet.Children.Child;
+import dev.kvorum.local.launch.command.Command;
+import dev.kvorum.local.launch.command.FailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

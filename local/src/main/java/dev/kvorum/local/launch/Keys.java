@@ -2,6 +2,7 @@ package dev.kvorum.local.launch;
 
 import dev.kvorum.local.json.Json;
 import dev.kvorum.local.kubelet.Children.Child;
+import dev.kvorum.local.launch.command.FailedException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

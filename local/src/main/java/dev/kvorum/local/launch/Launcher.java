@@ -1,5 +1,9 @@
 package dev.kvorum.local.launch;
 
+import dev.kvorum.local.launch.command.Command;
+import dev.kvorum.local.launch.command.CommandLine;
+import dev.kvorum.local.launch.command.FailedException;
+import dev.kvorum.local.launch.command.MisuseException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.kvorum.local.launch;
 
+import dev.kvorum.local.launch.command.FailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

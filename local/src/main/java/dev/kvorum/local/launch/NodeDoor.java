@@ -2,6 +2,8 @@ package dev.kvorum.local.launch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.local.json.Json;
+import dev.kvorum.local.launch.command.Command;
+import dev.kvorum.local.launch.command.FailedException;
 import dev.kvorum.local.objects.Conditions;
 import java.io.IOException;
 import java.net.URI;

@@ -2,6 +2,7 @@ package dev.kvorum.local.launch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.local.json.Json;
+import dev.kvorum.local.launch.command.FailedException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.local.json.Json;
+import dev.kvorum.local.launch.command.Command;
+import dev.kvorum.local.launch.command.FailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

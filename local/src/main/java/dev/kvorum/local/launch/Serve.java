@@ -1,6 +1,7 @@
 package dev.kvorum.local.launch;
 
 import dev.kvorum.local.api.ApiServer;
+import dev.kvorum.local.launch.command.FailedException;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.channels.FileChannel;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.local.json.Json;
 import dev.kvorum.local.kubelet.Children.Child;
 import dev.kvorum.local.kubelet.Layout;
+import dev.kvorum.local.launch.command.Command;
 import dev.kvorum.local.objects.Conditions;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package dev.kvorum.local.launch;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.local.json.Json;
 import dev.kvorum.local.kubelet.Children.Child;
+import dev.kvorum.local.launch.command.FailedException;
 import dev.kvorum.local.objects.Conditions;
 import dev.kvorum.local.objects.Meta;
 import java.io.File;

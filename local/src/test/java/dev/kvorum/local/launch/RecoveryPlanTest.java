@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.local.json.Json;
+import dev.kvorum.local.launch.command.FailedException;
 import java.io.IOException;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.local.json.Json;
+import dev.kvorum.local.launch.command.Command;
+import dev.kvorum.local.launch.command.CommandLine;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

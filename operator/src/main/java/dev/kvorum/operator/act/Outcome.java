@@ -1,7 +1,7 @@
 package dev.kvorum.operator.act;
 
-import dev.kvorum.operator.plan.Finding;
-import dev.kvorum.operator.plan.Reason;
+import dev.kvorum.operator.plan.step.Finding;
+import dev.kvorum.operator.plan.step.Reason;
 import java.util.List;
 import java.util.Optional;
 

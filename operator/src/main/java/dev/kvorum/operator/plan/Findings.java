@@ -6,6 +6,14 @@ import dev.kvorum.operator.desired.Placement;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
+import dev.kvorum.operator.plan.health.Links;
+import dev.kvorum.operator.plan.health.Others;
+import dev.kvorum.operator.plan.health.Served;
+import dev.kvorum.operator.plan.spec.Buckets;
+import dev.kvorum.operator.plan.spec.FollowedSpec;
+import dev.kvorum.operator.plan.step.ConditionType;
+import dev.kvorum.operator.plan.step.Finding;
+import dev.kvorum.operator.plan.step.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
@@ -237,7 +245,8 @@ final class Findings {
     }
 
     private boolean isNew(PodSeen pod) {
-        return !desired.roster().isNeeded(pod.name()) && desired.roster().wanted().has(pod.place());
+        return !desired.roster().isNeeded(pod.name())
+                && desired.roster().wanted().has(pod.place());
     }
 
     private Zone zone(PodSeen pod) {

@@ -7,6 +7,13 @@ import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.observe.Situation;
+import dev.kvorum.operator.plan.spec.Adoption;
+import dev.kvorum.operator.plan.spec.FollowedSpec;
+import dev.kvorum.operator.plan.spec.Identity;
+import dev.kvorum.operator.plan.step.Action;
+import dev.kvorum.operator.plan.step.Plan;
+import dev.kvorum.operator.plan.step.Reason;
+import dev.kvorum.operator.plan.step.Step;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -113,7 +120,11 @@ public final class Planner {
             }
         }
         return new Plan(
-                steps, Findings.of(followed, desired, now), desired.running(), accepted(seen), lookAgain(seen, desired));
+                steps,
+                Findings.of(followed, desired, now),
+                desired.running(),
+                accepted(seen),
+                lookAgain(seen, desired));
     }
 
     /**
@@ -339,7 +350,9 @@ public final class Planner {
     }
 
     private static boolean isFounder(DesiredState desired, NodeReport report) {
-        return desired.document().filter(document -> document.names(report.id())).isPresent();
+        return desired.document()
+                .filter(document -> document.names(report.id()))
+                .isPresent();
     }
 
     private static Step awaitNodes(Observed seen, DesiredState desired) {

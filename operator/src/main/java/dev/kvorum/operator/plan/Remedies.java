@@ -5,6 +5,8 @@ import dev.kvorum.operator.node.BootstrapDocument.Node;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
+import dev.kvorum.operator.plan.health.Copies;
+import dev.kvorum.operator.plan.health.Served;
 import java.util.List;
 import java.util.Optional;
 

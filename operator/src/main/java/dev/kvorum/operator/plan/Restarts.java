@@ -2,6 +2,13 @@ package dev.kvorum.operator.plan;
 
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
+import dev.kvorum.operator.plan.health.Links;
+import dev.kvorum.operator.plan.health.Others;
+import dev.kvorum.operator.plan.health.Served;
+import dev.kvorum.operator.plan.spec.Identity;
+import dev.kvorum.operator.plan.step.Action;
+import dev.kvorum.operator.plan.step.Reason;
+import dev.kvorum.operator.plan.step.Step;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.Comparator;
 import java.util.List;

@@ -8,6 +8,8 @@ import dev.kvorum.operator.observe.ClaimSeen;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.observe.PodSeen.Life;
+import dev.kvorum.operator.plan.health.Others;
+import dev.kvorum.operator.plan.spec.Identity;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -6,7 +6,7 @@
  * <p>Invariants: the same observed state gives the same plan. If everything is as desired, the plan has no action. A
  * second cluster is never created over existing data. To ensure this, the document that bootstraps a cluster is stored
  * before it is sent, and only the stored one is sent, and only to empty nodes. May import {@code autoscale}, {@code
- * desired}, {@code node} and {@code observe}.
+ * desired}, {@code node}, {@code observe} and its own sub-packages.
  */
 @NullMarked
 package dev.kvorum.operator.plan;

@@ -7,7 +7,7 @@ import dev.kvorum.operator.act.Outcome;
 import dev.kvorum.operator.act.Outcome.Deed;
 import dev.kvorum.operator.autoscale.Decision;
 import dev.kvorum.operator.observe.Observed;
-import dev.kvorum.operator.plan.Reason;
+import dev.kvorum.operator.plan.step.Reason;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;

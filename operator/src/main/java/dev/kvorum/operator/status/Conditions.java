@@ -2,9 +2,9 @@ package dev.kvorum.operator.status;
 
 import dev.kvorum.crds.status.Condition;
 import dev.kvorum.crds.status.KVClusterStatus;
-import dev.kvorum.operator.plan.ConditionType;
-import dev.kvorum.operator.plan.Finding;
-import dev.kvorum.operator.plan.Reason;
+import dev.kvorum.operator.plan.step.ConditionType;
+import dev.kvorum.operator.plan.step.Finding;
+import dev.kvorum.operator.plan.step.Reason;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

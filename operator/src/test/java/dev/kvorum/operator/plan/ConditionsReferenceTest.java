@@ -2,6 +2,8 @@ package dev.kvorum.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.operator.plan.step.ConditionType;
+import dev.kvorum.operator.plan.step.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import dev.kvorum.operator.fake.Calls.Trouble;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.node.NodeAdminException;
-import dev.kvorum.operator.plan.ConditionType;
+import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;

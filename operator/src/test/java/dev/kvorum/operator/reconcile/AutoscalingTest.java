@@ -7,7 +7,7 @@ import dev.kvorum.crds.spec.KVClusterSpec;
 import dev.kvorum.crds.status.KVClusterStatus;
 import dev.kvorum.operator.fake.FakeStats;
 import dev.kvorum.operator.fake.Ground;
-import dev.kvorum.operator.plan.ConditionType;
+import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;

@@ -6,7 +6,7 @@ import static dev.kvorum.operator.fake.FakeLinks.SECOND_RELEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.operator.fake.Ground;
-import dev.kvorum.operator.plan.ConditionType;
+import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import dev.kvorum.crds.status.RebuildStatus;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.observe.NodeWatch.Pace;
-import dev.kvorum.operator.plan.ConditionType;
+import dev.kvorum.operator.plan.step.ConditionType;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the KVCluster's status says while a node copies its data from other replicas. */

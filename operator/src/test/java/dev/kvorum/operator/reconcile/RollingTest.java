@@ -3,7 +3,7 @@ package dev.kvorum.operator.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.operator.fake.Ground;
-import dev.kvorum.operator.plan.ConditionType;
+import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

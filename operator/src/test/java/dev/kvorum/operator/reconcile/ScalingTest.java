@@ -8,7 +8,7 @@ import dev.kvorum.operator.fake.FakeRing;
 import dev.kvorum.operator.fake.FakeStats;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.node.RingOrder;
-import dev.kvorum.operator.plan.ConditionType;
+import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;

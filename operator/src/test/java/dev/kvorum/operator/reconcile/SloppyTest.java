@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.node.BootstrapDocument.Bucket;
-import dev.kvorum.operator.plan.ConditionType;
+import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.Pod;
 import org.junit.jupiter.api.Test;
 

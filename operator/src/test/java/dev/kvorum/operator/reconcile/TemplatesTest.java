@@ -6,7 +6,7 @@ import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.fake.Ground.Beside;
 import dev.kvorum.operator.observe.Observer;
-import dev.kvorum.operator.plan.ConditionType;
+import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

@@ -1,8 +1,13 @@
 package dev.kvorum.core.authority;
 
 import dev.kvorum.core.authority.AuthorityEffect.RingChanged;
-import dev.kvorum.core.authority.Command.BarrierPassed;
-import dev.kvorum.core.authority.Command.Rebuilt;
+import dev.kvorum.core.authority.command.Command.BarrierPassed;
+import dev.kvorum.core.authority.command.Command.Rebuilt;
+import dev.kvorum.core.authority.command.ShardEpoch;
+import dev.kvorum.core.authority.command.VolumeId;
+import dev.kvorum.core.authority.rules.Rules;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.ShardState;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;

@@ -1,5 +1,7 @@
 package dev.kvorum.core.authority;
 
+import dev.kvorum.core.authority.command.Start;
+
 /**
  * What a starting process knows about itself before it registers with the cluster: its identity, and whether the node's
  * data directory (its volume) has survived.

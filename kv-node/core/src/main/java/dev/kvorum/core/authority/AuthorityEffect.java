@@ -1,5 +1,10 @@
 package dev.kvorum.core.authority;
 
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.command.Submission;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.StoreBatch;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;

@@ -1,5 +1,9 @@
 package dev.kvorum.core.authority;
 
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.Submission;
+import dev.kvorum.core.authority.state.Seat;
+import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.core.ring.NodeId;
 import java.util.Collections;
 import java.util.List;

@@ -1,5 +1,9 @@
 package dev.kvorum.core.authority;
 
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.Submission;
+import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.ring.NodeId;
 import org.jspecify.annotations.Nullable;
 

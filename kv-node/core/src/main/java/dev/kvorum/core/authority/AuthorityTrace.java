@@ -1,5 +1,11 @@
 package dev.kvorum.core.authority;
 
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.Proof;
+import dev.kvorum.core.authority.command.Submission;
+import dev.kvorum.core.authority.command.VolumeStart;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.ring.NodeId;
 
 /**

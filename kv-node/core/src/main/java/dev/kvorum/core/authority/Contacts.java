@@ -1,5 +1,7 @@
 package dev.kvorum.core.authority;
 
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.RingNode;

@@ -1,6 +1,12 @@
 package dev.kvorum.core.authority;
 
-import dev.kvorum.core.authority.Command.RaiseFeatureLevel;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.Command.RaiseFeatureLevel;
+import dev.kvorum.core.authority.command.NodeState;
+import dev.kvorum.core.authority.command.Start;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.core.ring.Feature;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,7 @@
 package dev.kvorum.core.authority;
 
+import dev.kvorum.core.authority.command.RefusalCode;
+
 /** The result of checking the handshake of the node at the other end of a connection. */
 public sealed interface GreetingVerdict {
 

@@ -1,6 +1,9 @@
 package dev.kvorum.core.authority;
 
-import dev.kvorum.core.authority.StateForm.Snapshot;
+import dev.kvorum.core.authority.state.StateForm;
+import dev.kvorum.core.authority.state.StateForm.Snapshot;
+import dev.kvorum.core.authority.state.StoreBatch;
+import dev.kvorum.core.authority.state.StoredState;
 import dev.kvorum.core.step.Invariants;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,20 @@
 package dev.kvorum.core.authority;
 
 import dev.kvorum.core.authority.AuthorityInput.ConfigurationChanged;
-import dev.kvorum.core.authority.Command.ChooseVoters;
-import dev.kvorum.core.authority.Command.Found;
-import dev.kvorum.core.authority.Command.RaiseFeatureLevel;
 import dev.kvorum.core.authority.Waiting.Purpose;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.Command.ChooseVoters;
+import dev.kvorum.core.authority.command.Command.Found;
+import dev.kvorum.core.authority.command.Command.RaiseFeatureLevel;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.command.Start;
+import dev.kvorum.core.authority.command.Submission;
+import dev.kvorum.core.authority.rules.VoterChoice;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.authority.state.Seat;
+import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
@@ -18,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The tasks that the leader of the cluster's Raft group performs on its own initiative. It initialises a new cluster,
  * chooses the voters, brings Raft's membership in line with that choice, and raises the feature level after an update.
  */
-final class LeaderDuties {
+public final class LeaderDuties {
 
     private final @Nullable Bootstrap document;
     private final FeatureLevels levels = new FeatureLevels();
@@ -86,7 +96,7 @@ final class LeaderDuties {
     }
 
     /** The refusal for a command that the leader must not even append to the Raft log; null if it may be appended. */
-    static @Nullable Answer veto(
+    public static @Nullable Answer veto(
             Submission submission, StateForm.Snapshot applied, @Nullable ConfigurationChanged log) {
         AuthorityState state = applied.state();
         int sizeBytes = submission.encode().length;

@@ -1,5 +1,6 @@
 package dev.kvorum.core.authority;
 
+import dev.kvorum.core.authority.state.Seat;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;

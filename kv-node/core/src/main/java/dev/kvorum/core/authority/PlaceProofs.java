@@ -2,7 +2,16 @@ package dev.kvorum.core.authority;
 
 import dev.kvorum.core.authority.AuthorityMessage.IAm;
 import dev.kvorum.core.authority.AuthorityMessage.WhoAreYou;
-import dev.kvorum.core.authority.Command.NewVolume;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.Command.NewVolume;
+import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.Proof;
+import dev.kvorum.core.authority.command.Start;
+import dev.kvorum.core.authority.command.Submission;
+import dev.kvorum.core.authority.command.VolumeStart;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.authority.state.NodeEntry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

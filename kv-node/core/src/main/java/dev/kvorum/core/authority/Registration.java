@@ -1,8 +1,14 @@
 package dev.kvorum.core.authority;
 
-import dev.kvorum.core.authority.Answer.Refused;
-import dev.kvorum.core.authority.Command.NewVolume;
-import dev.kvorum.core.authority.Command.Register;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Answer.Refused;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.Command.NewVolume;
+import dev.kvorum.core.authority.command.Command.Register;
+import dev.kvorum.core.authority.command.Proof;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.command.Start;
+import dev.kvorum.core.authority.state.AuthorityState;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;

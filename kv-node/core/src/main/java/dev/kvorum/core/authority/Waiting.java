@@ -1,5 +1,6 @@
 package dev.kvorum.core.authority;
 
+import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.ring.NodeId;
 import org.jspecify.annotations.Nullable;
 

@@ -2,11 +2,9 @@
  * Decides which node holds which shard, and which process may act as which node. The authority is a replicated state
  * machine: each node applies the same log of commands and so gets the same state.
  *
- * <p>There are three layers. Values: {@link dev.kvorum.core.authority.AuthorityState} and its parts, the sealed
- * {@link dev.kvorum.core.authority.Command}s and {@link dev.kvorum.core.authority.Answer}s.
- * {@link dev.kvorum.core.authority.Rules}: a pure function from state and command to state and answer; a refusal is an
- * answer. {@link dev.kvorum.core.authority.Authority}: runs on each node, forwards commands to the Raft leader,
- * applies the committed ones, stores the resulting state, and then lets reads and writes use it.
+ * <p>The packages {@code command} and {@code state} have the values, and {@code rules} what a command does.
+ * {@link dev.kvorum.core.authority.Authority} runs on each node: it forwards commands to the Raft leader, applies the
+ * committed ones, stores the resulting state, and then lets reads and writes use it.
  *
  * <p>The Raft log is in {@code core.consensus}. Package {@code core.node} passes the proposals of this package to the
  * log, and the committed entries back.

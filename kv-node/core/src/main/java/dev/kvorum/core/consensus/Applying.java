@@ -2,6 +2,9 @@ package dev.kvorum.core.consensus;
 
 import dev.kvorum.core.consensus.ConsensusEffect.Apply;
 import dev.kvorum.core.consensus.ConsensusEffect.Compact;
+import dev.kvorum.core.consensus.log.Entry;
+import dev.kvorum.core.consensus.log.Mark;
+import dev.kvorum.core.consensus.log.Position;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.List;
 import java.util.function.Consumer;

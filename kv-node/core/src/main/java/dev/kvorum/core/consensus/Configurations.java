@@ -1,5 +1,8 @@
 package dev.kvorum.core.consensus;
 
+import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.consensus.log.Entry;
+import dev.kvorum.core.consensus.log.Mark;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.kvorum.core.consensus;
 
+import dev.kvorum.core.consensus.packet.ConsensusCodec;
+
 /**
  * The timeouts and size limits of one Raft group. All replicas of the group must use the same {@link Timing}; the size
  * limits may differ.

@@ -1,5 +1,12 @@
 package dev.kvorum.core.consensus;
 
+import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.consensus.log.Entry;
+import dev.kvorum.core.consensus.log.HardState;
+import dev.kvorum.core.consensus.log.Mark;
+import dev.kvorum.core.consensus.log.Position;
+import dev.kvorum.core.consensus.log.ReplicaId;
+import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface ConsensusEffect {
 
     /**
-     * Send the packet to another replica, encoded by {@link ConsensusCodec}. The network may lose, duplicate or delay
+     * Send the packet to another replica, encoded by {@code ConsensusCodec}. The network may lose, duplicate or delay
      * it, but must not alter it.
      */
     record Send(ConsensusPacket packet) implements ConsensusEffect {}

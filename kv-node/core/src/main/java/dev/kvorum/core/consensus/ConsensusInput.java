@@ -1,5 +1,12 @@
 package dev.kvorum.core.consensus;
 
+import dev.kvorum.core.consensus.log.ConfigurationChange;
+import dev.kvorum.core.consensus.log.Damage;
+import dev.kvorum.core.consensus.log.Mark;
+import dev.kvorum.core.consensus.log.ReplicaId;
+import dev.kvorum.core.consensus.log.Saved;
+import dev.kvorum.core.consensus.packet.ConsensusPacket;
+
 /**
  * The inputs that the server or the simulator passes to a Raft replica ({@link Consensus}): packets, time, answers from
  * the disk, and requests.

@@ -1,5 +1,9 @@
 package dev.kvorum.core.consensus;
 
+import dev.kvorum.core.consensus.log.Mark;
+import dev.kvorum.core.consensus.log.ReplicaId;
+import dev.kvorum.core.consensus.packet.ConsensusPacket;
+
 /** Events in a replica of a Raft group, for logs, counters and the simulator's checks. */
 public sealed interface ConsensusTrace {
 

@@ -1,12 +1,15 @@
 package dev.kvorum.core.consensus;
 
 import dev.kvorum.core.consensus.ConsensusEffect.Trace;
-import dev.kvorum.core.consensus.ConsensusMessage.Ballot;
-import dev.kvorum.core.consensus.ConsensusMessage.Cause;
-import dev.kvorum.core.consensus.ConsensusMessage.PreVote;
-import dev.kvorum.core.consensus.ConsensusMessage.PreVoteReply;
-import dev.kvorum.core.consensus.ConsensusMessage.Vote;
-import dev.kvorum.core.consensus.ConsensusMessage.VoteReply;
+import dev.kvorum.core.consensus.log.Position;
+import dev.kvorum.core.consensus.log.ReplicaId;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.Ballot;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.Cause;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.PreVote;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.PreVoteReply;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.Vote;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.VoteReply;
+import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.TreeSet;
 import java.util.function.Consumer;

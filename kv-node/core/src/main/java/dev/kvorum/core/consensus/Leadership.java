@@ -1,11 +1,15 @@
 package dev.kvorum.core.consensus;
 
 import dev.kvorum.core.consensus.ConsensusInput.ChunkLoaded;
-import dev.kvorum.core.consensus.ConsensusMessage.Append;
-import dev.kvorum.core.consensus.ConsensusMessage.ChunkTaken;
-import dev.kvorum.core.consensus.ConsensusMessage.Heartbeat;
-import dev.kvorum.core.consensus.ConsensusMessage.HeartbeatReply;
-import dev.kvorum.core.consensus.ConsensusMessage.Mismatch;
+import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.consensus.log.Entry;
+import dev.kvorum.core.consensus.log.Position;
+import dev.kvorum.core.consensus.log.ReplicaId;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.Append;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.ChunkTaken;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.Heartbeat;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.HeartbeatReply;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.Mismatch;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,5 +1,7 @@
 package dev.kvorum.core.consensus;
 
+import dev.kvorum.core.consensus.log.Entry;
+import dev.kvorum.core.consensus.log.Position;
 import dev.kvorum.core.step.Invariants;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;

@@ -1,6 +1,8 @@
 package dev.kvorum.core.consensus;
 
 import dev.kvorum.core.consensus.ConsensusEffect.Send;
+import dev.kvorum.core.consensus.packet.ConsensusCodec;
+import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;

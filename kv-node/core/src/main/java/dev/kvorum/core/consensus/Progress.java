@@ -1,5 +1,6 @@
 package dev.kvorum.core.consensus;
 
+import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,8 @@
 package dev.kvorum.core.consensus;
 
+import dev.kvorum.core.consensus.log.Damage;
+import dev.kvorum.core.consensus.log.Entry;
+import dev.kvorum.core.consensus.log.Saved;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

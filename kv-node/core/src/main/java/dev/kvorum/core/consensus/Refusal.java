@@ -1,5 +1,6 @@
 package dev.kvorum.core.consensus;
 
+import dev.kvorum.core.consensus.log.ReplicaId;
 import org.jspecify.annotations.Nullable;
 
 /** Why a Raft replica refused a request. A refused request has no effect on the log. */

@@ -7,7 +7,10 @@ import dev.kvorum.core.consensus.ConsensusInput.HandOver;
 import dev.kvorum.core.consensus.ConsensusInput.Propose;
 import dev.kvorum.core.consensus.ConsensusInput.Read;
 import dev.kvorum.core.consensus.ConsensusInput.Request;
-import dev.kvorum.core.consensus.ConsensusMessage.StandNow;
+import dev.kvorum.core.consensus.log.ConfigurationChange;
+import dev.kvorum.core.consensus.log.Entry;
+import dev.kvorum.core.consensus.log.ReplicaId;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.StandNow;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

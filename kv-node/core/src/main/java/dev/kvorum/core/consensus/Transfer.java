@@ -1,5 +1,7 @@
 package dev.kvorum.core.consensus;
 
+import dev.kvorum.core.consensus.log.Mark;
+import dev.kvorum.core.consensus.log.Position;
 import org.jspecify.annotations.Nullable;
 
 /**

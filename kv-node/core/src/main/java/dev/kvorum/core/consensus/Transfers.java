@@ -4,8 +4,8 @@ import dev.kvorum.core.consensus.ConsensusEffect.CloseTransfer;
 import dev.kvorum.core.consensus.ConsensusEffect.LoadChunk;
 import dev.kvorum.core.consensus.ConsensusEffect.Trace;
 import dev.kvorum.core.consensus.ConsensusInput.ChunkLoaded;
-import dev.kvorum.core.consensus.ConsensusMessage.Chunk;
-import dev.kvorum.core.consensus.ConsensusMessage.ChunkTaken;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.Chunk;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.ChunkTaken;
 import java.util.function.Consumer;
 
 /**

@@ -16,7 +16,7 @@ import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Look;

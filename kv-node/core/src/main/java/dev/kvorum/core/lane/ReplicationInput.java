@@ -6,7 +6,7 @@ import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
-import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.KvObject;
 import java.util.Collections;
 import java.util.EnumSet;

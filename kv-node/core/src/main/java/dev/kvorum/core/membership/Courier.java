@@ -1,7 +1,13 @@
 package dev.kvorum.core.membership;
 
 import dev.kvorum.core.membership.MembershipEffect.Send;
-import dev.kvorum.core.membership.MembershipMessage.Gossip;
+import dev.kvorum.core.membership.packet.MembershipCodec;
+import dev.kvorum.core.membership.packet.MembershipMessage;
+import dev.kvorum.core.membership.packet.MembershipMessage.Gossip;
+import dev.kvorum.core.membership.packet.MembershipPacket;
+import dev.kvorum.core.membership.packet.Rumour;
+import dev.kvorum.core.membership.packet.Seed;
+import dev.kvorum.core.membership.packet.Transport;
 import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;
 import java.util.List;

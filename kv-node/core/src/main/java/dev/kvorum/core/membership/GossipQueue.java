@@ -1,5 +1,7 @@
 package dev.kvorum.core.membership;
 
+import dev.kvorum.core.membership.packet.MembershipCodec;
+import dev.kvorum.core.membership.packet.Rumour;
 import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,7 @@
 package dev.kvorum.core.membership;
 
 import dev.kvorum.core.membership.MembershipEffect.Trace;
+import dev.kvorum.core.membership.packet.Vitals;
 import java.util.function.Consumer;
 
 /**

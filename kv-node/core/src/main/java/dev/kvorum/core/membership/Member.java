@@ -1,5 +1,8 @@
 package dev.kvorum.core.membership;
 
+import dev.kvorum.core.membership.packet.MemberState;
+import dev.kvorum.core.membership.packet.Profile;
+import dev.kvorum.core.membership.packet.Vitals;
 import dev.kvorum.core.ring.NodeId;
 
 /**

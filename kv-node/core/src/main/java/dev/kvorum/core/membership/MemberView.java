@@ -1,5 +1,6 @@
 package dev.kvorum.core.membership;
 
+import dev.kvorum.core.membership.packet.MemberState;
 import dev.kvorum.core.ring.NodeId;
 import java.util.Collections;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package dev.kvorum.core.membership;
 
+import dev.kvorum.core.membership.packet.MembershipCodec;
+
 /**
  * The timings and limits of the membership protocol. All nodes of a cluster use the same probe interval; the other
  * values may differ.

@@ -1,12 +1,16 @@
 package dev.kvorum.core.membership;
 
+import dev.kvorum.core.membership.packet.Contact;
+import dev.kvorum.core.membership.packet.MemberState;
+import dev.kvorum.core.membership.packet.MembershipPacket;
+import dev.kvorum.core.membership.packet.Transport;
 import dev.kvorum.core.ring.NodeId;
 
 /** The outputs of {@link Membership}: packets that its caller must send, and events that it reports. */
 public sealed interface MembershipEffect {
 
     /**
-     * Send the packet, encoded by {@link MembershipCodec}. A failed send is not reported back, because the protocol
+     * Send the packet, encoded by {@code MembershipCodec}. A failed send is not reported back, because the protocol
      * treats it like a lost packet.
      */
     record Send(NodeId to, Contact contact, Transport transport, MembershipPacket packet) implements MembershipEffect {}

@@ -1,5 +1,11 @@
 package dev.kvorum.core.membership;
 
+import dev.kvorum.core.membership.packet.Contact;
+import dev.kvorum.core.membership.packet.MembershipPacket;
+import dev.kvorum.core.membership.packet.Profile;
+import dev.kvorum.core.membership.packet.Seed;
+import dev.kvorum.core.membership.packet.Transport;
+import dev.kvorum.core.membership.packet.Vitals;
 import dev.kvorum.core.ring.NodeId;
 import java.util.List;
 import java.util.SortedSet;

@@ -1,5 +1,7 @@
 package dev.kvorum.core.membership;
 
+import dev.kvorum.core.membership.packet.Contact;
+import dev.kvorum.core.membership.packet.Transport;
 import dev.kvorum.core.ring.NodeId;
 
 /** Events in the membership protocol, for logs and tests. The protocol does not depend on them. */

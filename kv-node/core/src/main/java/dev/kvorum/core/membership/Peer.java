@@ -1,5 +1,10 @@
 package dev.kvorum.core.membership;
 
+import dev.kvorum.core.membership.packet.MemberState;
+import dev.kvorum.core.membership.packet.Profile;
+import dev.kvorum.core.membership.packet.Rumour;
+import dev.kvorum.core.membership.packet.Seed;
+import dev.kvorum.core.membership.packet.Vitals;
 import dev.kvorum.core.ring.NodeId;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,9 @@
 package dev.kvorum.core.membership;
 
 import dev.kvorum.core.membership.MembershipEffect.Trace;
-import dev.kvorum.core.membership.MembershipMessage.Ping;
-import dev.kvorum.core.membership.MembershipMessage.PingRequest;
+import dev.kvorum.core.membership.packet.MembershipMessage.Ping;
+import dev.kvorum.core.membership.packet.MembershipMessage.PingRequest;
+import dev.kvorum.core.membership.packet.Transport;
 import dev.kvorum.core.ring.NodeId;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

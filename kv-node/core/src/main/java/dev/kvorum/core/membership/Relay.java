@@ -1,5 +1,6 @@
 package dev.kvorum.core.membership;
 
+import dev.kvorum.core.membership.packet.Seed;
 import dev.kvorum.core.ring.NodeId;
 
 /**

@@ -1,10 +1,12 @@
 package dev.kvorum.core.membership;
 
 import dev.kvorum.core.membership.MembershipEffect.Trace;
-import dev.kvorum.core.membership.MembershipMessage.Ack;
-import dev.kvorum.core.membership.MembershipMessage.Nack;
-import dev.kvorum.core.membership.MembershipMessage.Ping;
-import dev.kvorum.core.membership.MembershipMessage.PingRequest;
+import dev.kvorum.core.membership.packet.MembershipMessage.Ack;
+import dev.kvorum.core.membership.packet.MembershipMessage.Nack;
+import dev.kvorum.core.membership.packet.MembershipMessage.Ping;
+import dev.kvorum.core.membership.packet.MembershipMessage.PingRequest;
+import dev.kvorum.core.membership.packet.Seed;
+import dev.kvorum.core.membership.packet.Transport;
 import dev.kvorum.core.ring.NodeId;
 import java.util.Iterator;
 import java.util.Map;

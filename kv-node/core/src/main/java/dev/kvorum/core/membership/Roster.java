@@ -2,6 +2,9 @@ package dev.kvorum.core.membership;
 
 import dev.kvorum.core.membership.MembershipEffect.MemberChanged;
 import dev.kvorum.core.membership.MembershipEffect.Trace;
+import dev.kvorum.core.membership.packet.MemberState;
+import dev.kvorum.core.membership.packet.Rumour;
+import dev.kvorum.core.membership.packet.Vitals;
 import dev.kvorum.core.ring.NodeId;
 import java.util.Collection;
 import java.util.Collections;

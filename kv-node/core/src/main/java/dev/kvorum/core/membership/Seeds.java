@@ -1,5 +1,7 @@
 package dev.kvorum.core.membership;
 
+import dev.kvorum.core.membership.packet.MemberState;
+import dev.kvorum.core.membership.packet.Seed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,9 @@
 package dev.kvorum.core.membership;
 
-import dev.kvorum.core.membership.MembershipMessage.ExchangeRequest;
-import dev.kvorum.core.membership.MembershipMessage.Ping;
+import dev.kvorum.core.membership.packet.MembershipMessage.ExchangeRequest;
+import dev.kvorum.core.membership.packet.MembershipMessage.Ping;
+import dev.kvorum.core.membership.packet.Seed;
+import dev.kvorum.core.membership.packet.Transport;
 import java.util.function.Consumer;
 
 /**

@@ -1,9 +1,9 @@
 package dev.kvorum.core.node;
 
 import dev.kvorum.core.authority.AuthorityEffect;
-import dev.kvorum.core.consensus.ConsensusPacket;
 import dev.kvorum.core.consensus.ConsensusTrace;
 import dev.kvorum.core.consensus.Role;
+import dev.kvorum.core.consensus.packet.ConsensusPacket;
 
 /**
  * The outputs of {@link AuthorityGroup}, a node's part of the cluster's Raft group: I/O that the server or the

@@ -2,7 +2,7 @@ package dev.kvorum.core.node;
 
 import dev.kvorum.core.authority.AuthorityInput;
 import dev.kvorum.core.authority.AuthorityMessage;
-import dev.kvorum.core.consensus.ConsensusPacket;
+import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import dev.kvorum.core.ring.NodeId;
 
 /**

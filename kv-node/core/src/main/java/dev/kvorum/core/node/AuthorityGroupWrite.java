@@ -1,9 +1,9 @@
 package dev.kvorum.core.node;
 
-import dev.kvorum.core.authority.StoreBatch;
-import dev.kvorum.core.consensus.Entry;
-import dev.kvorum.core.consensus.HardState;
-import dev.kvorum.core.consensus.Mark;
+import dev.kvorum.core.authority.state.StoreBatch;
+import dev.kvorum.core.consensus.log.Entry;
+import dev.kvorum.core.consensus.log.HardState;
+import dev.kvorum.core.consensus.log.Mark;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package dev.kvorum.core.node;
 
-import dev.kvorum.core.authority.Answer;
-import dev.kvorum.core.authority.AuthorityState;
 import dev.kvorum.core.authority.GreetingVerdict;
-import dev.kvorum.core.authority.RefusalCode;
-import dev.kvorum.core.authority.VolumeId;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.command.VolumeId;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.node.EnrolmentEffect.Adopt;
 import dev.kvorum.core.node.EnrolmentEffect.End;
 import dev.kvorum.core.node.EnrolmentEffect.Forsake;

@@ -1,6 +1,6 @@
 package dev.kvorum.core.node;
 
-import dev.kvorum.core.authority.AuthorityState;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 

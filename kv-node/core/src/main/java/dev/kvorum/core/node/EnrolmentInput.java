@@ -1,9 +1,9 @@
 package dev.kvorum.core.node;
 
-import dev.kvorum.core.authority.Answer;
-import dev.kvorum.core.authority.AuthorityState;
 import dev.kvorum.core.authority.GreetingVerdict;
-import dev.kvorum.core.authority.RefusalCode;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.ring.Ring;
 
 /**

@@ -1,13 +1,13 @@
 package dev.kvorum.core.node;
 
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.ShardState;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.ShardState;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.rebalance.Strays;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
-import dev.kvorum.core.ring.Row;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.shard.Horizons;
 import java.util.ArrayList;
 import java.util.BitSet;

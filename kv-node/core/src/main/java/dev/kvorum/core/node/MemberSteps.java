@@ -1,10 +1,10 @@
 package dev.kvorum.core.node;
 
-import dev.kvorum.core.authority.Seat;
-import dev.kvorum.core.authority.VolumeId;
-import dev.kvorum.core.consensus.Configuration;
-import dev.kvorum.core.consensus.ConfigurationChange;
-import dev.kvorum.core.consensus.ReplicaId;
+import dev.kvorum.core.authority.command.VolumeId;
+import dev.kvorum.core.authority.state.Seat;
+import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.consensus.log.ConfigurationChange;
+import dev.kvorum.core.consensus.log.ReplicaId;
 import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -1,7 +1,7 @@
 /**
- * Wires together the protocols of one node: data replication, the failure detector and the cluster's Raft group. Also
- * defines the handshake and the frames on connections between nodes. Used by the server and the simulator alike. The
- * only package of {@code core} that imports all others.
+ * Wires together the protocols of one node: its life cycle, its enrolment, and the authority with its Raft log. The
+ * lanes are in {@code node.data}, the connections' frames in {@code node.link}. Used by the server and the simulator
+ * alike. The only part of {@code core} that imports all others.
  */
 @NullMarked
 package dev.kvorum.core.node;

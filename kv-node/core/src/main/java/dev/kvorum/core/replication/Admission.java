@@ -5,7 +5,7 @@ import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LongMap;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.shard.Claim;
 import dev.kvorum.core.shard.LaneState;
 

@@ -1,6 +1,6 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.shard.LaneState;
 
 /**

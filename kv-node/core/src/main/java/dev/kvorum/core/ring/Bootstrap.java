@@ -107,7 +107,7 @@ public record Bootstrap(
         return ContentHash.of(out);
     }
 
-    static <T> List<T> readList(WireReader in, int leastBytesEach, Function<WireReader, T> element) {
+    public static <T> List<T> readList(WireReader in, int leastBytesEach, Function<WireReader, T> element) {
         int count = in.getCount(leastBytesEach);
         List<T> elements = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {

@@ -4,11 +4,11 @@ package dev.kvorum.core.ring;
  * Checks of the values in this package. Each error message has the same form: which field, which value, and what to
  * write instead.
  */
-final class Checks {
+public final class Checks {
 
     private Checks() {}
 
-    static void require(boolean holds, String field, Object value, String remedy) {
+    public static void require(boolean holds, String field, Object value, String remedy) {
         if (!holds) {
             throw new IllegalArgumentException(field + " is " + shown(value) + "; " + remedy);
         }
@@ -29,7 +29,7 @@ final class Checks {
         require(plain, field, value, "use 1 to 253 printable ASCII characters without spaces");
     }
 
-    static void requireRange(String field, long value, long least, long most) {
+    public static void requireRange(String field, long value, long least, long most) {
         require(value >= least && value <= most, field, value, "use " + least + " to " + most);
     }
 

@@ -1,7 +1,7 @@
 package dev.kvorum.core.shard;
 
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.ring.change.Row;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;

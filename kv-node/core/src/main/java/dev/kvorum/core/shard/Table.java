@@ -7,7 +7,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
-import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.ring.change.Row;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumSet;

@@ -2,6 +2,7 @@ package dev.kvorum.core.authority;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.authority.rules.LawBook;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

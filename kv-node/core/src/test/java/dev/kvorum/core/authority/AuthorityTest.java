@@ -1,8 +1,8 @@
 package dev.kvorum.core.authority;
 
-import static dev.kvorum.core.authority.Cluster.id;
-import static dev.kvorum.core.authority.Cluster.start;
-import static dev.kvorum.core.authority.Cluster.volume;
+import static dev.kvorum.core.authority.rules.Cluster.id;
+import static dev.kvorum.core.authority.rules.Cluster.start;
+import static dev.kvorum.core.authority.rules.Cluster.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.AuthorityEffect.Call;
@@ -22,9 +22,21 @@ import dev.kvorum.core.authority.AuthorityMessage.IAm;
 import dev.kvorum.core.authority.AuthorityMessage.NotLeader;
 import dev.kvorum.core.authority.AuthorityMessage.Reply;
 import dev.kvorum.core.authority.AuthorityMessage.WhoAreYou;
-import dev.kvorum.core.authority.Command.NewVolume;
-import dev.kvorum.core.authority.Command.OpenSession;
-import dev.kvorum.core.authority.Command.Register;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.Command.NewVolume;
+import dev.kvorum.core.authority.command.Command.OpenSession;
+import dev.kvorum.core.authority.command.Command.Register;
+import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.NodeState;
+import dev.kvorum.core.authority.command.Proof;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.command.Start;
+import dev.kvorum.core.authority.command.Submission;
+import dev.kvorum.core.authority.rules.Cluster;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.StateForm;
+import dev.kvorum.core.authority.state.StoredState;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Ring;
 import java.util.ArrayList;

@@ -1,10 +1,13 @@
 package dev.kvorum.core.authority;
 
-import dev.kvorum.core.authority.Command.AcceptLoss;
-import dev.kvorum.core.authority.Command.AlterBucket;
-import dev.kvorum.core.authority.Command.DeclareBucket;
-import dev.kvorum.core.authority.Command.OpenSession;
-import dev.kvorum.core.authority.Command.SetSetting;
+import dev.kvorum.core.authority.command.ClusterSetting;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.Command.AcceptLoss;
+import dev.kvorum.core.authority.command.Command.AlterBucket;
+import dev.kvorum.core.authority.command.Command.DeclareBucket;
+import dev.kvorum.core.authority.command.Command.OpenSession;
+import dev.kvorum.core.authority.command.Command.SetSetting;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.ring.BucketSettings;
 import java.util.random.RandomGenerator;
 

@@ -1,11 +1,21 @@
 package dev.kvorum.core.authority;
 
-import static dev.kvorum.core.authority.Cluster.place;
-import static dev.kvorum.core.authority.Cluster.volume;
+import static dev.kvorum.core.authority.rules.Cluster.place;
+import static dev.kvorum.core.authority.rules.Cluster.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.Command.RaiseFeatureLevel;
-import dev.kvorum.core.authority.Command.Register;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Cause;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.Command.RaiseFeatureLevel;
+import dev.kvorum.core.authority.command.Command.Register;
+import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.Proof;
+import dev.kvorum.core.authority.command.Start;
+import dev.kvorum.core.authority.command.Submission;
+import dev.kvorum.core.authority.command.VolumeStart;
+import dev.kvorum.core.authority.rules.Cluster;
+import dev.kvorum.core.authority.state.StateForm;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

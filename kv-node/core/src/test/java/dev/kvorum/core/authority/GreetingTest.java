@@ -1,15 +1,19 @@
 package dev.kvorum.core.authority;
 
-import static dev.kvorum.core.authority.Cluster.id;
-import static dev.kvorum.core.authority.Cluster.volume;
+import static dev.kvorum.core.authority.rules.Cluster.id;
+import static dev.kvorum.core.authority.rules.Cluster.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.Command.DeclareLost;
 import dev.kvorum.core.authority.GreetingVerdict.Behind;
 import dev.kvorum.core.authority.GreetingVerdict.OwnAmnesia;
 import dev.kvorum.core.authority.GreetingVerdict.Refused;
 import dev.kvorum.core.authority.GreetingVerdict.Superseded;
 import dev.kvorum.core.authority.GreetingVerdict.Welcome;
+import dev.kvorum.core.authority.command.Cause;
+import dev.kvorum.core.authority.command.Command.DeclareLost;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.command.VolumeStart;
+import dev.kvorum.core.authority.rules.Cluster;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import org.junit.jupiter.api.Test;

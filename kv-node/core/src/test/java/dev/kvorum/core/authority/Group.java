@@ -1,8 +1,8 @@
 package dev.kvorum.core.authority;
 
-import static dev.kvorum.core.authority.Cluster.id;
-import static dev.kvorum.core.authority.Cluster.place;
-import static dev.kvorum.core.authority.Cluster.volume;
+import static dev.kvorum.core.authority.rules.Cluster.id;
+import static dev.kvorum.core.authority.rules.Cluster.place;
+import static dev.kvorum.core.authority.rules.Cluster.volume;
 
 import dev.kvorum.core.authority.AuthorityInput.Committed;
 import dev.kvorum.core.authority.AuthorityInput.ConfigurationChanged;
@@ -15,7 +15,22 @@ import dev.kvorum.core.authority.AuthorityInput.Settled;
 import dev.kvorum.core.authority.AuthorityInput.Stored;
 import dev.kvorum.core.authority.AuthorityInput.Submit;
 import dev.kvorum.core.authority.AuthorityInput.Tick;
-import dev.kvorum.core.authority.Command.BarrierPassed;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.Command.BarrierPassed;
+import dev.kvorum.core.authority.command.ShardEpoch;
+import dev.kvorum.core.authority.command.Start;
+import dev.kvorum.core.authority.command.Submission;
+import dev.kvorum.core.authority.command.VolumeId;
+import dev.kvorum.core.authority.command.VolumeStart;
+import dev.kvorum.core.authority.rules.Cluster;
+import dev.kvorum.core.authority.rules.LawBook;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.Seat;
+import dev.kvorum.core.authority.state.ShardState;
+import dev.kvorum.core.authority.state.StateForm;
+import dev.kvorum.core.authority.state.StoreBatch;
+import dev.kvorum.core.authority.state.StoredState;
 import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;
 import java.util.List;

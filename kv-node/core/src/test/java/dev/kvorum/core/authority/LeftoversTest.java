@@ -1,15 +1,18 @@
 package dev.kvorum.core.authority;
 
-import static dev.kvorum.core.authority.Cluster.id;
-import static dev.kvorum.core.authority.Cluster.place;
-import static dev.kvorum.core.authority.Cluster.start;
-import static dev.kvorum.core.authority.Cluster.volume;
+import static dev.kvorum.core.authority.rules.Cluster.id;
+import static dev.kvorum.core.authority.rules.Cluster.place;
+import static dev.kvorum.core.authority.rules.Cluster.start;
+import static dev.kvorum.core.authority.rules.Cluster.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.ShardEpoch;
+import dev.kvorum.core.authority.rules.Cluster;
 import dev.kvorum.core.node.Leftovers;
-import dev.kvorum.core.ring.RingTarget;
 import dev.kvorum.core.ring.SlotRange;
-import dev.kvorum.core.ring.Weights;
+import dev.kvorum.core.ring.change.RingTarget;
+import dev.kvorum.core.ring.change.Weights;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,6 +1,11 @@
 package dev.kvorum.core.authority;
 
 import dev.kvorum.core.authority.AuthorityInput.Agreed;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Submission;
+import dev.kvorum.core.authority.rules.LawBook;
+import dev.kvorum.core.authority.rules.Rules;
+import dev.kvorum.core.authority.state.AuthorityState;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

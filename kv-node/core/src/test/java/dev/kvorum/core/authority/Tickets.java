@@ -1,5 +1,7 @@
 package dev.kvorum.core.authority;
 
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.rules.LawBook;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;

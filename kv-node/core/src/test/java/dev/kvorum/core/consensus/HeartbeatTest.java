@@ -5,9 +5,13 @@ import static dev.kvorum.core.consensus.OneReplica.entry;
 import static dev.kvorum.core.consensus.OneReplica.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.consensus.ConsensusMessage.Append;
-import dev.kvorum.core.consensus.ConsensusMessage.Heartbeat;
-import dev.kvorum.core.consensus.ConsensusMessage.HeartbeatReply;
+import dev.kvorum.core.consensus.log.HardState;
+import dev.kvorum.core.consensus.log.Mark;
+import dev.kvorum.core.consensus.log.Position;
+import dev.kvorum.core.consensus.log.Saved;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.Append;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.Heartbeat;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.HeartbeatReply;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -9,10 +9,18 @@ import dev.kvorum.core.consensus.ConsensusInput.Received;
 import dev.kvorum.core.consensus.ConsensusInput.Recovered;
 import dev.kvorum.core.consensus.ConsensusInput.Stored;
 import dev.kvorum.core.consensus.ConsensusInput.Tick;
-import dev.kvorum.core.consensus.ConsensusMessage.Appended;
-import dev.kvorum.core.consensus.ConsensusMessage.Ballot;
-import dev.kvorum.core.consensus.ConsensusMessage.PreVoteReply;
-import dev.kvorum.core.consensus.ConsensusMessage.VoteReply;
+import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.consensus.log.Damage;
+import dev.kvorum.core.consensus.log.Entry;
+import dev.kvorum.core.consensus.log.Position;
+import dev.kvorum.core.consensus.log.ReplicaId;
+import dev.kvorum.core.consensus.log.Saved;
+import dev.kvorum.core.consensus.packet.ConsensusMessage;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.Appended;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.Ballot;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.PreVoteReply;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.VoteReply;
+import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,7 +29,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 
 /** Runs the Raft state machine of replica 0 on a fake disk. The test plays all other replicas. */
-final class OneReplica {
+public final class OneReplica {
 
     static final int GROUP = 3;
     static final long ELECTION_MS = ConsensusConfig.standard().timing().electionMs();
@@ -65,7 +73,7 @@ final class OneReplica {
         return replica;
     }
 
-    static ReplicaId id(int number) {
+    public static ReplicaId id(int number) {
         return new ReplicaId(new NodeId(number * 0x1111_0000_0000_0000L, 0, number), 0, number);
     }
 
@@ -77,7 +85,7 @@ final class OneReplica {
         return Configuration.ofVoters(ids);
     }
 
-    static Entry entry(long index, long term) {
+    public static Entry entry(long index, long term) {
         return Entry.of(new Position(index, term), Entry.Kind.COMMAND, new byte[] {(byte) index, (byte) term});
     }
 

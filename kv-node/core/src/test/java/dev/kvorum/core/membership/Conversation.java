@@ -6,7 +6,16 @@ import dev.kvorum.core.membership.MembershipEffect.Send;
 import dev.kvorum.core.membership.MembershipEffect.Trace;
 import dev.kvorum.core.membership.MembershipInput.Received;
 import dev.kvorum.core.membership.MembershipInput.Tick;
-import dev.kvorum.core.membership.MembershipMessage.Ping;
+import dev.kvorum.core.membership.packet.Contact;
+import dev.kvorum.core.membership.packet.MemberState;
+import dev.kvorum.core.membership.packet.MembershipMessage;
+import dev.kvorum.core.membership.packet.MembershipMessage.Ping;
+import dev.kvorum.core.membership.packet.MembershipPacket;
+import dev.kvorum.core.membership.packet.Profile;
+import dev.kvorum.core.membership.packet.Rumour;
+import dev.kvorum.core.membership.packet.Seed;
+import dev.kvorum.core.membership.packet.Transport;
+import dev.kvorum.core.membership.packet.Vitals;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import java.util.ArrayList;
@@ -18,7 +27,7 @@ import java.util.SplittableRandom;
  * Drives the gossip membership state machine of one node. The test plays all other nodes, and inspects the packets and
  * events that the state machine puts out.
  */
-final class Conversation {
+public final class Conversation {
 
     static final String CLUSTER = "cluster-1";
     static final NodeId SELF = node(0);
@@ -39,7 +48,7 @@ final class Conversation {
         return new NodeId(0, 0, number);
     }
 
-    static Profile profile(int number) {
+    public static Profile profile(int number) {
         return new Profile("node-" + number, "zone-a", "host-" + number, new Ports(8080, 6379, 7600, 7601, 9600));
     }
 

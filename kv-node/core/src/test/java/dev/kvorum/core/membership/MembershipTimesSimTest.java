@@ -2,6 +2,7 @@ package dev.kvorum.core.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.membership.packet.MemberState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

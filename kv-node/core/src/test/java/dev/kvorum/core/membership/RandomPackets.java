@@ -1,12 +1,18 @@
 package dev.kvorum.core.membership;
 
-import dev.kvorum.core.membership.MembershipMessage.Ack;
-import dev.kvorum.core.membership.MembershipMessage.ExchangeReply;
-import dev.kvorum.core.membership.MembershipMessage.ExchangeRequest;
-import dev.kvorum.core.membership.MembershipMessage.Gossip;
-import dev.kvorum.core.membership.MembershipMessage.Nack;
-import dev.kvorum.core.membership.MembershipMessage.Ping;
-import dev.kvorum.core.membership.MembershipMessage.PingRequest;
+import dev.kvorum.core.membership.packet.MemberState;
+import dev.kvorum.core.membership.packet.MembershipMessage;
+import dev.kvorum.core.membership.packet.MembershipMessage.Ack;
+import dev.kvorum.core.membership.packet.MembershipMessage.ExchangeReply;
+import dev.kvorum.core.membership.packet.MembershipMessage.ExchangeRequest;
+import dev.kvorum.core.membership.packet.MembershipMessage.Gossip;
+import dev.kvorum.core.membership.packet.MembershipMessage.Nack;
+import dev.kvorum.core.membership.packet.MembershipMessage.Ping;
+import dev.kvorum.core.membership.packet.MembershipMessage.PingRequest;
+import dev.kvorum.core.membership.packet.MembershipPacket;
+import dev.kvorum.core.membership.packet.Profile;
+import dev.kvorum.core.membership.packet.Rumour;
+import dev.kvorum.core.membership.packet.Vitals;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import java.util.ArrayList;
@@ -18,7 +24,7 @@ import java.util.SplittableRandom;
  *
  * @param nodes the nodes that the packets mention; any ids when empty
  */
-record RandomPackets(SplittableRandom random, List<NodeId> nodes) {
+public record RandomPackets(SplittableRandom random, List<NodeId> nodes) {
 
     /**
      * A random packet that mentions only these nodes. With few nodes, its gossip is often about its own sender or
@@ -28,7 +34,7 @@ record RandomPackets(SplittableRandom random, List<NodeId> nodes) {
         return new RandomPackets(random, nodes).packet(clusterId);
     }
 
-    static MembershipPacket any(SplittableRandom random) {
+    public static MembershipPacket any(SplittableRandom random) {
         RandomPackets packets = new RandomPackets(random, List.of());
         return packets.packet(packets.text(63));
     }

@@ -1,5 +1,6 @@
 package dev.kvorum.core.membership;
 
+import dev.kvorum.core.membership.packet.Profile;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import java.util.ArrayDeque;

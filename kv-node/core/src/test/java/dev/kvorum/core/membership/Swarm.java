@@ -3,6 +3,7 @@ package dev.kvorum.core.membership;
 import dev.kvorum.core.membership.MembershipInput.Leave;
 import dev.kvorum.core.membership.MembershipInput.ProfileChanged;
 import dev.kvorum.core.membership.MembershipInput.ScoreChanged;
+import dev.kvorum.core.membership.packet.MemberState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,10 +2,10 @@ package dev.kvorum.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.Answer;
 import dev.kvorum.core.authority.AuthorityInput;
-import dev.kvorum.core.authority.Command;
-import dev.kvorum.core.authority.NodeState;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.ring.BucketSettings;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

@@ -2,12 +2,12 @@ package dev.kvorum.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.Answer;
-import dev.kvorum.core.authority.AuthorityState;
 import dev.kvorum.core.authority.GreetingVerdict;
-import dev.kvorum.core.authority.NodeState;
-import dev.kvorum.core.authority.RefusalCode;
-import dev.kvorum.core.authority.VolumeId;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.NodeState;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.command.VolumeId;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;
 import java.util.List;

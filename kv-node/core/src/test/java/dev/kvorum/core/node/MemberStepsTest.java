@@ -2,9 +2,9 @@ package dev.kvorum.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.consensus.Configuration;
-import dev.kvorum.core.consensus.ConfigurationChange;
-import dev.kvorum.core.consensus.ReplicaId;
+import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.consensus.log.ConfigurationChange;
+import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -7,7 +7,7 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketSettings.Conflict;
 import dev.kvorum.core.ring.BucketSettings.Mode;
 import dev.kvorum.core.ring.Level;
-import dev.kvorum.core.ring.Loss;
+import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.version.Version;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import dev.kvorum.core.lane.ReplicationMessage.End;
 import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.PageRequest;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
-import dev.kvorum.core.ring.Loss;
+import dev.kvorum.core.ring.change.Loss;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -26,7 +26,7 @@ import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Durability;
-import dev.kvorum.core.ring.Loss;
+import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.shard.WarmUp;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;

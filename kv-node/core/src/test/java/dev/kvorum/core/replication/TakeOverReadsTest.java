@@ -15,7 +15,7 @@ import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Durability;
-import dev.kvorum.core.ring.Loss;
+import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.kvorum.server.admin;
 
-import dev.kvorum.core.authority.Answer;
 import dev.kvorum.core.authority.AuthorityEffect.Trouble;
-import dev.kvorum.core.authority.RefusalCode;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.server.door.AuthorityControl.Decision;

@@ -1,9 +1,9 @@
 package dev.kvorum.server.admin;
 
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.NodeState;
+import dev.kvorum.core.authority.command.NodeState;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.consensus.Role;
-import dev.kvorum.core.ring.Loss;
+import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.server.door.AuthorityView;
 import dev.kvorum.server.door.Reading;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.kvorum.server.admin;
 
-import dev.kvorum.core.authority.Cause;
-import dev.kvorum.core.authority.Command;
+import dev.kvorum.core.authority.command.Cause;
+import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.json.CommandJson;

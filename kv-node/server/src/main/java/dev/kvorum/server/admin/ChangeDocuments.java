@@ -1,12 +1,12 @@
 package dev.kvorum.server.admin;
 
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.ClusterSetting;
-import dev.kvorum.core.authority.NodeEntry;
-import dev.kvorum.core.authority.ShardState;
-import dev.kvorum.core.ring.Move;
-import dev.kvorum.core.ring.RingChange;
-import dev.kvorum.core.ring.Weights;
+import dev.kvorum.core.authority.command.ClusterSetting;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.authority.state.ShardState;
+import dev.kvorum.core.ring.change.Move;
+import dev.kvorum.core.ring.change.RingChange;
+import dev.kvorum.core.ring.change.Weights;
 import dev.kvorum.server.json.JsonText;
 
 /**

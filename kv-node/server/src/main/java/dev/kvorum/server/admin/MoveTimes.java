@@ -1,11 +1,11 @@
 package dev.kvorum.server.admin;
 
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.ClusterSetting;
+import dev.kvorum.core.authority.command.ClusterSetting;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.ring.RingChange;
-import dev.kvorum.core.ring.RingTarget;
-import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.ring.change.RingChange;
+import dev.kvorum.core.ring.change.RingTarget;
+import dev.kvorum.core.ring.change.Row;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

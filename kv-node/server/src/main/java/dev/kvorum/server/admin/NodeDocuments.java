@@ -1,8 +1,8 @@
 package dev.kvorum.server.admin;
 
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.NodeEntry;
-import dev.kvorum.core.authority.VolumeStart;
+import dev.kvorum.core.authority.command.VolumeStart;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Ring;

@@ -1,9 +1,9 @@
 package dev.kvorum.server.admin;
 
-import dev.kvorum.core.authority.RingPlan;
+import dev.kvorum.core.authority.rules.RingPlan;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.RingNode;
-import dev.kvorum.core.ring.Weights;
+import dev.kvorum.core.ring.change.Weights;
 import dev.kvorum.server.json.JsonText;
 
 /**

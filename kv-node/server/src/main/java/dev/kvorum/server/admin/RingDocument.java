@@ -1,11 +1,11 @@
 package dev.kvorum.server.admin;
 
-import dev.kvorum.core.authority.ShardState;
-import dev.kvorum.core.ring.Loss;
-import dev.kvorum.core.ring.Move;
+import dev.kvorum.core.authority.state.ShardState;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.ring.change.Loss;
+import dev.kvorum.core.ring.change.Move;
 import dev.kvorum.server.door.AuthorityView;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.RingJson;

@@ -1,7 +1,7 @@
 package dev.kvorum.server.admin;
 
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.RefusalCode;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.door.AuthorityControl;

@@ -1,11 +1,11 @@
 package dev.kvorum.server.admin;
 
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.NodeEntry;
-import dev.kvorum.core.authority.NodeState;
+import dev.kvorum.core.authority.command.NodeState;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.RingNode;
-import dev.kvorum.core.ring.Weights;
+import dev.kvorum.core.ring.change.Weights;
 import dev.kvorum.server.json.RingChangeJson;
 import java.util.List;
 import java.util.Objects;

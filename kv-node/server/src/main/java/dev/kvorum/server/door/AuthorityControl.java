@@ -1,8 +1,8 @@
 package dev.kvorum.server.door;
 
-import dev.kvorum.core.authority.Answer;
 import dev.kvorum.core.authority.AuthorityEffect.Trouble;
-import dev.kvorum.core.authority.Command;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.request.Outcome;
 import io.vertx.core.Future;

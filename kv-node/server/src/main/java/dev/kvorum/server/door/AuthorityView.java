@@ -1,6 +1,6 @@
 package dev.kvorum.server.door;
 
-import dev.kvorum.core.authority.AuthorityState;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.consensus.Role;
 import dev.kvorum.core.ring.NodeId;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.kvorum.server.door;
 
-import dev.kvorum.core.authority.AuthorityState;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Ring;
-import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.ring.change.Row;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

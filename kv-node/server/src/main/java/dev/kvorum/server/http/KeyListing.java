@@ -1,7 +1,7 @@
 package dev.kvorum.server.http;
 
-import dev.kvorum.core.node.ScanMessage;
-import dev.kvorum.core.node.ScanPosition;
+import dev.kvorum.core.node.link.ScanMessage;
+import dev.kvorum.core.node.link.ScanPosition;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;

@@ -1,12 +1,12 @@
 package dev.kvorum.server.json;
 
-import dev.kvorum.core.authority.Cause;
-import dev.kvorum.core.authority.Command.AcceptLoss;
-import dev.kvorum.core.authority.Command.AlterBucket;
-import dev.kvorum.core.authority.Command.DeclareBucket;
-import dev.kvorum.core.authority.Command.DeclareLost;
-import dev.kvorum.core.authority.Command.OpenSession;
-import dev.kvorum.core.authority.VolumeId;
+import dev.kvorum.core.authority.command.Cause;
+import dev.kvorum.core.authority.command.Command.AcceptLoss;
+import dev.kvorum.core.authority.command.Command.AlterBucket;
+import dev.kvorum.core.authority.command.Command.DeclareBucket;
+import dev.kvorum.core.authority.command.Command.DeclareLost;
+import dev.kvorum.core.authority.command.Command.OpenSession;
+import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
 import java.util.Map;

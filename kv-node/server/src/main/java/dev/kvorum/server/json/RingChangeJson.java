@@ -1,8 +1,8 @@
 package dev.kvorum.server.json;
 
-import dev.kvorum.core.authority.ClusterSetting;
-import dev.kvorum.core.authority.Command;
-import dev.kvorum.core.authority.VolumeId;
+import dev.kvorum.core.authority.command.ClusterSetting;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;
 import java.util.List;

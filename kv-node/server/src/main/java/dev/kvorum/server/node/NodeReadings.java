@@ -1,11 +1,16 @@
 package dev.kvorum.server.node;
 
 import dev.kvorum.core.lane.ReplicationEffect.Event;
-import dev.kvorum.core.node.Replication;
+import dev.kvorum.core.node.data.Replication;
 import dev.kvorum.core.removal.Obstacle;
 import dev.kvorum.core.repair.RepairProgress;
+import dev.kvorum.server.control.OwnCluster;
+import dev.kvorum.server.data.Loop;
+import dev.kvorum.server.data.Repairs;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.peer.PeerLinks;
+import dev.kvorum.server.thread.Clock;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.StorageMetrics;
 import dev.kvorum.storage.commit.CommitStats;

@@ -2,14 +2,18 @@ package dev.kvorum.server.node;
 
 import dev.kvorum.server.admin.AdminDoor;
 import dev.kvorum.server.config.ServerConfig;
+import dev.kvorum.server.data.Loop;
 import dev.kvorum.server.door.GatedRequests;
 import dev.kvorum.server.door.PacedRequests;
 import dev.kvorum.server.http.HttpDoor;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.metrics.Metrics;
 import dev.kvorum.server.metrics.SlotMeter;
+import dev.kvorum.server.net.Listening;
 import dev.kvorum.server.net.Sockets;
 import dev.kvorum.server.resp.RespDoor;
+import dev.kvorum.server.thread.Clock;
+import dev.kvorum.server.thread.Contexts;
 import io.netty.channel.epoll.Epoll;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,6 +1,6 @@
 package dev.kvorum.server.node;
 
-import dev.kvorum.core.membership.Vitals;
+import dev.kvorum.core.membership.packet.Vitals;
 
 /**
  * The health score of a node, in per cent: 100 is healthy. It is computed from the longest delay of the node's event

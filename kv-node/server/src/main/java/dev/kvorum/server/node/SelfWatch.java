@@ -1,6 +1,8 @@
 package dev.kvorum.server.node;
 
 import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.thread.Clock;
+import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.storage.NodeStorage;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;

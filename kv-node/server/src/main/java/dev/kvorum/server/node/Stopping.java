@@ -1,6 +1,10 @@
 package dev.kvorum.server.node;
 
 import dev.kvorum.server.config.ServerConfig;
+import dev.kvorum.server.data.Loop;
+import dev.kvorum.server.scan.HomeScan;
+import dev.kvorum.server.thread.Workers;
+import dev.kvorum.server.volume.VolumeWatch;
 import dev.kvorum.storage.NodeStorage;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -3,12 +3,12 @@ package dev.kvorum.server.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.AuthorityEffect.Trouble;
-import dev.kvorum.core.authority.Cause;
-import dev.kvorum.core.authority.Command;
-import dev.kvorum.core.authority.NodeEntry;
-import dev.kvorum.core.authority.NodeState;
-import dev.kvorum.core.authority.Start;
-import dev.kvorum.core.authority.VolumeStart;
+import dev.kvorum.core.authority.command.Cause;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.NodeState;
+import dev.kvorum.core.authority.command.Start;
+import dev.kvorum.core.authority.command.VolumeStart;
+import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.server.door.ClusterControl;

@@ -2,9 +2,9 @@ package dev.kvorum.server.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.Cause;
-import dev.kvorum.core.authority.Command;
+import dev.kvorum.core.authority.command.Cause;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.consensus.Role;
 import dev.kvorum.server.door.AuthorityView;
 import dev.kvorum.server.door.FakeAuthority;

@@ -1,14 +1,14 @@
 package dev.kvorum.server.door;
 
 import dev.kvorum.core.authority.AuthorityEffect.Trouble;
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.Command;
-import dev.kvorum.core.authority.CommandId;
-import dev.kvorum.core.authority.Rules;
-import dev.kvorum.core.authority.Start;
-import dev.kvorum.core.authority.Submission;
-import dev.kvorum.core.authority.VolumeId;
-import dev.kvorum.core.authority.VolumeStart;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.Start;
+import dev.kvorum.core.authority.command.Submission;
+import dev.kvorum.core.authority.command.VolumeId;
+import dev.kvorum.core.authority.command.VolumeStart;
+import dev.kvorum.core.authority.rules.Rules;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.consensus.Role;
 import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.request.Outcome;

@@ -1,7 +1,7 @@
 package dev.kvorum.server.door;
 
-import dev.kvorum.core.node.ScanMessage;
-import dev.kvorum.core.node.ScanPosition;
+import dev.kvorum.core.node.link.ScanMessage;
+import dev.kvorum.core.node.link.ScanPosition;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Slots;

@@ -1,6 +1,6 @@
 package dev.kvorum.server.door;
 
-import dev.kvorum.core.authority.Rules;
+import dev.kvorum.core.authority.rules.Rules;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;

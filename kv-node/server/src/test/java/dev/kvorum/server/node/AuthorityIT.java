@@ -2,10 +2,10 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.Answer;
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.Command;
-import dev.kvorum.core.authority.RefusalCode;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.door.AuthorityControl.Decision;

@@ -3,6 +3,7 @@ package dev.kvorum.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.server.data.Loop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -14,6 +14,7 @@ import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.http.HttpDoor;
 import dev.kvorum.server.resp.RespDoor;
+import dev.kvorum.server.thread.Contexts;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.AuthorityState;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.config.ServerConfig;

@@ -1,7 +1,7 @@
 package dev.kvorum.server.node;
 
 import dev.kvorum.core.node.NodeStanding;
-import dev.kvorum.core.node.Replication;
+import dev.kvorum.core.node.data.Replication;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
@@ -10,7 +10,9 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.server.config.ServerConfig;
+import dev.kvorum.server.data.Loop;
 import dev.kvorum.server.door.ClusterControl;
+import dev.kvorum.server.thread.Contexts;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.net.URI;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.server.config.ServerConfig;
+import dev.kvorum.server.config.SetUpException;
 import dev.kvorum.server.door.ClusterControl.Founding;
 import java.nio.file.Path;
 import java.util.TreeMap;

@@ -1,5 +1,6 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.server.thread.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -2,11 +2,12 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.Answer;
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.Command;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.server.control.FirstReleaseIT;
 import dev.kvorum.server.door.ClusterControl.Recovery;
 import java.nio.file.Path;
 import java.util.List;

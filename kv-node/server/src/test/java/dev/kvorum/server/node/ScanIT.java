@@ -2,8 +2,8 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.node.ScanMessage;
-import dev.kvorum.core.node.ScanPosition;
+import dev.kvorum.core.node.link.ScanMessage;
+import dev.kvorum.core.node.link.ScanPosition;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
@@ -11,13 +11,16 @@ import dev.kvorum.core.ring.Slots;
 import dev.kvorum.server.door.HomeKeys;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.json.JsonText;
+import dev.kvorum.server.scan.CommitBarrier;
+import dev.kvorum.server.scan.HomeScan;
+import dev.kvorum.server.scan.ReplicaKeys;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Read;
-import dev.kvorum.storage.StoredKey;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.CommitListener;
 import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.commit.WriteOp;
+import dev.kvorum.storage.rocks.StoredKey;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -3,10 +3,11 @@ package dev.kvorum.server.node;
 import static dev.kvorum.server.node.HarmedCluster.HARMED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.Command;
+import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Level;
+import dev.kvorum.server.volume.OtherReplicas;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.NodeEntry;
-import dev.kvorum.core.authority.NodeState;
+import dev.kvorum.core.authority.command.NodeState;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.Feature;

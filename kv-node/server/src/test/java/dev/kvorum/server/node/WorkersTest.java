@@ -2,6 +2,7 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.server.thread.Workers;
 import io.vertx.core.Vertx;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;

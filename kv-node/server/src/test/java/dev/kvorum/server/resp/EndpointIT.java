@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.RawSocket;
+import dev.kvorum.server.resp.wire.Endpoint;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

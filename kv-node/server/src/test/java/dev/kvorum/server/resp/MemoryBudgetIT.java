@@ -7,6 +7,7 @@ import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.memory.Budget;
+import dev.kvorum.server.resp.connection.RespConnection;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.RawSocket;
+import dev.kvorum.server.resp.connection.RespConnection;
 import io.vertx.core.Future;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;

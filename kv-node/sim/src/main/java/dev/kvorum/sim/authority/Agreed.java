@@ -1,8 +1,8 @@
 package dev.kvorum.sim.authority;
 
-import dev.kvorum.core.authority.Answer;
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.Submission;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Submission;
+import dev.kvorum.core.authority.state.AuthorityState;
 
 /** A command that the cluster's Raft group has committed, its answer, and the replicated state before and after it. */
 record Agreed(long index, AuthorityState before, Submission entry, Answer answer, AuthorityState after) {

@@ -1,14 +1,14 @@
 package dev.kvorum.sim.authority;
 
-import dev.kvorum.core.authority.NodeEntry;
-import dev.kvorum.core.authority.VolumeStart;
-import dev.kvorum.core.consensus.Damage;
-import dev.kvorum.core.consensus.HardState;
+import dev.kvorum.core.authority.command.VolumeStart;
+import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.consensus.log.Damage;
+import dev.kvorum.core.consensus.log.HardState;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.sim.course.Blows;
-import dev.kvorum.sim.world.Action;
-import dev.kvorum.sim.world.Cuts;
-import dev.kvorum.sim.world.Dice;
+import dev.kvorum.sim.engine.Action;
+import dev.kvorum.sim.engine.Cuts;
+import dev.kvorum.sim.engine.Dice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

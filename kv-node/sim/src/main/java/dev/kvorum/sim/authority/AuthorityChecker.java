@@ -1,11 +1,11 @@
 package dev.kvorum.sim.authority;
 
-import dev.kvorum.core.authority.Answer;
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.Command;
-import dev.kvorum.core.authority.RefusalCode;
-import dev.kvorum.core.authority.Submission;
-import dev.kvorum.core.authority.VolumeId;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.command.Submission;
+import dev.kvorum.core.authority.command.VolumeId;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.sim.check.Violation;
 import java.util.Locale;
 import java.util.Map;

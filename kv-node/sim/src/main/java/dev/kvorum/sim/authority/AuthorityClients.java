@@ -1,13 +1,13 @@
 package dev.kvorum.sim.authority;
 
-import dev.kvorum.core.authority.Answer;
 import dev.kvorum.core.authority.AuthorityMessage;
-import dev.kvorum.core.authority.Cause;
-import dev.kvorum.core.authority.Command;
-import dev.kvorum.core.authority.CommandId;
-import dev.kvorum.core.authority.Submission;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Cause;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.sim.world.Dice;
+import dev.kvorum.sim.engine.Dice;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

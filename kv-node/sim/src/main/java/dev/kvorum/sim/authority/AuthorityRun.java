@@ -1,15 +1,15 @@
 package dev.kvorum.sim.authority;
 
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.Command;
-import dev.kvorum.core.authority.ShardState;
-import dev.kvorum.core.consensus.ReplicaId;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.ShardState;
+import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.core.node.AuthorityGroup;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.sim.course.Course;
 import dev.kvorum.sim.course.Patience;
-import dev.kvorum.sim.world.Luck;
-import dev.kvorum.sim.world.Trail;
+import dev.kvorum.sim.engine.Luck;
+import dev.kvorum.sim.engine.Trail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

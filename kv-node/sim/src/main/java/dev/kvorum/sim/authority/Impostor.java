@@ -5,9 +5,9 @@ import dev.kvorum.core.authority.Authority;
 import dev.kvorum.core.authority.AuthorityEffect;
 import dev.kvorum.core.authority.AuthorityInput;
 import dev.kvorum.core.authority.AuthorityMessage;
-import dev.kvorum.core.authority.StoredState;
+import dev.kvorum.core.authority.state.StoredState;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.sim.world.Dice;
+import dev.kvorum.sim.engine.Dice;
 
 /**
  * A process at an address of its own that asks the cluster's Raft group to register it as a node, although it does not

@@ -2,16 +2,16 @@ package dev.kvorum.sim.authority;
 
 import static dev.kvorum.sim.authority.AuthorityChecker.law;
 
-import dev.kvorum.core.consensus.ConsensusMessage;
-import dev.kvorum.core.consensus.ConsensusMessage.Appended;
-import dev.kvorum.core.consensus.ConsensusMessage.Ballot;
-import dev.kvorum.core.consensus.ConsensusMessage.VoteReply;
-import dev.kvorum.core.consensus.ConsensusPacket;
-import dev.kvorum.core.consensus.Damage;
-import dev.kvorum.core.consensus.Entry;
-import dev.kvorum.core.consensus.HardState;
-import dev.kvorum.core.consensus.Position;
-import dev.kvorum.core.consensus.ReplicaId;
+import dev.kvorum.core.consensus.log.Damage;
+import dev.kvorum.core.consensus.log.Entry;
+import dev.kvorum.core.consensus.log.HardState;
+import dev.kvorum.core.consensus.log.Position;
+import dev.kvorum.core.consensus.log.ReplicaId;
+import dev.kvorum.core.consensus.packet.ConsensusMessage;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.Appended;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.Ballot;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.VoteReply;
+import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import dev.kvorum.core.node.AuthorityGroupWrite;
 import dev.kvorum.core.node.AuthorityGroupWrite.LogWrite;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.kvorum.sim.authority;
 
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.NodeEntry;
-import dev.kvorum.core.authority.Seat;
-import dev.kvorum.core.authority.VolumeId;
-import dev.kvorum.core.consensus.Configuration;
-import dev.kvorum.core.consensus.Damage;
-import dev.kvorum.core.consensus.ReplicaId;
+import dev.kvorum.core.authority.command.VolumeId;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.authority.state.Seat;
+import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.consensus.log.Damage;
+import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.core.node.AuthorityGroup;
 import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;

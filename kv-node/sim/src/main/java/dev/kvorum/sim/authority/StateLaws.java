@@ -2,13 +2,13 @@ package dev.kvorum.sim.authority;
 
 import static dev.kvorum.sim.authority.AuthorityChecker.law;
 
-import dev.kvorum.core.authority.Answer;
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.Command;
-import dev.kvorum.core.authority.CommandId;
-import dev.kvorum.core.authority.NodeEntry;
-import dev.kvorum.core.authority.NodeState;
-import dev.kvorum.core.authority.ShardState;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.NodeState;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.authority.state.ShardState;
 import dev.kvorum.core.ring.NodeId;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,12 +1,12 @@
 package dev.kvorum.sim.authority;
 
 import dev.kvorum.core.authority.Arrival;
-import dev.kvorum.core.authority.NodeEntry;
-import dev.kvorum.core.authority.Start;
-import dev.kvorum.core.authority.VolumeStart;
+import dev.kvorum.core.authority.command.Start;
+import dev.kvorum.core.authority.command.VolumeStart;
+import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.RingNode;
-import dev.kvorum.sim.world.Dice;
+import dev.kvorum.sim.engine.Dice;
 import java.util.TreeSet;
 
 /**

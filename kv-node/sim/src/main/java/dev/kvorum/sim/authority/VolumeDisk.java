@@ -1,8 +1,8 @@
 package dev.kvorum.sim.authority;
 
-import dev.kvorum.core.consensus.Damage;
+import dev.kvorum.core.consensus.log.Damage;
 import dev.kvorum.core.node.AuthorityGroupWrite;
-import dev.kvorum.sim.world.Dice;
+import dev.kvorum.sim.engine.Dice;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

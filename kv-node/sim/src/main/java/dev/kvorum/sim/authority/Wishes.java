@@ -1,18 +1,18 @@
 package dev.kvorum.sim.authority;
 
-import dev.kvorum.core.authority.Answer;
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.ClusterSetting;
-import dev.kvorum.core.authority.Command;
-import dev.kvorum.core.authority.NodeEntry;
-import dev.kvorum.core.authority.ShardEpoch;
-import dev.kvorum.core.authority.ShardState;
-import dev.kvorum.core.authority.VolumeId;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.ClusterSetting;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.ShardEpoch;
+import dev.kvorum.core.authority.command.VolumeId;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.authority.state.ShardState;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Level;
-import dev.kvorum.core.ring.Loss;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.sim.world.Dice;
+import dev.kvorum.core.ring.change.Loss;
+import dev.kvorum.sim.engine.Dice;
 import java.util.ArrayList;
 import java.util.List;
 

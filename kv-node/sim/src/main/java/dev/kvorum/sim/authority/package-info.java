@@ -6,7 +6,7 @@
  *
  * <p>{@link dev.kvorum.sim.authority.AuthorityRun} runs one seed. {@code StateLaws} and {@code VolumeLaws} check the
  * committed commands, {@code LogLaws} the log, {@code AuthorityChecker} what nodes and clients are told. The page
- * {@code docs/internals/authority.md} explains the design. Imports {@code core} and {@code sim.world}, {@code
+ * {@code docs/internals/authority.md} explains the design. Imports {@code core} and {@code sim.engine}, {@code
  * sim.check}, {@code sim.course}.
  */
 @NullMarked

@@ -1,9 +1,9 @@
 package dev.kvorum.sim.course;
 
-import dev.kvorum.sim.world.Action;
-import dev.kvorum.sim.world.Dice;
-import dev.kvorum.sim.world.Schedule;
-import dev.kvorum.sim.world.Victim;
+import dev.kvorum.sim.engine.Action;
+import dev.kvorum.sim.engine.Dice;
+import dev.kvorum.sim.engine.Schedule;
+import dev.kvorum.sim.engine.Victim;
 
 /**
  * Injects the faults that all kinds of simulation share: killed or paused processes, power failures and slow disks.

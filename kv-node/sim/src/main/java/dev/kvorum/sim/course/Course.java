@@ -2,9 +2,9 @@ package dev.kvorum.sim.course;
 
 import dev.kvorum.core.step.InvariantViolation;
 import dev.kvorum.sim.check.Violation;
-import dev.kvorum.sim.world.Action;
-import dev.kvorum.sim.world.Schedule;
-import dev.kvorum.sim.world.Trail;
+import dev.kvorum.sim.engine.Action;
+import dev.kvorum.sim.engine.Schedule;
+import dev.kvorum.sim.engine.Trail;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package dev.kvorum.sim.group;
 
-import dev.kvorum.core.consensus.ReplicaId;
+import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.sim.course.Blows;
-import dev.kvorum.sim.world.Cuts;
-import dev.kvorum.sim.world.Dice;
+import dev.kvorum.sim.engine.Cuts;
+import dev.kvorum.sim.engine.Dice;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package dev.kvorum.sim.group;
 
-import dev.kvorum.core.consensus.Configuration;
-import dev.kvorum.core.consensus.Entry;
-import dev.kvorum.core.consensus.HardState;
-import dev.kvorum.core.consensus.Mark;
-import dev.kvorum.core.consensus.Saved;
+import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.consensus.log.Entry;
+import dev.kvorum.core.consensus.log.HardState;
+import dev.kvorum.core.consensus.log.Mark;
+import dev.kvorum.core.consensus.log.Saved;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package dev.kvorum.sim.group;
 
 import dev.kvorum.sim.course.Blows;
-import dev.kvorum.sim.world.Action;
-import dev.kvorum.sim.world.Cuts;
-import dev.kvorum.sim.world.Dice;
+import dev.kvorum.sim.engine.Action;
+import dev.kvorum.sim.engine.Cuts;
+import dev.kvorum.sim.engine.Dice;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,9 +3,9 @@ package dev.kvorum.sim.group;
 import dev.kvorum.core.consensus.ConsensusInput.Propose;
 import dev.kvorum.core.consensus.ConsensusInput.Read;
 import dev.kvorum.core.consensus.Refusal;
-import dev.kvorum.core.consensus.ReplicaId;
+import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.sim.check.WitnessChecker;
-import dev.kvorum.sim.world.Dice;
+import dev.kvorum.sim.engine.Dice;
 import org.jspecify.annotations.Nullable;
 
 /** Clients that write and read the registers of a Raft group. Each client has one request at a time. */

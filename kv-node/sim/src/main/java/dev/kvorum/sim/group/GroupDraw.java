@@ -4,8 +4,8 @@ import dev.kvorum.core.consensus.ConsensusConfig;
 import dev.kvorum.core.consensus.ConsensusConfig.Compaction;
 import dev.kvorum.core.consensus.ConsensusConfig.Flow;
 import dev.kvorum.core.consensus.ConsensusConfig.Timing;
-import dev.kvorum.sim.world.Dice;
-import dev.kvorum.sim.world.NetworkSettings;
+import dev.kvorum.sim.engine.Dice;
+import dev.kvorum.sim.engine.NetworkSettings;
 import java.util.EnumSet;
 import org.jspecify.annotations.Nullable;
 

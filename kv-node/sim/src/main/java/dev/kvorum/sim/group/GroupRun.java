@@ -1,12 +1,12 @@
 package dev.kvorum.sim.group;
 
-import dev.kvorum.core.consensus.Configuration;
 import dev.kvorum.core.consensus.Consensus;
+import dev.kvorum.core.consensus.log.Configuration;
 import dev.kvorum.sim.check.WitnessChecker;
 import dev.kvorum.sim.course.Course;
 import dev.kvorum.sim.course.Patience;
-import dev.kvorum.sim.world.Luck;
-import dev.kvorum.sim.world.Trail;
+import dev.kvorum.sim.engine.Luck;
+import dev.kvorum.sim.engine.Trail;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates one Raft group for one seed: faults first, then the recovery. */

@@ -1,7 +1,7 @@
 package dev.kvorum.sim.group;
 
 import dev.kvorum.core.consensus.ConsensusConfig;
-import dev.kvorum.sim.world.NetworkSettings;
+import dev.kvorum.sim.engine.NetworkSettings;
 import java.util.EnumSet;
 import org.jspecify.annotations.Nullable;
 

@@ -1,14 +1,14 @@
 package dev.kvorum.sim.group;
 
-import dev.kvorum.core.consensus.Configuration;
-import dev.kvorum.core.consensus.ConsensusCodec;
 import dev.kvorum.core.consensus.ConsensusEffect;
-import dev.kvorum.core.consensus.ConsensusPacket;
-import dev.kvorum.core.consensus.ReplicaId;
-import dev.kvorum.sim.world.Luck;
-import dev.kvorum.sim.world.Network;
-import dev.kvorum.sim.world.Schedule;
-import dev.kvorum.sim.world.Trail;
+import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.consensus.log.ReplicaId;
+import dev.kvorum.core.consensus.packet.ConsensusCodec;
+import dev.kvorum.core.consensus.packet.ConsensusPacket;
+import dev.kvorum.sim.engine.Luck;
+import dev.kvorum.sim.engine.Network;
+import dev.kvorum.sim.engine.Schedule;
+import dev.kvorum.sim.engine.Trail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

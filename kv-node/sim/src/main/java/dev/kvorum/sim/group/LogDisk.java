@@ -1,7 +1,7 @@
 package dev.kvorum.sim.group;
 
-import dev.kvorum.sim.world.Action;
-import dev.kvorum.sim.world.Dice;
+import dev.kvorum.sim.engine.Action;
+import dev.kvorum.sim.engine.Dice;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.kvorum.sim.group;
 
-import dev.kvorum.core.consensus.Entry;
+import dev.kvorum.core.consensus.log.Entry;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.Arrays;

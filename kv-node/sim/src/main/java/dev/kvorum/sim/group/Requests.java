@@ -2,9 +2,9 @@ package dev.kvorum.sim.group;
 
 import dev.kvorum.core.consensus.ConsensusEffect.Accepted;
 import dev.kvorum.core.consensus.ConsensusEffect.Refused;
-import dev.kvorum.core.consensus.Entry;
-import dev.kvorum.core.consensus.Position;
 import dev.kvorum.core.consensus.Refusal;
+import dev.kvorum.core.consensus.log.Entry;
+import dev.kvorum.core.consensus.log.Position;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 

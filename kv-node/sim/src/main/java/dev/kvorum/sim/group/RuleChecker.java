@@ -1,12 +1,12 @@
 package dev.kvorum.sim.group;
 
-import dev.kvorum.core.consensus.Configuration;
 import dev.kvorum.core.consensus.Consensus;
-import dev.kvorum.core.consensus.Entry;
-import dev.kvorum.core.consensus.Mark;
-import dev.kvorum.core.consensus.Position;
-import dev.kvorum.core.consensus.ReplicaId;
 import dev.kvorum.core.consensus.Role;
+import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.consensus.log.Entry;
+import dev.kvorum.core.consensus.log.Mark;
+import dev.kvorum.core.consensus.log.Position;
+import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.sim.check.Violation;
 import java.util.List;

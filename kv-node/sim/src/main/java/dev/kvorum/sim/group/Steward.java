@@ -1,16 +1,16 @@
 package dev.kvorum.sim.group;
 
-import dev.kvorum.core.consensus.Configuration;
-import dev.kvorum.core.consensus.ConfigurationChange;
-import dev.kvorum.core.consensus.ConfigurationChange.AddLearner;
-import dev.kvorum.core.consensus.ConfigurationChange.Promote;
-import dev.kvorum.core.consensus.ConfigurationChange.Remove;
 import dev.kvorum.core.consensus.Consensus;
 import dev.kvorum.core.consensus.ConsensusInput.Change;
 import dev.kvorum.core.consensus.ConsensusInput.HandOver;
 import dev.kvorum.core.consensus.Refusal;
-import dev.kvorum.core.consensus.ReplicaId;
-import dev.kvorum.sim.world.Dice;
+import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.consensus.log.ConfigurationChange;
+import dev.kvorum.core.consensus.log.ConfigurationChange.AddLearner;
+import dev.kvorum.core.consensus.log.ConfigurationChange.Promote;
+import dev.kvorum.core.consensus.log.ConfigurationChange.Remove;
+import dev.kvorum.core.consensus.log.ReplicaId;
+import dev.kvorum.sim.engine.Dice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

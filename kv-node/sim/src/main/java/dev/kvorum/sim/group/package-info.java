@@ -4,7 +4,7 @@
  *
  * <p>{@link dev.kvorum.sim.group.GroupRun} runs one seed; {@link dev.kvorum.sim.group.GroupChecker} checks Raft's
  * safety properties at every action of a node. The page {@code docs/internals/consensus.md} explains the design.
- * Imports {@code core.consensus}, {@code core.ring}'s node id, {@code core.wire}, {@code sim.world}, {@code sim.check}
+ * Imports {@code core.consensus}, {@code core.ring}'s node id, {@code core.wire}, {@code sim.engine}, {@code sim.check}
  * and {@code sim.course}.
  */
 @NullMarked

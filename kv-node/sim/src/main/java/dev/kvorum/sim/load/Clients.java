@@ -13,7 +13,7 @@ import dev.kvorum.sim.check.Checkers;
 import dev.kvorum.sim.check.ClockChecker;
 import dev.kvorum.sim.check.DotChecker;
 import dev.kvorum.sim.check.Violation;
-import dev.kvorum.sim.world.Dice;
+import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
 import java.util.ArrayList;

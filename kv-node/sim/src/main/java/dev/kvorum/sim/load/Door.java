@@ -6,7 +6,7 @@ import dev.kvorum.core.overload.GateConfig;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.sim.check.Violation;
-import dev.kvorum.sim.world.Schedule;
+import dev.kvorum.sim.engine.Schedule;
 import dev.kvorum.sim.world.WorldSettings;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

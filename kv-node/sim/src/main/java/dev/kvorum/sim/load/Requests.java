@@ -11,7 +11,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Version;
 import dev.kvorum.sim.check.Values;
-import dev.kvorum.sim.world.Dice;
+import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.WorldSettings;
 import java.nio.charset.StandardCharsets;

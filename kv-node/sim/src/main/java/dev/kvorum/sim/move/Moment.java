@@ -1,7 +1,7 @@
 package dev.kvorum.sim.move;
 
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.ring.change.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

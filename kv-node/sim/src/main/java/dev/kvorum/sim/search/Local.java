@@ -1,11 +1,11 @@
 package dev.kvorum.sim.search;
 
-import dev.kvorum.core.consensus.Configuration;
 import dev.kvorum.core.consensus.ConsensusInput;
-import dev.kvorum.core.consensus.HardState;
-import dev.kvorum.core.consensus.Mark;
 import dev.kvorum.core.consensus.Role;
-import dev.kvorum.core.consensus.Saved;
+import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.consensus.log.HardState;
+import dev.kvorum.core.consensus.log.Mark;
+import dev.kvorum.core.consensus.log.Saved;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

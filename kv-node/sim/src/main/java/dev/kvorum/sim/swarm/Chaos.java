@@ -2,11 +2,11 @@ package dev.kvorum.sim.swarm;
 
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.sim.course.Blows;
+import dev.kvorum.sim.engine.Action;
+import dev.kvorum.sim.engine.Cuts;
+import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.load.LoadSettings;
-import dev.kvorum.sim.world.Action;
-import dev.kvorum.sim.world.Cuts;
 import dev.kvorum.sim.world.Decided;
-import dev.kvorum.sim.world.Dice;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.kvorum.sim.swarm;
 
+import dev.kvorum.sim.engine.Dice;
+import dev.kvorum.sim.engine.NetworkSettings;
 import dev.kvorum.sim.load.LoadSettings;
-import dev.kvorum.sim.world.Dice;
 import dev.kvorum.sim.world.DiskSettings;
-import dev.kvorum.sim.world.NetworkSettings;
 import dev.kvorum.sim.world.WorldSettings;
 import java.util.EnumSet;
 

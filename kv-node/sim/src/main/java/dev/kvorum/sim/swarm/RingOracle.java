@@ -2,8 +2,8 @@ package dev.kvorum.sim.swarm;
 
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
+import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.world.Decided;
-import dev.kvorum.sim.world.Dice;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package dev.kvorum.sim.swarm;
 
-import dev.kvorum.core.authority.AuthorityState;
-import dev.kvorum.core.authority.ClusterSetting;
-import dev.kvorum.core.authority.Command;
-import dev.kvorum.core.authority.NodeEntry;
-import dev.kvorum.core.authority.RingPlan;
-import dev.kvorum.core.ring.RingChange;
+import dev.kvorum.core.authority.command.ClusterSetting;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.rules.RingPlan;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.ring.RingNode;
-import dev.kvorum.core.ring.Weights;
-import dev.kvorum.sim.world.Dice;
+import dev.kvorum.core.ring.change.RingChange;
+import dev.kvorum.core.ring.change.Weights;
+import dev.kvorum.sim.engine.Dice;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.kvorum.core.shard.Clocks;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.check.ClockChecker;
 import dev.kvorum.sim.course.Blows;
-import dev.kvorum.sim.world.Dice;
+import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.WallClock;
 import dev.kvorum.sim.world.World;

@@ -1,6 +1,6 @@
 package dev.kvorum.sim.world;
 
-import dev.kvorum.core.node.FrameReader;
+import dev.kvorum.core.node.link.FrameReader;
 import java.util.ArrayDeque;
 
 /**

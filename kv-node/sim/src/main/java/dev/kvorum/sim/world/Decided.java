@@ -2,10 +2,10 @@ package dev.kvorum.sim.world;
 
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.ring.BucketSettings;
-import dev.kvorum.core.ring.Loss;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
-import dev.kvorum.core.ring.Row;
+import dev.kvorum.core.ring.change.Loss;
+import dev.kvorum.core.ring.change.Row;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -9,6 +9,8 @@ import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.shard.Horizons;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.sim.engine.Action;
+import dev.kvorum.sim.engine.Dice;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,6 +2,7 @@ package dev.kvorum.sim.world;
 
 import dev.kvorum.core.lane.RepairLimits;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.sim.engine.Dice;
 import java.util.EnumSet;
 
 /**

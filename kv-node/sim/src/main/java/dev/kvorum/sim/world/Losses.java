@@ -1,5 +1,6 @@
 package dev.kvorum.sim.world;
 
+import dev.kvorum.sim.engine.Schedule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

@@ -1,5 +1,7 @@
 package dev.kvorum.sim.world;
 
+import dev.kvorum.sim.engine.Dice;
+
 /**
  * A node's clock for the time of day. It differs from the true time, runs a little too fast or too slow, and sometimes
  * jumps.

@@ -1,5 +1,6 @@
 package dev.kvorum.sim.world;
 
+import dev.kvorum.sim.engine.NetworkSettings;
 import org.jspecify.annotations.Nullable;
 
 /**

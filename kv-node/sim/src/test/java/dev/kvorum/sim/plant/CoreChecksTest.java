@@ -37,7 +37,7 @@ class CoreChecksTest {
     @ParameterizedTest
     @MethodSource("ofAuthority")
     void theLawsOfTheAuthorityFindEachBug(String bug) {
-        String test = OF_THE_MACHINE.contains(bug) ? "AuthoritySimTest" : "RulesPropertyTest";
+        String test = OF_THE_MACHINE.contains(bug) ? "AuthoritySimTest" : "rules.RulesPropertyTest";
         assertThat(core(bug).call("dev.kvorum.core.authority." + test, "findsABug"))
                 .as(bug)
                 .isEqualTo(true);

@@ -1,0 +1,12 @@
+package dev.kvorum.core.authority.command;
+
+/**
+ * Why a node's disk was declared lost. A timeout is never a reason, because a node that cannot be reached may still
+ * have its data. Stored by ordinal, so constants may only be appended.
+ */
+public enum Cause {
+    /** The volume is known to be gone, for example because its Kubernetes volume claim was deleted. */
+    VOLUME_GONE,
+    /** A person declared the volume lost. */
+    PERSON
+}

@@ -1,0 +1,55 @@
+package dev.kvorum.core.authority.command;
+
+import java.util.Arrays;
+
+/** A number that applies to the whole cluster. Stored by ordinal, so constants may only be appended. */
+public enum ClusterSetting {
+    /** How many shards one node may be sending or receiving at the same time during a rebalance. */
+    MAX_CONCURRENT_MOVES_PER_NODE("maxConcurrentMovesPerNode", 2, 1, 64),
+    /** How many bytes per second a node may send or receive to move shards during a rebalance. */
+    BYTES_PER_SECOND_PER_NODE("bytesPerSecondPerNode", 50L << 20, 64L << 10, 100L << 30);
+
+    private final String word;
+    private final long standard;
+    private final long least;
+    private final long most;
+
+    ClusterSetting(String word, long standard, long least, long most) {
+        this.word = word;
+        this.standard = standard;
+        this.least = least;
+        this.most = most;
+    }
+
+    /**
+     * Finds a setting by its name.
+     *
+     * @throws IllegalArgumentException naming the settings that exist
+     */
+    public static ClusterSetting parse(String word) {
+        for (ClusterSetting setting : values()) {
+            if (setting.word.equals(word)) {
+                return setting;
+            }
+        }
+        throw new IllegalArgumentException("there is no setting \"" + word + "\"; use one of "
+                + Arrays.stream(values()).map(ClusterSetting::word).toList());
+    }
+
+    public String word() {
+        return word;
+    }
+
+    /** The value that applies until a command sets another one. */
+    public long standard() {
+        return standard;
+    }
+
+    public boolean allows(long value) {
+        return value >= least && value <= most;
+    }
+
+    public String range() {
+        return least + " to " + most;
+    }
+}

@@ -1,0 +1,155 @@
+package dev.kvorum.core.authority.command;
+
+import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.change.RingTarget;
+import java.util.List;
+
+/**
+ * A request to change the state that the cluster's Raft group replicates. {@code Rules} says what each one does.
+ *
+ * <p>A sender that gets no answer tries again, so a command can be in the log twice. If it would do harm to carry it
+ * out twice, the answer to the first copy is stored under the command's id ({@link #isRemembered()}). The other
+ * commands name the state that they expect, such as a shard's version or the former voters, so the second copy changes
+ * nothing.
+ */
+public sealed interface Command {
+
+    /**
+     * Whether the replicated state stores the answer to this command, so that a retry gets the same answer instead of
+     * being carried out again.
+     */
+    default boolean isRemembered() {
+        return switch (this) {
+            case Found ignored -> false;
+            case Register ignored -> false;
+            case NewVolume ignored -> false;
+            case BarrierPassed ignored -> false;
+            case Rebuilt ignored -> false;
+            case ChooseVoters ignored -> false;
+            case Recover ignored -> false;
+            case DeclareLost ignored -> true;
+            case AcceptLoss ignored -> true;
+            case Retire ignored -> true;
+            case OpenSession ignored -> true;
+            case DeclareBucket ignored -> true;
+            case AlterBucket ignored -> true;
+            case SetSetting ignored -> true;
+            case RaiseFeatureLevel ignored -> true;
+            case ChangeRing ignored -> true;
+            case SplitShards ignored -> true;
+        };
+    }
+
+    /**
+     * Initialises a new cluster from its first configuration. If the same document was applied before, nothing changes.
+     */
+    record Found(Bootstrap document) implements Command {}
+
+    /** Registers a node that has started for the first time, or has restarted with its data intact. */
+    record Register(Start start) implements Command {}
+
+    /**
+     * Registers a node that has lost its data and restarted with an empty data directory. The node is recognised by its
+     * id or, if that is lost too, by its name.
+     *
+     * @param proof evidence that no process still runs on the former data directory
+     */
+    record NewVolume(Start start, Proof proof) implements Command {}
+
+    /**
+     * A replica confirms that it has stored the new configuration of these shards, and has finished all work that it
+     * began under the former one. The next step of a shard's move or rebuild waits for this confirmation from its
+     * replicas.
+     */
+    record BarrierPassed(NodeId node, VolumeId volume, List<ShardEpoch> shards) implements Command {
+        public BarrierPassed {
+            shards = List.copyOf(shards);
+        }
+    }
+
+    /**
+     * A node reports that it has copied all data of shards that it lacked, or deleted the data of shards that have
+     * moved away from it. Builds below feature level 2 do not know this command.
+     */
+    record Rebuilt(NodeId node, VolumeId volume, List<ShardEpoch> shards) implements Command {
+        public Rebuilt {
+            shards = List.copyOf(shards);
+        }
+    }
+
+    /**
+     * Declares a node's disk gone for good. The cluster stops waiting for the node, and never accepts that disk's data
+     * again.
+     */
+    record DeclareLost(NodeId node, VolumeId volume, Cause cause) implements Command {}
+
+    /**
+     * A person accepts that acknowledged writes of the shard may be gone, because too many of its replicas have lost
+     * their data. The shard refuses requests until then, and serves them again afterwards.
+     *
+     * @param epoch the version of the shard that the person looked at, so that the command cannot cover a later data
+     *     loss
+     */
+    record AcceptLoss(int shard, long epoch) implements Command {}
+
+    /**
+     * Starts a rebalance, which moves each shard to the nodes that {@code target} lists for it. Needs feature level 5.
+     *
+     * @param supersedes the id of the running rebalance that this one replaces; empty if none is running
+     * @param askedAtMs wall clock of the node that took the request
+     */
+    record ChangeRing(String id, String supersedes, long askedAtMs, RingTarget target) implements Command {}
+
+    /** Splits every shard in two; {@code shards} is the resulting number. Needs feature level 5. */
+    record SplitShards(int shards) implements Command {}
+
+    /** Takes a node that holds no shards out of the cluster for good. */
+    record Retire(NodeId node, VolumeId volume) implements Command {}
+
+    /**
+     * An instance of the Kubernetes operator takes control of the cluster and gets a new session number as its fencing
+     * token. Commands that carry an earlier number are refused from now on.
+     */
+    record OpenSession(String operator) implements Command {}
+
+    /** Adds a bucket. If it exists with the same settings, nothing changes. */
+    record DeclareBucket(BucketSettings settings) implements Command {}
+
+    /** Changes the settings of an existing bucket, such as its read and write quorums. */
+    record AlterBucket(BucketSettings settings) implements Command {}
+
+    /** Sets a number that applies to the whole cluster. */
+    record SetSetting(ClusterSetting setting, long value) implements Command {}
+
+    /**
+     * Enables the protocol features of this level in the whole cluster. Refused unless every node's build supports
+     * them. The level never falls again.
+     */
+    record RaiseFeatureLevel(int level) implements Command {}
+
+    /**
+     * Changes which nodes should be voters of the cluster's Raft group.
+     *
+     * @param from the present voters; the command is refused when they have changed meanwhile
+     */
+    record ChooseVoters(List<NodeId> from, List<NodeId> voters) implements Command {
+        public ChooseVoters {
+            from = from.stream().sorted().toList();
+            voters = voters.stream().sorted().toList();
+        }
+    }
+
+    /**
+     * The first command of a Raft group that a person has rebuilt from one node's state, because the majority of the
+     * former group's voters is gone for good.
+     *
+     * @param generation numbers the rebuilt group; must be one higher than the generation of the former group
+     */
+    record Recover(long generation, List<NodeId> voters) implements Command {
+        public Recover {
+            voters = voters.stream().sorted().toList();
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package dev.kvorum.core.authority.command;
+
+import dev.kvorum.core.authority.command.Command.AcceptLoss;
+import dev.kvorum.core.authority.command.Command.AlterBucket;
+import dev.kvorum.core.authority.command.Command.BarrierPassed;
+import dev.kvorum.core.authority.command.Command.ChangeRing;
+import dev.kvorum.core.authority.command.Command.ChooseVoters;
+import dev.kvorum.core.authority.command.Command.DeclareBucket;
+import dev.kvorum.core.authority.command.Command.DeclareLost;
+import dev.kvorum.core.authority.command.Command.Found;
+import dev.kvorum.core.authority.command.Command.NewVolume;
+import dev.kvorum.core.authority.command.Command.OpenSession;
+import dev.kvorum.core.authority.command.Command.RaiseFeatureLevel;
+import dev.kvorum.core.authority.command.Command.Rebuilt;
+import dev.kvorum.core.authority.command.Command.Recover;
+import dev.kvorum.core.authority.command.Command.Register;
+import dev.kvorum.core.authority.command.Command.Retire;
+import dev.kvorum.core.authority.command.Command.SetSetting;
+import dev.kvorum.core.authority.command.Command.SplitShards;
+import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.change.RingTarget;
+import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.List;
+
+/** The binary form of commands: one byte for the kind, then the fields in order. A kind is never removed or reused. */
+final class CommandCodec {
+
+    private static final int FOUND = 1;
+    private static final int REGISTER = 2;
+    private static final int NEW_VOLUME = 3;
+    private static final int BARRIER_PASSED = 4;
+    private static final int DECLARE_LOST = 5;
+    private static final int ACCEPT_LOSS = 6;
+    private static final int RETIRE = 7;
+    private static final int OPEN_SESSION = 8;
+    private static final int DECLARE_BUCKET = 9;
+    private static final int ALTER_BUCKET = 10;
+    private static final int SET_SETTING = 11;
+    private static final int RAISE_FEATURE_LEVEL = 12;
+    private static final int CHOOSE_VOTERS = 13;
+    private static final int RECOVER = 14;
+    private static final int REBUILT = 15;
+    private static final int CHANGE_RING = 16;
+    private static final int SPLIT_SHARDS = 17;
+
+    private static final int NO_PROOF = 0;
+    private static final int COUNTER = 1;
+    private static final int PLACE = 2;
+
+    private CommandCodec() {}
+
+    static void write(Command command, WireWriter out) {
+        switch (command) {
+            case Found(Bootstrap document) -> document.write(out.putByte(FOUND));
+            case Register(Start start) -> start.write(out.putByte(REGISTER));
+            case NewVolume anew -> write(anew, out);
+            case BarrierPassed passed -> writePassed(passed, out);
+            case Rebuilt copied -> writeRebuilt(copied, out);
+            case DeclareLost lost ->
+                write(lost.node(), lost.volume(), out.putByte(DECLARE_LOST)).putEnum(lost.cause());
+            case AcceptLoss loss ->
+                out.putByte(ACCEPT_LOSS).putVar(loss.shard()).putVar(loss.epoch());
+            case Retire(NodeId node, VolumeId volume) -> write(node, volume, out.putByte(RETIRE));
+            case OpenSession(String operator) -> out.putByte(OPEN_SESSION).putText(operator);
+            case DeclareBucket(BucketSettings settings) -> settings.write(out.putByte(DECLARE_BUCKET));
+            case AlterBucket(BucketSettings settings) -> settings.write(out.putByte(ALTER_BUCKET));
+            case SetSetting set -> write(set, out);
+            case RaiseFeatureLevel(int level) ->
+                out.putByte(RAISE_FEATURE_LEVEL).putVar(level);
+            case ChooseVoters choice -> write(choice.voters(), write(choice.from(), out.putByte(CHOOSE_VOTERS)));
+            case Recover recovery ->
+                write(recovery.voters(), out.putByte(RECOVER).putVar(recovery.generation()));
+            case ChangeRing change -> write(change, out);
+            case SplitShards(int shards) -> out.putByte(SPLIT_SHARDS).putVar(shards);
+        }
+    }
+
+    private static void write(SetSetting set, WireWriter out) {
+        out.putByte(SET_SETTING).putEnum(set.setting()).putVar(set.value());
+    }
+
+    private static void write(ChangeRing change, WireWriter out) {
+        out.putByte(CHANGE_RING)
+                .putText(change.id())
+                .putText(change.supersedes())
+                .putLong(change.askedAtMs());
+        change.target().write(out);
+    }
+
+    private static void write(NewVolume anew, WireWriter out) {
+        anew.start().write(out.putByte(NEW_VOLUME));
+        write(anew.proof(), out);
+    }
+
+    static Command read(WireReader in) {
+        int kind = in.getByte();
+        return switch (kind) {
+            case FOUND -> new Found(Bootstrap.read(in));
+            case REGISTER -> new Register(Start.read(in));
+            case NEW_VOLUME -> new NewVolume(Start.read(in), readProof(in));
+            case BARRIER_PASSED ->
+                new BarrierPassed(NodeId.read(in), VolumeId.read(in), Texts.list(in, 2, ShardEpoch::read));
+            case REBUILT -> new Rebuilt(NodeId.read(in), VolumeId.read(in), Texts.list(in, 2, ShardEpoch::read));
+            case DECLARE_LOST -> new DeclareLost(NodeId.read(in), VolumeId.read(in), in.getEnum(Cause.values()));
+            case ACCEPT_LOSS -> new AcceptLoss(Texts.smallNumber(in), in.getVar());
+            case RETIRE -> new Retire(NodeId.read(in), VolumeId.read(in));
+            case OPEN_SESSION -> new OpenSession(Texts.read(in, Texts.MOST_NAME_BYTES));
+            case DECLARE_BUCKET -> new DeclareBucket(BucketSettings.read(in));
+            case ALTER_BUCKET -> new AlterBucket(BucketSettings.read(in));
+            case SET_SETTING -> new SetSetting(in.getEnum(ClusterSetting.values()), in.getVar());
+            case RAISE_FEATURE_LEVEL -> new RaiseFeatureLevel(Texts.smallNumber(in));
+            case CHOOSE_VOTERS -> new ChooseVoters(readNodes(in), readNodes(in));
+            case CHANGE_RING -> new ChangeRing(in.getText(), in.getText(), in.getLong(), RingTarget.read(in));
+            case SPLIT_SHARDS -> new SplitShards(Texts.smallNumber(in));
+            case RECOVER -> new Recover(in.getVar(), readNodes(in));
+            default -> throw new MalformedException("unknown command kind " + kind);
+        };
+    }
+
+    private static void writePassed(BarrierPassed passed, WireWriter out) {
+        writeShards(passed.shards(), write(passed.node(), passed.volume(), out.putByte(BARRIER_PASSED)));
+    }
+
+    private static void writeRebuilt(Rebuilt copied, WireWriter out) {
+        writeShards(copied.shards(), write(copied.node(), copied.volume(), out.putByte(REBUILT)));
+    }
+
+    private static void writeShards(List<ShardEpoch> shards, WireWriter out) {
+        out.putVar(shards.size());
+        shards.forEach(shard -> shard.write(out));
+    }
+
+    private static WireWriter write(NodeId node, VolumeId volume, WireWriter out) {
+        node.write(out);
+        volume.write(out);
+        return out;
+    }
+
+    private static void write(Proof proof, WireWriter out) {
+        switch (proof) {
+            case Proof.None() -> out.putByte(NO_PROOF);
+            case Proof.Counter(VolumeId former, long boot) -> {
+                former.write(out.putByte(COUNTER));
+                out.putVar(boot);
+            }
+            case Proof.Place(VolumeStart against) -> against.write(out.putByte(PLACE));
+        }
+    }
+
+    private static Proof readProof(WireReader in) {
+        int kind = in.getByte();
+        return switch (kind) {
+            case NO_PROOF -> new Proof.None();
+            case COUNTER -> new Proof.Counter(VolumeId.read(in), in.getVar());
+            case PLACE -> new Proof.Place(VolumeStart.read(in));
+            default -> throw new MalformedException("unknown proof " + kind);
+        };
+    }
+
+    private static WireWriter write(List<NodeId> nodes, WireWriter out) {
+        out.putVar(nodes.size());
+        nodes.forEach(node -> node.write(out));
+        return out;
+    }
+
+    private static List<NodeId> readNodes(WireReader in) {
+        return Texts.list(in, NodeId.BYTES, NodeId::read);
+    }
+}

@@ -1,0 +1,63 @@
+package dev.kvorum.core.authority.command;
+
+import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.core.wire.WireReader;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** Reads texts, small numbers and lists. A text that is too long or not UTF-8 is rejected as malformed. */
+public final class Texts {
+
+    public static final int MOST_NAME_BYTES = 253;
+    static final int MOST_DETAIL_BYTES = 1_024;
+
+    private Texts() {}
+
+    public static String read(WireReader in, int mostBytes) {
+        int length = in.getCount(1);
+        if (length > mostBytes) {
+            throw new MalformedException("a text of " + length + " bytes, at most " + mostBytes + " are read");
+        }
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(in.getRaw(length)))
+                    .toString();
+        } catch (CharacterCodingException notText) {
+            throw new MalformedException("a text that is not UTF-8: " + notText.getMessage());
+        }
+    }
+
+    public static int smallNumber(WireReader in) {
+        long value = in.getVar();
+        if (value < 0 || value > Integer.MAX_VALUE) {
+            throw new MalformedException("number " + value + " is out of range at offset " + in.position());
+        }
+        return (int) value;
+    }
+
+    public static <T> List<T> list(WireReader in, int leastBytesEach, Function<WireReader, T> element) {
+        int count = in.getCount(leastBytesEach);
+        List<T> elements = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            elements.add(element.apply(in));
+        }
+        return elements;
+    }
+
+    /**
+     * Shortens a text to {@link #MOST_DETAIL_BYTES} bytes of UTF-8. The text may contain names that are not ASCII, so
+     * its length in characters says too little.
+     */
+    static String cut(String detail) {
+        String kept = detail;
+        while (kept.getBytes(StandardCharsets.UTF_8).length > MOST_DETAIL_BYTES) {
+            kept = kept.substring(0, kept.length() - 1 - kept.length() / 16);
+        }
+        return kept;
+    }
+}

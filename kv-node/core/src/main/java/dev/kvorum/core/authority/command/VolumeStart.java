@@ -1,0 +1,42 @@
+package dev.kvorum.core.authority.command;
+
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+
+/**
+ * Identifies one run of a node's process on one data directory (a volume), so that the cluster can detect copied or
+ * outdated directories.
+ *
+ * @param boot how many times a process was started on the directory, this time included; synced there before use
+ * @param nonce a random number of each process. It tells two processes apart that run on copies of one directory and so
+ *     have the same count
+ * @param syncedCommit the number of the last write batch that was synced to the directory when the process started
+ */
+public record VolumeStart(VolumeId volume, long boot, long nonce, long syncedCommit) {
+
+    static final int LEAST_BYTES = VolumeId.BYTES + 1 + 8 + 1;
+
+    public VolumeStart {
+        if (boot < 1 || syncedCommit < 0) {
+            throw new IllegalArgumentException(
+                    "boot number " + boot + " and synced commit " + syncedCommit + "; use at least 1 and 0");
+        }
+    }
+
+    public static VolumeStart read(WireReader in) {
+        return new VolumeStart(VolumeId.read(in), in.getVar(), in.getLong(), in.getVar());
+    }
+
+    public void write(WireWriter out) {
+        volume.write(out);
+        out.putVar(boot).putLong(nonce).putVar(syncedCommit);
+    }
+
+    /**
+     * Whether this and {@code other} describe the same start of a node's process on the same data directory. The count
+     * of synced writes is ignored, because it grows while the process runs.
+     */
+    public boolean isSameProcess(VolumeStart other) {
+        return volume.equals(other.volume) && boot == other.boot && nonce == other.nonce;
+    }
+}

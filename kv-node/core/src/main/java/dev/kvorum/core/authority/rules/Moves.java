@@ -1,0 +1,161 @@
+package dev.kvorum.core.authority.rules;
+
+import dev.kvorum.core.authority.command.ClusterSetting;
+import dev.kvorum.core.authority.command.NodeState;
+import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.authority.state.ShardState;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.change.Loss;
+import dev.kvorum.core.ring.change.Move;
+import dev.kvorum.core.ring.change.RingChange;
+import dev.kvorum.core.ring.change.RingTarget;
+import dev.kvorum.core.ring.change.Row;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * Drives the running rebalance. After each applied command, every shard takes the next step towards its planned
+ * replicas if it can. The steps depend only on the replicated state, so a rebalance goes on after any crash, under any
+ * leader.
+ *
+ * <p>A replica moves in three stages: the new node copies the shard, reads switch to that node, and the old node
+ * deletes its copy. Each stage gives the shard's replica list a new epoch (version number). The next stage waits until
+ * all replicas use that epoch and have finished the requests and disk writes that they began before it. So no two
+ * replicas are ever more than one stage apart.
+ */
+final class Moves {
+
+    private final Draft draft;
+    private final RingTarget target;
+    private final long mostPerNode;
+    private final long bytesPerSecond;
+    /** For each node, how many shards it is sending or receiving. */
+    private final TreeMap<NodeId, Integer> busy = new TreeMap<>();
+
+    private Moves(Draft draft) {
+        this.draft = draft;
+        this.target = draft.history.target();
+        this.mostPerNode = draft.setting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE);
+        this.bytesPerSecond = draft.setting(ClusterSetting.BYTES_PER_SECOND_PER_NODE) / mostPerNode;
+    }
+
+    static void advance(Draft draft) {
+        if (draft.history.running() != null) {
+            new Moves(draft).advance();
+        }
+    }
+
+    private void advance() {
+        for (ShardState shard : List.copyOf(draft.shards)) {
+            Move move = shard.row().move();
+            if (move != null) {
+                goOn(shard, move);
+            }
+        }
+        boolean isDone = true;
+        for (ShardState shard : List.copyOf(draft.shards)) {
+            boolean rests = shard.row().move() == null && shard.isSettled();
+            boolean isThere = shard.row().replicas().equals(wanted(shard.row()));
+            isDone &= rests && isThere;
+            if (rests && !isThere) {
+                begin(shard.row());
+            }
+        }
+        activateRelievedNodes();
+        if (isDone) {
+            draft.history = draft.history.ended(RingChange.State.DONE);
+        }
+    }
+
+    private List<NodeId> wanted(Row row) {
+        return target.table().get(row.shard());
+    }
+
+    private void goOn(ShardState shard, Move move) {
+        NodeId leaver = move.leaver();
+        if (move.stage() == Move.Stage.COPYING) {
+            goOnCopying(shard, move);
+        } else if (move.stage() == Move.Stage.SWITCHING && shard.isSettled()) {
+            draft.announce(shard.row().advancedTo(Move.Stage.CLEANING));
+        } else if (leaver != null && !draft.node(leaver).isCurrent()) {
+            draft.put(shard.with(shard.row().withMove(null)));
+        }
+    }
+
+    /**
+     * Handles a move whose target node is copying the shard: switches reads when the copy is done, or cancels a move
+     * that is no longer wanted. Cancelling does not wait for the target to confirm anything. The target serves no reads
+     * yet, and the move may be cancelled precisely because the target is unreachable.
+     */
+    private void goOnCopying(ShardState shard, Move move) {
+        Row row = shard.row();
+        if (row.isComplete(move.target())) {
+            draft.announce(row.advancedTo(Move.Stage.SWITCHING).orderedBy(wanted(row)));
+        } else if (!isWanted(row, move) && shard.awaited().stream().allMatch(move.target()::equals)) {
+            draft.announce(row.advancedTo(Move.Stage.CANCELLING));
+        } else {
+            occupy(move);
+            draft.put(shard.with(row.withMove(new Move(move.source(), move.target(), move.stage(), bytesPerSecond))));
+        }
+    }
+
+    private boolean isWanted(Row row, Move move) {
+        return wanted(row).contains(move.target())
+                && !wanted(row).contains(move.source())
+                && draft.node(move.target()).isCurrent();
+    }
+
+    private void begin(Row row) {
+        if (wanted(row).containsAll(row.replicas())) {
+            draft.announce(row.orderedBy(wanted(row)));
+        } else if (mayMove(row)) {
+            target.nextMoves(row, node -> draft.node(node).node().zone(), bytesPerSecond).stream()
+                    .filter(move -> isFree(move.source()) && isFree(move.target()) && isWanted(row, move))
+                    .findFirst()
+                    .ifPresent(move -> {
+                        occupy(move);
+                        draft.announce(row.announcing(move));
+                    });
+        }
+    }
+
+    /**
+     * Whether the shard may begin to move a replica: a destination node has capacity, and no data loss awaits a
+     * person's decision. The move also waits while a node that will keep the shard is still recopying data that it
+     * lost. Each stage of the move would restart that copy.
+     */
+    private boolean mayMove(Row row) {
+        boolean hasFreeTarget = false;
+        for (NodeId node : wanted(row)) {
+            if (!row.entry().isReplica(node)) {
+                hasFreeTarget |= isFree(node);
+            } else if (!row.isComplete(node)) {
+                return false;
+            }
+        }
+        return hasFreeTarget && row.loss() != Loss.POSSIBLE;
+    }
+
+    private boolean isFree(NodeId node) {
+        return busy.getOrDefault(node, 0) < mostPerNode;
+    }
+
+    private void occupy(Move move) {
+        busy.merge(move.source(), 1, Integer::sum);
+        busy.merge(move.target(), 1, Integer::sum);
+    }
+
+    /**
+     * Marks nodes that came back with an empty disk as active once they lack no shard. That can happen without any
+     * copying, when the shards that they lacked have moved to other nodes.
+     */
+    private void activateRelievedNodes() {
+        for (NodeEntry node : List.copyOf(draft.nodes.values())) {
+            if (node.state() == NodeState.PENDING
+                    && draft.shards.stream().noneMatch(shard -> shard.isLackedBy(node.id()))) {
+                draft.put(node.with(NodeState.ACTIVE));
+            }
+        }
+    }
+}

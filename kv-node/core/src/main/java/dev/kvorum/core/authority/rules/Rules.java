@@ -1,0 +1,289 @@
+package dev.kvorum.core.authority.rules;
+
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Answer.Refused;
+import dev.kvorum.core.authority.command.Answer.SessionOpened;
+import dev.kvorum.core.authority.command.Cause;
+import dev.kvorum.core.authority.command.ClusterSetting;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.Command.AcceptLoss;
+import dev.kvorum.core.authority.command.Command.AlterBucket;
+import dev.kvorum.core.authority.command.Command.BarrierPassed;
+import dev.kvorum.core.authority.command.Command.ChangeRing;
+import dev.kvorum.core.authority.command.Command.ChooseVoters;
+import dev.kvorum.core.authority.command.Command.DeclareBucket;
+import dev.kvorum.core.authority.command.Command.DeclareLost;
+import dev.kvorum.core.authority.command.Command.Found;
+import dev.kvorum.core.authority.command.Command.NewVolume;
+import dev.kvorum.core.authority.command.Command.OpenSession;
+import dev.kvorum.core.authority.command.Command.RaiseFeatureLevel;
+import dev.kvorum.core.authority.command.Command.Rebuilt;
+import dev.kvorum.core.authority.command.Command.Recover;
+import dev.kvorum.core.authority.command.Command.Register;
+import dev.kvorum.core.authority.command.Command.Retire;
+import dev.kvorum.core.authority.command.Command.SetSetting;
+import dev.kvorum.core.authority.command.Command.SplitShards;
+import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.Proof;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.command.Start;
+import dev.kvorum.core.authority.command.Submission;
+import dev.kvorum.core.authority.command.VolumeId;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.Charter;
+import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.authority.state.OperatorSession;
+import dev.kvorum.core.authority.state.Recents;
+import dev.kvorum.core.authority.state.ShardState;
+import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ring;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the commands in the cluster's Raft log to the replicated state. This is a pure function of the state and the
+ * log entry, with the same result in every process and on every replay. A refused command changes nothing, except that
+ * its answer may be stored for retries ({@link Command#isRemembered()}).
+ */
+public final class Rules {
+
+    /**
+     * When a person rebuilds the Raft group from one surviving node, ring versions and operator session numbers jump to
+     * the next multiple of this number. The lost group may have given out numbers that the survivor never saw, and none
+     * may be used twice.
+     */
+    static final long RECOVERY_BLOCK = 1L << 20;
+
+    private final Shards shards = new Shards();
+    private final RegistrationRules registrations = new RegistrationRules(shards);
+    private final Buckets buckets = new Buckets();
+
+    private Rules() {}
+
+    public static Rules standard() {
+        return new Rules();
+    }
+
+    /**
+     * The state of a new cluster: its initial configuration, {@code document}, applied as the first command of the log.
+     */
+    public static AuthorityState found(Bootstrap document) {
+        Submission founding = new Submission(new CommandId(0, 0), 0, 0, new Command.Found(document));
+        return standard().apply(AuthorityState.EMPTY, 1, founding).state();
+    }
+
+    /**
+     * The result of applying a log entry.
+     *
+     * @param index of the entry that the answer belongs to: the one that was applied, or an earlier copy of the same
+     *     command
+     */
+    public record Applied(AuthorityState state, long index, Answer answer) {}
+
+    /**
+     * Applies the entry at {@code index} of the log.
+     *
+     * @param index higher than that of every entry applied before
+     */
+    public Applied apply(AuthorityState state, long index, Submission entry) {
+        if (!entry.command().isRemembered()) {
+            return carryOut(state, index, entry);
+        }
+        Recents.Recent earlier = state.recents().find(entry.id());
+        if (earlier != null) {
+            boolean same = earlier.digest() == entry.digest();
+            return new Applied(state, earlier.index(), same ? earlier.answer() : otherCommand(entry));
+        }
+        boolean forgotten = entry.basis() < state.recents().floor();
+        if (forgotten) {
+            return new Applied(state, index, tooLate(entry, state));
+        }
+        Applied applied = carryOut(state, index, entry);
+        Draft draft = new Draft(applied.state());
+        draft.recents = draft.recents.with(new Recents.Recent(entry.id(), index, entry.digest(), applied.answer()));
+        return new Applied(draft.toState(), index, applied.answer());
+    }
+
+    private static Answer otherCommand(Submission entry) {
+        return new Refused(
+                RefusalCode.BAD_REQUEST, "command " + entry.id() + " asked for something else before; use a new id");
+    }
+
+    private static Answer tooLate(Submission entry, AuthorityState state) {
+        return new Refused(
+                RefusalCode.TOO_LATE,
+                "command " + entry.id() + " was first sent at index " + entry.basis() + ", answers up to "
+                        + state.recents().floor() + " are forgotten; look whether it took effect, then send a new one");
+    }
+
+    private Applied carryOut(AuthorityState state, long index, Submission entry) {
+        Draft draft = new Draft(state);
+        Answer answer = refusal(state, entry);
+        if (answer == null) {
+            answer = carryOut(draft, entry.command());
+        }
+        boolean refused = answer instanceof Refused;
+        if (!refused) {
+            Moves.advance(draft);
+        }
+        return new Applied(refused ? state : draft.toState(), index, answer);
+    }
+
+    private @Nullable Answer refusal(AuthorityState state, Submission entry) {
+        if (!state.isFounded() && !(entry.command() instanceof Found)) {
+            return new Refused(RefusalCode.NOT_FOUNDED, "no cluster is founded in this log yet; ask again in a moment");
+        }
+        long present = state.session().number();
+        if (entry.session() == 0 || entry.session() == present) {
+            return null;
+        }
+        return entry.session() < present
+                ? new Refused(
+                        RefusalCode.SESSION_SUPERSEDED,
+                        "operator session " + entry.session() + " ended when "
+                                + state.session().operator() + " opened session " + present
+                                + "; this operator must stop")
+                : new Refused(
+                        RefusalCode.SESSION_UNKNOWN,
+                        "operator session " + entry.session() + " was never opened, the present one is " + present
+                                + "; open one");
+    }
+
+    private Answer carryOut(Draft draft, Command command) {
+        return switch (command) {
+            case Found(Bootstrap document) -> found(draft, document);
+            case Register(Start start) -> registrations.register(draft, start);
+            case NewVolume(Start start, Proof proof) -> registrations.newVolume(draft, start, proof);
+            case BarrierPassed passed -> shards.passed(draft, passed);
+            case Rebuilt rebuilt -> shards.rebuilt(draft, rebuilt);
+            case DeclareLost(NodeId node, VolumeId volume, Cause ignored) -> shards.lose(draft, node, volume);
+            case AcceptLoss(int shard, long epoch) -> shards.accept(draft, shard, epoch);
+            case Retire(NodeId node, VolumeId volume) -> shards.retire(draft, node, volume);
+            case ChangeRing change -> RingChanges.change(draft, change);
+            case SplitShards(int number) -> RingChanges.split(draft, number);
+            case OpenSession(String operator) -> open(draft, operator);
+            case DeclareBucket(BucketSettings settings) -> buckets.declare(draft, settings);
+            case AlterBucket(BucketSettings settings) -> buckets.alter(draft, settings);
+            case SetSetting(ClusterSetting setting, long value) -> set(draft, setting, value);
+            case RaiseFeatureLevel(int level) -> raise(draft, level);
+            case ChooseVoters(List<NodeId> from, List<NodeId> voters) -> choose(draft, from, voters);
+            case Recover(long generation, List<NodeId> voters) -> recover(draft, generation, voters);
+        };
+    }
+
+    // ---- the cluster as a whole
+
+    private static Answer found(Draft draft, Bootstrap document) {
+        if (draft.epoch > 0) {
+            return draft.charter.documentHash() == document.contentHash()
+                    ? draft.done()
+                    : new Refused(
+                            RefusalCode.CLUSTER_CONFLICT,
+                            "another document founded cluster " + draft.charter.clusterId() + " in this log");
+        }
+        Ring ring = Ring.of(document);
+        draft.charter = Charter.of(document);
+        draft.epoch = ring.epoch();
+        document.nodes().forEach(node -> draft.put(NodeEntry.expected(node)));
+        ring.entries().forEach(entry -> draft.shards.add(ShardState.founded(entry)));
+        draft.voters = document.voters();
+        draft.buckets.addAll(document.buckets());
+        draft.weakestWrite = Buckets.weakestWrite(document.factor(), document.buckets());
+        return draft.done();
+    }
+
+    private Answer open(Draft draft, String operator) {
+        long number = draft.session.number() + 1;
+        draft.session = new OperatorSession(number, operator);
+        return new SessionOpened(draft.session.number());
+    }
+
+    private static Answer set(Draft draft, ClusterSetting setting, long value) {
+        if (!setting.allows(value)) {
+            return new Refused(RefusalCode.BAD_REQUEST, setting.word() + " is " + value + "; use " + setting.range());
+        }
+        draft.settings.put(setting, value);
+        return draft.done();
+    }
+
+    private static Answer raise(Draft draft, int level) {
+        for (NodeEntry node : draft.nodes.values()) {
+            if (node.isCurrent() && node.featureLevel() < level) {
+                return new Refused(
+                        RefusalCode.BUILD_TOO_OLD,
+                        "feature level " + level + " is not known to node "
+                                + node.node().name() + ", whose build knows " + node.featureLevel()
+                                + "; roll it first");
+            }
+        }
+        draft.featureLevel = Math.max(draft.featureLevel, level);
+        return draft.done();
+    }
+
+    // ---- voters
+
+    private static Answer choose(Draft draft, List<NodeId> from, List<NodeId> voters) {
+        if (!from.equals(draft.voters)) {
+            return new Refused(RefusalCode.STALE, "the voters are " + draft.voters + " by now; decide again");
+        }
+        String wrong = wrongVoters(draft, voters);
+        if (wrong != null) {
+            return new Refused(RefusalCode.BAD_REQUEST, wrong);
+        }
+        draft.voters = voters;
+        return draft.done();
+    }
+
+    private static @Nullable String wrongVoters(Draft draft, List<NodeId> voters) {
+        if (voters.size() % 2 == 0 || voters.size() > VoterChoice.MOST) {
+            return "the number of voters is " + voters.size() + "; use 1, 3 or 5";
+        }
+        if (voters.stream().distinct().count() < voters.size()) {
+            return "a voter is named twice in " + voters + "; name each once";
+        }
+        for (NodeId voter : voters) {
+            NodeEntry node = draft.nodes.get(voter);
+            if (node == null || !node.isCurrent()) {
+                return "voter " + voter + " is "
+                        + (node == null ? "unknown" : node.state().word()) + "; choose another";
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Applies the first command of a Raft group that was rebuilt after most voters were lost. The lost group may have
+     * decided more than this state contains, and unreachable nodes may still hold those decisions. So the versions of
+     * the ring and of every shard, and the operator's session number, jump ahead. Otherwise such an old decision could
+     * pass for a newer one.
+     */
+    private Answer recover(Draft draft, long generation, List<NodeId> voters) {
+        if (generation == draft.charter.generation() && voters.equals(draft.voters)) {
+            return draft.done();
+        }
+        if (generation != draft.charter.generation() + 1) {
+            return new Refused(
+                    RefusalCode.STALE,
+                    "the cluster is at generation " + draft.charter.generation()
+                            + "; a recovery leads to the next, not to " + generation);
+        }
+        String wrong = wrongVoters(draft, voters);
+        if (wrong != null) {
+            return new Refused(RefusalCode.BAD_REQUEST, wrong);
+        }
+        draft.charter = draft.charter.recovered(generation);
+        draft.voters = voters;
+        draft.session = new OperatorSession(block(draft.session.number()), draft.session.operator());
+        draft.epoch = block(draft.epoch);
+        shards.renewAll(draft);
+        return draft.done();
+    }
+
+    /** The first multiple of {@link #RECOVERY_BLOCK} above the number. */
+    private static long block(long number) {
+        return (number / RECOVERY_BLOCK + 1) * RECOVERY_BLOCK;
+    }
+}

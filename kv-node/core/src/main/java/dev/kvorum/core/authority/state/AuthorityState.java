@@ -1,0 +1,211 @@
+package dev.kvorum.core.authority.state;
+
+import dev.kvorum.core.authority.command.ClusterSetting;
+import dev.kvorum.core.authority.command.NodeState;
+import dev.kvorum.core.authority.command.VolumeId;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.core.ring.change.Weights;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replicated state of the cluster's Raft group: nodes, shards, buckets and settings. Immutable. Equal logs give
+ * equal states in every process.
+ *
+ * @param nodes all nodes, including those that have left the cluster. One that has left is forgotten only to make room
+ *     for a new node, at the limit of 1,024
+ * @param shards in order of their numbers; empty before the cluster is initialised
+ * @param epoch the version of the ring: grows with each change of a shard's replicas, of the set of nodes, or of a
+ *     node's address
+ * @param voters the nodes that should be Raft voters. A voter that loses its disk is removed, so the list can be empty
+ *     for a moment
+ * @param buckets by number; a bucket is never removed, since keys on disk carry its number
+ * @param weakestWrite the smallest write quorum W that any bucket ever had. An acknowledged write may lie on only so
+ *     many replicas, so losing that many disks of a shard can lose data
+ */
+public record AuthorityState(
+        Charter charter,
+        SortedMap<NodeId, NodeEntry> nodes,
+        List<ShardState> shards,
+        long epoch,
+        List<NodeId> voters,
+        OperatorSession session,
+        List<BucketSettings> buckets,
+        int weakestWrite,
+        SortedMap<ClusterSetting, Long> settings,
+        int featureLevel,
+        Recents recents,
+        RingHistory history) {
+
+    /** The state before the first log entry. */
+    public static final AuthorityState EMPTY = new AuthorityState(
+            Charter.NONE,
+            new TreeMap<>(),
+            List.of(),
+            0,
+            List.of(),
+            OperatorSession.NONE,
+            List.of(),
+            0,
+            new TreeMap<>(),
+            0,
+            Recents.NONE,
+            RingHistory.NONE);
+
+    public static final int MOST_NODES = 1_024;
+    public static final int MOST_BUCKETS = 1_024;
+
+    public AuthorityState {
+        nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
+        shards = List.copyOf(shards);
+        voters = voters.stream().sorted().toList();
+        buckets = List.copyOf(buckets);
+        settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
+    }
+
+    public boolean isFounded() {
+        return epoch > 0;
+    }
+
+    /** The node with this id; null when there never was one. */
+    public @Nullable NodeEntry node(NodeId id) {
+        return nodes.get(id);
+    }
+
+    /**
+     * Whether {@code volume} is the data directory that this node has registered, and the node was neither declared
+     * lost nor removed from the cluster. Progress reports from any other process must be ignored.
+     */
+    public boolean isCurrent(NodeId node, VolumeId volume) {
+        NodeEntry entry = nodes.get(node);
+        return entry != null && entry.isCurrent() && entry.isOn(volume);
+    }
+
+    /**
+     * The Raft member ids of these nodes, each a pair of node id and data directory. Nodes that have none are left out.
+     */
+    public SortedSet<Seat> seats(Collection<NodeId> of) {
+        TreeSet<Seat> seats = new TreeSet<>();
+        for (NodeId id : of) {
+            NodeEntry entry = nodes.get(id);
+            if (entry != null && entry.seat() != null) {
+                seats.add(new Seat(id, entry.seat()));
+            }
+        }
+        return seats;
+    }
+
+    /** The value of a setting, or its default if no command has set it. */
+    public long setting(ClusterSetting setting) {
+        return settings.getOrDefault(setting, setting.standard());
+    }
+
+    /**
+     * For each shard, in order of shard numbers: its replicas, which of them have all its data, and any move in
+     * progress.
+     */
+    public List<Row> rows() {
+        return shards.stream().map(ShardState::row).toList();
+    }
+
+    /**
+     * Whether this node has lost data of its shards and is copying it back from other replicas. Meanwhile no other node
+     * should be stopped, because too few replicas with all the data would be left.
+     *
+     * <p>False while a node runs the first release, beside which nothing can be copied back. Only the rest of the
+     * update helps then, and that must not wait for this node.
+     */
+    public boolean rebuilds(NodeId node) {
+        boolean awaitsUpdate = nodes.values().stream()
+                .anyMatch(other -> other.isCurrent()
+                        && other.registered() != null
+                        && other.featureLevel() < Feature.REBUILDS_LEVEL);
+        return !awaitsUpdate && shards.stream().anyMatch(shard -> shard.isLackedBy(node));
+    }
+
+    /**
+     * The nodes that hold the shards, with their weights. During a rebalance, these are the nodes that will hold them
+     * afterwards.
+     */
+    public Weights owners() {
+        if (!history.changes().isEmpty()) {
+            TreeMap<NodeId, Integer> named =
+                    new TreeMap<>(history.changes().getLast().to().byNode());
+            named.keySet()
+                    .removeIf(id -> !nodes.containsKey(id) || nodes.get(id).state() == NodeState.RETIRED);
+            return new Weights(named);
+        }
+        TreeSet<NodeId> holders = new TreeSet<>();
+        shards.forEach(shard -> holders.addAll(shard.entry().replicas()));
+        return Weights.of(nodes.values().stream()
+                .map(NodeEntry::node)
+                .filter(node -> holders.contains(node.id()))
+                .toList());
+    }
+
+    /** The protocol features that are enabled, because the builds of all nodes support them. */
+    public EnumSet<Feature> features() {
+        return Feature.upTo(featureLevel);
+    }
+
+    /**
+     * The shards for which some replica has not yet confirmed to the Raft group that it uses the latest replica
+     * configuration. Such a replica may still be working on requests under the former one.
+     */
+    public SortedSet<Integer> unsettled() {
+        TreeSet<Integer> unsettled = new TreeSet<>();
+        for (ShardState shard : shards) {
+            if (!shard.isSettled()) {
+                unsettled.add(shard.shard());
+            }
+        }
+        return unsettled;
+    }
+
+    /**
+     * Whether both states are equal in everything that a node needs to serve requests. Only the stored results of
+     * recent commands, which serve to detect retries, may differ.
+     */
+    public boolean isEqualForNodes(AuthorityState other) {
+        return epoch == other.epoch
+                && featureLevel == other.featureLevel
+                && charter.equals(other.charter)
+                && session.equals(other.session)
+                && voters.equals(other.voters)
+                && nodes.equals(other.nodes)
+                && buckets.equals(other.buckets)
+                && settings.equals(other.settings)
+                && history.equals(other.history)
+                && shards.equals(other.shards);
+    }
+
+    /**
+     * Builds the {@link Ring}, the table of shards and replicas by which nodes route reads and writes. Call this only
+     * once for each version of the ring: the constructor hashes the whole table with SHA-256, so that nodes can compare
+     * their rings.
+     */
+    public Ring ring() {
+        List<RingNode> places = nodes.values().stream()
+                .filter(node -> node.state() != NodeState.RETIRED)
+                .map(NodeEntry::node)
+                .toList();
+        return Ring.at(
+                charter.clusterId(),
+                epoch,
+                charter.factor(),
+                places,
+                new Ring.Shards(shards.stream().map(ShardState::entry).toList(), history.splits()));
+    }
+}

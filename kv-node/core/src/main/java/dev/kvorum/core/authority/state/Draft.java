@@ -1,0 +1,143 @@
+package dev.kvorum.core.authority.state;
+
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.ClusterSetting;
+import dev.kvorum.core.authority.command.NodeState;
+import dev.kvorum.core.authority.command.VolumeId;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.change.Row;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A mutable working copy of the replicated {@link AuthorityState}, to which one command is applied. If the command is
+ * refused, the copy is discarded.
+ */
+public final class Draft {
+
+    public final TreeMap<NodeId, NodeEntry> nodes;
+    public final List<ShardState> shards;
+    public final List<BucketSettings> buckets;
+    public final TreeMap<ClusterSetting, Long> settings;
+    public Charter charter;
+    public long epoch;
+    public List<NodeId> voters;
+    public OperatorSession session;
+    public int weakestWrite;
+    public int featureLevel;
+    public Recents recents;
+    public RingHistory history;
+
+    private final long formerEpoch;
+
+    public Draft(AuthorityState state) {
+        charter = state.charter();
+        nodes = new TreeMap<>(state.nodes());
+        shards = new ArrayList<>(state.shards());
+        epoch = state.epoch();
+        formerEpoch = state.epoch();
+        voters = state.voters();
+        session = state.session();
+        buckets = new ArrayList<>(state.buckets());
+        weakestWrite = state.weakestWrite();
+        settings = new TreeMap<>(state.settings());
+        featureLevel = state.featureLevel();
+        recents = state.recents();
+        history = state.history();
+    }
+
+    public AuthorityState toState() {
+        return new AuthorityState(
+                charter,
+                nodes,
+                shards,
+                epoch,
+                voters,
+                session,
+                buckets,
+                weakestWrite,
+                settings,
+                featureLevel,
+                recents,
+                history);
+    }
+
+    /**
+     * Raises the ring's version by one and returns it. Further calls return the same number, so that all changes of one
+     * command share a version.
+     */
+    public long nextEpoch() {
+        epoch = epoch == formerEpoch ? epoch + 1 : epoch;
+        return epoch;
+    }
+
+    public Answer done() {
+        return new Answer.Done(epoch);
+    }
+
+    public NodeEntry node(NodeId id) {
+        return Objects.requireNonNull(nodes.get(id));
+    }
+
+    public void put(NodeEntry node) {
+        nodes.put(node.id(), node);
+    }
+
+    /** The node with this name, ignoring nodes that were removed from the cluster; null when there is none. */
+    public @Nullable NodeEntry named(String name) {
+        for (NodeEntry node : nodes.values()) {
+            if (node.node().name().equals(name) && node.state() != NodeState.RETIRED) {
+                return node;
+            }
+        }
+        return null;
+    }
+
+    /** The node that uses this data directory or used it before; null when there is none. */
+    public @Nullable NodeEntry holderOf(VolumeId volume) {
+        for (NodeEntry node : nodes.values()) {
+            if (node.isOn(volume) || node.former().contains(volume)) {
+                return node;
+            }
+        }
+        return null;
+    }
+
+    public List<ShardState> shardsOf(NodeId node) {
+        return shards.stream().filter(shard -> shard.entry().isReplica(node)).toList();
+    }
+
+    public void put(ShardState shard) {
+        shards.set(shard.shard(), shard);
+    }
+
+    /** The replicas of a shard that may still answer: all but those declared lost or removed from the cluster. */
+    public SortedSet<NodeId> members(ShardState shard) {
+        TreeSet<NodeId> members = new TreeSet<>(shard.entry().replicas());
+        members.removeIf(node -> !node(node).isCurrent());
+        return members;
+    }
+
+    public void removeVoter(NodeId node) {
+        voters = voters.stream().filter(voter -> !voter.equals(node)).toList();
+    }
+
+    /**
+     * Publishes a shard's changed replica list under a new epoch (version number). Every replica that is not lost must
+     * then confirm that it has finished its work under the former epoch.
+     */
+    public void announce(Row row) {
+        ShardState next = new ShardState(row.at(nextEpoch()), new TreeSet<>());
+        put(next.awaiting(members(next)));
+    }
+
+    public long setting(ClusterSetting setting) {
+        return settings.getOrDefault(setting, setting.standard());
+    }
+}

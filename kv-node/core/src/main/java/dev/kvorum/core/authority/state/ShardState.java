@@ -1,0 +1,126 @@
+package dev.kvorum.core.authority.state;
+
+import dev.kvorum.core.authority.command.Texts;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.ring.change.Loss;
+import dev.kvorum.core.ring.change.Move;
+import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The record that the cluster's Raft group keeps about one shard: its replicas, and which of them have all its data.
+ * Each replica must confirm a change of this replica configuration.
+ *
+ * @param awaited the replicas that have yet to confirm that they use the latest configuration, and have finished the
+ *     requests and disk writes begun under the former one. Copying the shard, or the next stage of moving it, waits
+ *     until there are none
+ */
+public record ShardState(Row row, SortedSet<NodeId> awaited) {
+
+    /**
+     * A flag in the byte that encodes the shard's {@link Loss}: when it is set, an encoded {@link Move} follows. Shards
+     * that are not moving thus keep the encoding that older builds can read.
+     */
+    private static final int MOVING = 64;
+
+    private static final List<Loss> LOSSES = List.of(Loss.values());
+
+    public ShardState {
+        awaited = Collections.unmodifiableSortedSet(new TreeSet<>(awaited));
+        if (!row.replicas().containsAll(awaited)) {
+            throw new IllegalArgumentException(
+                    "shard " + row.shard() + ": only replicas can be awaited; they are " + row.replicas());
+        }
+    }
+
+    public static ShardState founded(ShardEntry entry) {
+        return new ShardState(Row.whole(entry), new TreeSet<>());
+    }
+
+    public ShardEntry entry() {
+        return row.entry();
+    }
+
+    public int shard() {
+        return row.shard();
+    }
+
+    public long epoch() {
+        return row.epoch();
+    }
+
+    public SortedSet<NodeId> incomplete() {
+        return row.incomplete();
+    }
+
+    /** Whether this node is one of the replicas that should serve the shard's reads, but has lost the shard's data. */
+    public boolean isLackedBy(NodeId node) {
+        return !row.isComplete(node) && row.readSet().contains(node);
+    }
+
+    public Loss loss() {
+        return row.loss();
+    }
+
+    /**
+     * Whether all replicas, except those declared lost, have confirmed the shard's latest replica configuration, and
+     * finished the requests and disk writes that they began before it.
+     */
+    public boolean isSettled() {
+        return awaited.isEmpty();
+    }
+
+    public ShardState with(Row next) {
+        return new ShardState(next, awaited);
+    }
+
+    public ShardState awaiting(SortedSet<NodeId> members) {
+        return new ShardState(row, members);
+    }
+
+    static ShardState read(int shard, WireReader in) {
+        long epoch = in.getVar();
+        List<NodeId> replicas = Texts.list(in, NodeId.BYTES, NodeId::read);
+        List<NodeId> incomplete = Texts.list(in, NodeId.BYTES, NodeId::read);
+        TreeSet<NodeId> awaited = new TreeSet<>(Texts.list(in, NodeId.BYTES, NodeId::read));
+        if (!replicas.containsAll(incomplete)) {
+            throw new IllegalArgumentException(
+                    "shard " + shard + ": only replicas can be incomplete; they are " + replicas);
+        }
+        List<NodeId> complete =
+                replicas.stream().filter(node -> !incomplete.contains(node)).toList();
+        ShardEntry entry = new ShardEntry(shard, epoch, replicas);
+        int flags = in.getByte();
+        int loss = flags & ~MOVING;
+        if (loss >= LOSSES.size()) {
+            throw new MalformedException("shard " + shard + " with loss " + loss);
+        }
+        Move move = flags == loss ? null : Move.read(in);
+        return new ShardState(new Row(entry, complete, LOSSES.get(loss), move), awaited);
+    }
+
+    void write(WireWriter out) {
+        out.putVar(row.epoch());
+        write(row.replicas(), out);
+        write(row.incomplete(), out);
+        write(awaited, out);
+        Move move = row.move();
+        out.putByte(LOSSES.indexOf(row.loss()) + (move == null ? 0 : MOVING));
+        if (move != null) {
+            move.write(out);
+        }
+    }
+
+    private static void write(Collection<NodeId> nodes, WireWriter out) {
+        out.putVar(nodes.size());
+        nodes.forEach(node -> node.write(out));
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * The state that the authority replicates (nodes, shards, buckets, settings), and its form on disk.
+ *
+ * <p>A state never changes; a command works on a {@link dev.kvorum.core.authority.state.Draft} of it. Imports {@code
+ * authority.command}, and knows no rule.
+ */
+@NullMarked
+package dev.kvorum.core.authority.state;
+
+import org.jspecify.annotations.NullMarked;

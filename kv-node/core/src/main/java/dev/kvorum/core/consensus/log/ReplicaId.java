@@ -1,0 +1,65 @@
+package dev.kvorum.core.consensus.log;
+
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.HexFormat;
+
+/**
+ * Identifies a replica of a Raft group: a node together with the volume (data directory) that holds its copy of the
+ * log. When a volume was emptied, damaged or replaced by an older copy, the node gets a new volume id and so is a new
+ * replica. Under the old id, other replicas would rely on votes and acknowledgements that the volume no longer has.
+ *
+ * @param volumeHigh the first 16 of the volume id's 32 hex digits
+ * @param volumeLow the last 16
+ */
+public record ReplicaId(NodeId node, long volumeHigh, long volumeLow) implements Comparable<ReplicaId> {
+
+    /** The size of the binary form, in bytes. */
+    public static final int BYTES = NodeId.BYTES + 16;
+
+    private static final HexFormat HEX = HexFormat.of();
+
+    /**
+     * The id of the Raft replica whose log lies in the given data directory of this node.
+     *
+     * @param volumeId the id of the data directory, 32 hex digits
+     * @throws IllegalArgumentException if {@code volumeId} is anything else; the message quotes it
+     */
+    public static ReplicaId of(NodeId node, String volumeId) {
+        if (!volumeId.matches("[0-9a-fA-F]{32}")) {
+            throw new IllegalArgumentException("a volume id has 32 hex digits, not \"" + volumeId + '"');
+        }
+        return new ReplicaId(
+                node, HexFormat.fromHexDigitsToLong(volumeId, 0, 16), HexFormat.fromHexDigitsToLong(volumeId, 16, 32));
+    }
+
+    public static ReplicaId read(WireReader in) {
+        return new ReplicaId(NodeId.read(in), in.getLong(), in.getLong());
+    }
+
+    public void write(WireWriter out) {
+        node.write(out);
+        out.putLong(volumeHigh).putLong(volumeLow);
+    }
+
+    /** The id of the data directory that holds this replica's log, as 32 hex digits. */
+    public String volumeId() {
+        return HEX.toHexDigits(volumeHigh) + HEX.toHexDigits(volumeLow);
+    }
+
+    @Override
+    public int compareTo(ReplicaId that) {
+        int byNode = node.compareTo(that.node);
+        if (byNode != 0) {
+            return byNode;
+        }
+        int byHigh = Long.compareUnsigned(volumeHigh, that.volumeHigh);
+        return byHigh != 0 ? byHigh : Long.compareUnsigned(volumeLow, that.volumeLow);
+    }
+
+    @Override
+    public String toString() {
+        return node.shortName() + '/' + HEX.toHexDigits(volumeLow).substring(8);
+    }
+}

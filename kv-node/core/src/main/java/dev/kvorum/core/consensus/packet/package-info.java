@@ -1,0 +1,8 @@
+/**
+ * The messages between Raft replicas, and the binary form of these and of what is stored. Imports {@code
+ * consensus.log}.
+ */
+@NullMarked
+package dev.kvorum.core.consensus.packet;
+
+import org.jspecify.annotations.NullMarked;

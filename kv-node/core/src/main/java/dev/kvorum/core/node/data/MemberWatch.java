@@ -1,0 +1,48 @@
+package dev.kvorum.core.node.data;
+
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.membership.Member;
+import dev.kvorum.core.membership.MembershipEffect;
+import dev.kvorum.core.membership.packet.MemberState;
+import dev.kvorum.core.ring.NodeId;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the failure detector's events into inputs for data replication on the same node. */
+public final class MemberWatch {
+
+    private final NodeId self;
+    private final TreeSet<NodeId> alive = new TreeSet<>();
+
+    public MemberWatch(NodeId self) {
+        this.self = self;
+    }
+
+    /** The other nodes that the failure detector considers alive. */
+    public ReplicationInput.MembersChanged members() {
+        return new ReplicationInput.MembersChanged(new TreeSet<>(alive));
+    }
+
+    /**
+     * Translates an event of the failure detector into an input for all replication state machines of this node.
+     * Returns null if the event does not concern them.
+     */
+    public @Nullable ReplicationInput onEffect(MembershipEffect effect) {
+        return switch (effect) {
+            case MembershipEffect.MemberChanged(Member member) -> onMember(member);
+            case MembershipEffect.SelfRefuted ignored -> new ReplicationInput.WasAway();
+            case MembershipEffect.LoopGap ignored -> new ReplicationInput.WasAway();
+            case MembershipEffect.Send ignored -> null;
+            case MembershipEffect.Left ignored -> null;
+            case MembershipEffect.Trace ignored -> null;
+        };
+    }
+
+    private @Nullable ReplicationInput onMember(Member member) {
+        if (member.id().equals(self)) {
+            return null;
+        }
+        boolean changed = member.state() == MemberState.ALIVE ? alive.add(member.id()) : alive.remove(member.id());
+        return changed ? members() : null;
+    }
+}

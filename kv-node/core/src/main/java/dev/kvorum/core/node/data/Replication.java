@@ -1,0 +1,328 @@
+package dev.kvorum.core.node.data;
+
+import dev.kvorum.core.handoff.Hints;
+import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.lane.ReplicationConfig;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput.CheckAsked;
+import dev.kvorum.core.lane.ReplicationInput.DiskFreed;
+import dev.kvorum.core.lane.ReplicationInput.DiskFull;
+import dev.kvorum.core.lane.ReplicationInput.HashesRead;
+import dev.kvorum.core.lane.ReplicationInput.LinkClosed;
+import dev.kvorum.core.lane.ReplicationInput.LinkOpened;
+import dev.kvorum.core.lane.ReplicationInput.LoadFailed;
+import dev.kvorum.core.lane.ReplicationInput.Loaded;
+import dev.kvorum.core.lane.ReplicationInput.MembersChanged;
+import dev.kvorum.core.lane.ReplicationInput.OfNotes;
+import dev.kvorum.core.lane.ReplicationInput.Received;
+import dev.kvorum.core.lane.ReplicationInput.Rehashed;
+import dev.kvorum.core.lane.ReplicationInput.RingChanged;
+import dev.kvorum.core.lane.ReplicationInput.ScanFailed;
+import dev.kvorum.core.lane.ReplicationInput.Scanned;
+import dev.kvorum.core.lane.ReplicationInput.StandingChanged;
+import dev.kvorum.core.lane.ReplicationInput.StoreFailed;
+import dev.kvorum.core.lane.ReplicationInput.Stored;
+import dev.kvorum.core.lane.ReplicationInput.Submit;
+import dev.kvorum.core.lane.ReplicationInput.Tick;
+import dev.kvorum.core.lane.ReplicationInput.WasAway;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ShardOutlook;
+import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.rebalance.Departures;
+import dev.kvorum.core.rebalance.Strays;
+import dev.kvorum.core.removal.Obstacle;
+import dev.kvorum.core.removal.Removal;
+import dev.kvorum.core.repair.MissingShards;
+import dev.kvorum.core.repair.Repair;
+import dev.kvorum.core.repair.RepairProgress;
+import dev.kvorum.core.replication.Coordinator;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.Claims;
+import dev.kvorum.core.shard.Clocks;
+import dev.kvorum.core.shard.LaneState;
+import dev.kvorum.core.shard.Links;
+import dev.kvorum.core.shard.LiveView;
+import dev.kvorum.core.shard.LocalObjects;
+import dev.kvorum.core.shard.Replica;
+import dev.kvorum.core.shard.Settling;
+import dev.kvorum.core.shard.Table;
+import dev.kvorum.core.shard.Timers;
+import dev.kvorum.core.step.Machine;
+import dev.kvorum.core.version.KvObject;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/**
+ * The replication state machine for one {@link Lane}, a group of shards that one thread serves. It both coordinates
+ * client requests for these shards and acts as their replica.
+ *
+ * <p>One replica of each shard, its home, coordinates all writes. Any replica that holds all the shard's data can
+ * coordinate a read. Other nodes forward the request to such a replica. {@code docs/internals/replication.md} explains
+ * what R, W and N guarantee and what each failure means.
+ */
+public final class Replication implements Machine<ReplicationInput, ReplicationEffect> {
+
+    final LaneState here;
+    private final LocalObjects objects;
+
+    final Links links;
+    final Claims claims;
+    final Coordinator coordinator;
+    final Replica replica;
+    final Repair repair;
+    final MissingShards missingShards;
+    private final Settling settling;
+    final Hints hints;
+    final Removal removal;
+    final Strays strays;
+    private final Departures departures;
+    private final MessageRouting messages;
+
+    /**
+     * Creates the replication state machine for one group of shards.
+     *
+     * @param random generates the writer ids that this node uses in version vectors. They must be unique, so two
+     *     processes must never share a seed
+     */
+    public Replication(NodeId self, ReplicationConfig config, Lane lane, RandomGenerator random) {
+        here = new LaneState(self, config, lane, random);
+        objects = new LocalObjects(here, new ObjectRouting(this));
+
+        links = new Links(here);
+        claims = new Claims(here, links, lane);
+        replica = new Replica(here, objects);
+        hints = new Hints(here, objects, lane);
+        coordinator = new Coordinator(here, objects, replica, hints::onAnswered);
+        strays = new Strays(here, lane);
+        repair = new Repair(here, objects, replica, lane, strays::has);
+        missingShards = repair.missingShards();
+        settling = new Settling(here, coordinator, objects, replica);
+        removal = new Removal(here, objects, settling, repair, lane);
+        departures = new Departures(here, settling, lane, strays);
+        messages = new MessageRouting(this);
+    }
+
+    /**
+     * Loads the stored {@link Note#HORIZON} records, each of which gives the time up to which a shard's tombstones may
+     * have been purged, and the {@link Note#STRAY} records. Must be called before the first {@link #step}.
+     */
+    public void restore(List<Note> notes) {
+        for (Note note : notes) {
+            if (note.name()[0] == Note.STRAY) {
+                strays.restore(note);
+            } else {
+                here.horizons.restore(note);
+            }
+        }
+    }
+
+    /** The number of client requests that are not answered yet. */
+    public int operationsInFlight() {
+        return coordinator.operationsInFlight();
+    }
+
+    /** The number of objects that were handed to the store and are not durable yet. */
+    public int pendingStores() {
+        return objects.pendingStores();
+    }
+
+    /** The cluster's clock as this lane sees it. */
+    public Clocks clocks() {
+        return here.clocks;
+    }
+
+    /** The hinted handoff: writes that this node keeps for replicas that missed them. */
+    public Hints hints() {
+        return hints;
+    }
+
+    /** For each shard whose tombstones cannot be removed at present, the reason. May be called from any thread. */
+    public List<Obstacle> removalObstacles() {
+        return removal.obstacles();
+    }
+
+    /** For how long the oldest dead key that this node should remove has been dead. May be called from any thread. */
+    public long oldestDeadMs() {
+        return removal.oldestDeadMs();
+    }
+
+    /**
+     * The progress of copying missing data and of anti-entropy for this instance's shards. May be called from any
+     * thread.
+     */
+    public RepairProgress repairProgress() {
+        return repair.progress();
+    }
+
+    /**
+     * For each shard of this instance, as this node sees it: which replica coordinates writes, and how many replicas
+     * can serve.
+     */
+    public ShardOutlook outlook() {
+        return here;
+    }
+
+    @Override
+    public void step(long nowMs, ReplicationInput input, Consumer<? super ReplicationEffect> out) {
+        here.beginStep(nowMs, out);
+        try {
+            links.tellPace();
+            take(input);
+            reconsiderView();
+            claims.look();
+            if (claims.haveBegun()) {
+                coordinator.retryWaiting();
+            }
+            objects.runReady();
+        } finally {
+            here.endStep();
+        }
+    }
+
+    private void take(ReplicationInput input) {
+        switch (input) {
+            case Submit(long requestId, ClientRequest request) -> onSubmit(requestId, request);
+            case Received(NodeId from, ReplicationMessage message) -> messages.onMessage(from, message);
+            case Stored(long storeId) -> objects.onStored(storeId);
+            case Loaded(long loadId, KvObject object) -> objects.onLoaded(loadId, object);
+            case Tick(long wallMs) -> onTick(wallMs);
+            case StoreFailed(long storeId) -> objects.onStoreFailed(storeId);
+            case LoadFailed(long loadId) -> objects.onLoadFailed(loadId);
+            case Scanned page -> onScanned(page);
+            case ScanFailed(long scanId) -> onScanFailed(scanId);
+            case HashesRead read -> repair.onHashesRead(read);
+            case Rehashed done -> repair.onRehashed(done);
+            case OfNotes answer -> onNotes(answer);
+            case CheckAsked() -> repair.onCheckAsked();
+            case RingChanged change -> onRingChanged(change);
+            case MembersChanged(SortedSet<NodeId> alive) -> links.onAlive(alive);
+            case LinkOpened(NodeId node) -> claims.onLinkOpened(node);
+            case LinkClosed(NodeId node) -> claims.onLinkClosed(node);
+            case StandingChanged(Standing standing) -> onStandingChanged(standing);
+            case WasAway() -> here.fall();
+            case DiskFull() -> here.disks.onFull(here.nowMs());
+            case DiskFreed() -> here.disks.onFreed(here.nowMs());
+        }
+    }
+
+    private void onSubmit(long requestId, ClientRequest request) {
+        here.throttle.onClientWork(here.nowMs());
+        coordinator.onSubmit(requestId, request);
+    }
+
+    private void onScanned(Scanned page) {
+        replica.onScanned(page);
+        repair.onScanned(page);
+        removal.onScanned(page);
+        strays.onScanned(page);
+    }
+
+    private void onScanFailed(long scanId) {
+        replica.onScanFailed(scanId);
+        repair.onFailed(scanId);
+        removal.onScanFailed(scanId);
+        strays.onScanFailed(scanId);
+    }
+
+    private void onNotes(OfNotes answer) {
+        hints.onNotes(answer);
+        repair.onNotes(answer);
+        removal.onNotes(answer);
+        departures.onStoreAnswer(answer);
+        if (strays.onNotes(answer)) {
+            missingShards.reconsider();
+        }
+    }
+
+    // ---- changes of time, ring, live nodes, and what this node may do with its data
+
+    private void onTick(long wallMs) {
+        here.clocks.onTick(here.nowMs(), wallMs);
+        links.onTick();
+        claims.onTick();
+        coordinator.retryWaiting();
+        replica.onTick();
+        settling.look();
+        hints.onTick();
+        repair.onTick();
+        removal.onTick();
+        departures.onTick();
+        strays.onTick();
+        for (var timer = here.timers.due(here.nowMs()); timer != null; timer = here.timers.due(here.nowMs())) {
+            onDue(timer.cause(), timer.operationId());
+        }
+    }
+
+    private void onDue(Timers.Cause cause, long id) {
+        switch (cause) {
+            case DEADLINE -> coordinator.onDeadline(id);
+            case HEDGE -> coordinator.onHedge(id);
+            case HOLD -> coordinator.onHeldLongEnough(id);
+            case RETRY -> {
+                if (!coordinator.onRetry(id)) {
+                    missingShards.onRetry(id);
+                }
+            }
+        }
+    }
+
+    private void onRingChanged(RingChanged change) {
+        if (!here.hasRing() || change.ring().epoch() >= here.ring().epoch()) {
+            adopt(new Table(here.self, change));
+        }
+    }
+
+    private void adopt(Table table) {
+        Table former = here.hasRing() ? here.table() : null;
+        List<Integer> changed = former == null ? List.of() : table.changedSince(former);
+        here.becomeTable(table);
+        links.onRingChanged();
+        hints.onRingChanged();
+
+        if (former != null && former.ring().shards() < table.ring().shards()) {
+            claims.onSplit(former.ring().shards());
+            missingShards.startOver();
+        }
+        claims.onChanged();
+        changed.forEach(this::onEntryChanged);
+        if (former != null && table.hasWeakerWrites(former)) {
+            missingShards.startOver();
+        }
+        settling.begin(changed);
+        departures.onRingChanged();
+        replica.onRingChanged(messages::takeMessage);
+        missingShards.reconsider();
+    }
+
+    private void onEntryChanged(int shard) {
+        coordinator.onEntryChanged(shard);
+        repair.onEntryChanged(shard);
+        removal.onEntryChanged(shard);
+    }
+
+    private void reconsiderView() {
+        if (!links.hasChanged()) {
+            return;
+        }
+        LiveView former = here.view();
+        LiveView view = links.view();
+        if (view.equals(former)) {
+            return;
+        }
+        here.becomeView(view);
+        claims.onChanged();
+        coordinator.onViewChanged(former);
+        missingShards.reconsider();
+    }
+
+    private void onStandingChanged(Standing standing) {
+        here.becomeStanding(standing);
+        links.probeAll();
+        missingShards.reconsider();
+    }
+}

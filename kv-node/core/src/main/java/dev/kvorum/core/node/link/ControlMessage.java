@@ -1,0 +1,110 @@
+package dev.kvorum.core.node.link;
+
+import dev.kvorum.core.authority.AuthorityCodec;
+import dev.kvorum.core.authority.AuthorityMessage;
+import dev.kvorum.core.authority.Greeting;
+import dev.kvorum.core.consensus.packet.ConsensusCodec;
+import dev.kvorum.core.consensus.packet.ConsensusPacket;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A message between the control threads of two nodes, which run the failure detector and the cluster's Raft group. Each
+ * message is sent in a frame of its own ({@link Frames}).
+ */
+public sealed interface ControlMessage {
+
+    /** The version of the binary form of these messages. */
+    int VERSION = 1;
+
+    /**
+     * The first message that each side of a connection sends. It names the sender's cluster, data directory and ring,
+     * so that the receiver can decide whether to accept it.
+     */
+    record Hello(Greeting greeting) implements ControlMessage {}
+
+    /**
+     * Tells a connecting node why its {@link Hello} was rejected, so that it can log the reason. Then the connection is
+     * closed.
+     */
+    record TurnedAway(String why) implements ControlMessage {}
+
+    /** A packet of the cluster's Raft group. */
+    record LogPacket(ConsensusPacket packet) implements ControlMessage {}
+
+    /** A message between the Raft state machines of two nodes, such as a command that is forwarded to the leader. */
+    record Command(AuthorityMessage message) implements ControlMessage {}
+
+    /**
+     * Tells a node that it was removed from the cluster for good. It no longer receives the Raft log, so it may never
+     * see the log entry that says so.
+     */
+    record Retired(NodeId node) implements ControlMessage {}
+
+    /**
+     * Lists the nodes in the sender's ring. Sent to a node whose ring is older, and so may not contain the current Raft
+     * leader.
+     */
+    record Neighbours(List<RingNode> nodes) implements ControlMessage {
+        private static Neighbours read(WireReader in) {
+            List<RingNode> nodes = new ArrayList<>();
+            try {
+                for (int left = in.getCount(NodeId.BYTES); left > 0; left--) {
+                    nodes.add(RingNode.read(in));
+                }
+            } catch (IllegalArgumentException invalid) {
+                throw new MalformedException("neighbours: " + invalid.getMessage());
+            }
+            return new Neighbours(nodes);
+        }
+    }
+
+    /** A request for one page of a shard's keys, or its answer; used to list the keys of the whole cluster. */
+    record Scan(ScanMessage message) implements ControlMessage {}
+
+    default void write(WireWriter out) {
+        out.putByte(VERSION);
+        switch (this) {
+            case Hello(Greeting greeting) -> greeting.write(out.putByte(1));
+            case TurnedAway(String why) -> out.putByte(2).putText(why);
+            case LogPacket(ConsensusPacket packet) -> out.putByte(3).putBytes(ConsensusCodec.encode(packet));
+            case Command(AuthorityMessage message) -> out.putByte(4).putBytes(AuthorityCodec.encode(message));
+            case Scan(ScanMessage message) -> message.write(out.putByte(7));
+            case Retired(NodeId node) -> node.write(out.putByte(5));
+            case Neighbours(List<RingNode> nodes) -> {
+                out.putByte(6).putVar(nodes.size());
+                nodes.forEach(node -> node.write(out));
+            }
+        }
+    }
+
+    /**
+     * Reads a message that {@link #write} wrote.
+     *
+     * @throws MalformedException if the bytes are anything else
+     */
+    static ControlMessage read(WireReader in) {
+        int version = in.getByte();
+        if (version != VERSION) {
+            throw new MalformedException("version " + version + " of control messages, " + VERSION + " is spoken here");
+        }
+        int kind = in.getByte();
+        ControlMessage message = switch (kind) {
+            case 1 -> new Hello(Greeting.read(in));
+            case 2 -> new TurnedAway(in.getText());
+            case 3 -> new LogPacket(ConsensusCodec.decode(in.getBytes()));
+            case 4 -> new Command(AuthorityCodec.decode(in.getBytes()));
+            case 5 -> new Retired(NodeId.read(in));
+            case 6 -> Neighbours.read(in);
+            case 7 -> new Scan(ScanMessage.read(in));
+            default -> throw new MalformedException("unknown kind of control message " + kind);
+        };
+        in.end();
+        return message;
+    }
+}

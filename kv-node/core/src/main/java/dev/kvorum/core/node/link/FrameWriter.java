@@ -1,0 +1,66 @@
+package dev.kvorum.core.node.link;
+
+import dev.kvorum.core.lane.ReplicationCodec;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.zip.CRC32C;
+
+/**
+ * Collects the messages that an event loop sends to one other node during one iteration into a single frame. The frame
+ * begins with the length of the rest (u32) and a CRC-32C of all later bytes (u32). Then come the sender's monotonic
+ * clock and wall clock in ms (u64 each), and the number of the last batch of writes that it has synced to disk (u64).
+ * The messages follow.
+ */
+public final class FrameWriter {
+
+    private static final int HEAD_BYTES = Frames.PREFIX_BYTES + 3 * Long.BYTES;
+
+    private final WireWriter out = new WireWriter(4_096);
+    private final CRC32C checksum = new CRC32C();
+
+    public FrameWriter() {
+        begin();
+    }
+
+    public boolean isEmpty() {
+        return out.size() == HEAD_BYTES;
+    }
+
+    /** The size in bytes of the batch of messages collected so far for the other node, including its header. */
+    public int sizeBytes() {
+        return out.size();
+    }
+
+    public void add(ReplicationMessage message) {
+        ReplicationCodec.write(message, out);
+    }
+
+    /**
+     * Ends the frame and begins the next.
+     *
+     * @param sentMs the sender's monotonic clock, from which the receiver estimates the age of the frame
+     * @param wallMs the sender's wall clock; receivers skip it
+     * @param syncedCommit the number of the last batch of writes that this node has synced to disk. The receiver
+     *     remembers it: if this node later starts with a lower one, it runs on an old copy of its data
+     * @return the bytes to send; the caller may keep them
+     */
+    public byte[] finish(long sentMs, long wallMs, long syncedCommit) {
+        out.setLong(Frames.PREFIX_BYTES, sentMs);
+        out.setLong(Frames.PREFIX_BYTES + Long.BYTES, wallMs);
+        out.setLong(Frames.PREFIX_BYTES + 2 * Long.BYTES, syncedCommit);
+        Frames.seal(out, checksum);
+        byte[] frame = out.toBytes();
+        begin();
+        return frame;
+    }
+
+    private void begin() {
+        out.reset();
+        out.putLong(0).putLong(0).putLong(0).putLong(0);
+    }
+
+    /** Makes a frame that contains only a handshake. */
+    public static byte[] handshake(Handshake handshake) {
+        return Frames.frame(handshake::write);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.kvorum.core.node.link;
+
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The messages with which a node asks a replica for the keys of a shard, page by page. Older builds cannot read them,
+ * so they are sent only to nodes that have registered with feature level 5 or higher.
+ */
+public sealed interface ScanMessage {
+
+    /** The most keys in one page. */
+    int MOST_KEYS = 1_000;
+
+    /**
+     * Selects the keys of one page: at most {@code limit} keys of the bucket that begin with {@code prefix} and follow
+     * the position {@code after}.
+     */
+    @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
+    record Wanted(int bucket, byte[] prefix, ScanPosition after, int limit) {
+        /**
+         * The query that continues a partly filled page of a key listing. It starts after the position {@code reached},
+         * and its limit is lower by the {@code found} keys that the page already has.
+         */
+        public Wanted rest(ScanPosition reached, int found) {
+            return new Wanted(bucket, prefix, reached, limit - found);
+        }
+
+        public boolean matches(byte[] key) {
+            return Arrays.equals(key, 0, Math.min(key.length, prefix.length), prefix, 0, prefix.length);
+        }
+    }
+
+    /**
+     * Asks a replica for a page of keys that are neither deleted nor expired, from the shard that contains the start
+     * position.
+     *
+     * @param epoch the shard's epoch in the sender's ring; the replica declines if its own differs
+     */
+    record Ask(long id, long epoch, Wanted wanted) implements ScanMessage {}
+
+    /**
+     * Answers an {@link Ask} with all matching keys that the replica has, from the start position up to {@code
+     * reached}.
+     */
+    record Listed(long id, ScanPosition reached, List<Key> keys) implements ScanMessage {}
+
+    /**
+     * A replica refuses a request for a page of a key listing. Either its ring has another epoch for the shard, or it
+     * cannot answer reads now.
+     */
+    record Declined(long id) implements ScanMessage {}
+
+    default void write(WireWriter out) {
+        switch (this) {
+            case Ask(long id, long epoch, Wanted wanted) -> {
+                out.putByte(0)
+                        .putLong(id)
+                        .putVar(epoch)
+                        .putShort(wanted.bucket())
+                        .putBytes(wanted.prefix());
+                wanted.after().write(out);
+                out.putShort(wanted.limit());
+            }
+            case Listed(long id, ScanPosition reached, List<Key> keys) -> {
+                reached.write(out.putByte(1).putLong(id));
+                out.putVar(keys.size());
+                keys.forEach(key -> key.write(out));
+            }
+            case Declined(long id) -> out.putByte(2).putLong(id);
+        }
+    }
+
+    static ScanMessage read(WireReader in) {
+        int kind = in.getByte();
+        long id = in.getLong();
+        return switch (kind) {
+            case 0 ->
+                new Ask(
+                        id,
+                        in.getVar(),
+                        new Wanted(in.getShort(), in.getBytes(), ScanPosition.read(in), in.getShort()));
+            case 1 ->
+                new Listed(
+                        id,
+                        ScanPosition.read(in),
+                        IntStream.range(0, in.getCount(2))
+                                .mapToObj(each -> Key.read(in))
+                                .toList());
+            case 2 -> new Declined(id);
+            default -> throw new MalformedException("unknown kind of scan message " + kind);
+        };
+    }
+}

@@ -1,0 +1,100 @@
+package dev.kvorum.core.ring.change;
+
+import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.Checks;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * The placement of shards that a rebalance shall reach.
+ *
+ * @param table for each shard its replicas, the preferred write coordinator first
+ */
+public record RingTarget(Weights nodes, List<List<NodeId>> table) {
+
+    /** An empty placeholder that is used while no rebalance is running. */
+    public static final RingTarget NONE = new RingTarget(new Weights(new TreeMap<>()), List.of());
+
+    public RingTarget {
+        table = table.stream().map(List::copyOf).toList();
+        for (List<NodeId> replicas : table) {
+            boolean fits = replicas.stream().filter(nodes::has).distinct().count() == replicas.size();
+            Checks.require(fits, "a replica set", replicas, "name distinct nodes of the target");
+        }
+    }
+
+    /**
+     * How many replicas must still move to get from the present shards, {@code rows}, to this placement. A replica
+     * counts as moved once reads go to its new node.
+     */
+    public int movesFrom(List<Row> rows) {
+        int moves = 0;
+        for (int shard = 0; shard < table.size(); shard++) {
+            moves += missingIn(rows.get(shard).readSet(), table.get(shard)).size();
+        }
+        return moves;
+    }
+
+    /**
+     * The candidates for the shard's next replica move towards this placement; the caller picks one. Replicas that have
+     * lost their data move first. Among the possible moves, only those are offered that keep the shard in the most
+     * zones.
+     */
+    public List<Move> nextMoves(Row row, Function<NodeId, String> zones, long bytesPerSecond) {
+        List<NodeId> wanted = table.get(row.shard());
+        List<NodeId> sources = missingIn(wanted, row.readSet());
+        List<NodeId> empty = missingIn(row.complete(), sources);
+        TreeMap<Integer, List<Move>> byZones = new TreeMap<>();
+        for (NodeId source : empty.isEmpty() ? sources : empty) {
+            for (NodeId target : missingIn(row.readSet(), wanted)) {
+                TreeSet<String> after = new TreeSet<>();
+                row.readSet().forEach(node -> after.add(zones.apply(node.equals(source) ? target : node)));
+                byZones.computeIfAbsent(after.size(), first -> new ArrayList<>())
+                        .add(new Move(source, target, Move.Stage.COPYING, bytesPerSecond));
+            }
+        }
+        return byZones.isEmpty() ? List.of() : byZones.lastEntry().getValue();
+    }
+
+    private static List<NodeId> missingIn(List<NodeId> present, List<NodeId> nodes) {
+        List<NodeId> missing = new ArrayList<>(nodes);
+        missing.removeAll(present);
+        return missing;
+    }
+
+    public static RingTarget read(WireReader in) {
+        Weights nodes = Weights.read(in);
+        List<NodeId> ids = List.copyOf(nodes.byNode().keySet());
+        return new RingTarget(
+                nodes,
+                Bootstrap.readList(
+                        in,
+                        1,
+                        set -> Bootstrap.readList(set, 1, replica -> {
+                            long position = replica.getVar();
+                            Checks.requireRange("replica", position, 0, ids.size() - 1L);
+                            return ids.get((int) position);
+                        })));
+    }
+
+    /**
+     * Appends the binary form. Each replica is written as an index into the list of nodes instead of a node id, so that
+     * even the largest table fits into one Raft log entry.
+     */
+    public void write(WireWriter out) {
+        nodes.write(out);
+        List<NodeId> ids = List.copyOf(nodes.byNode().keySet());
+        out.putVar(table.size());
+        for (List<NodeId> replicas : table) {
+            out.putVar(replicas.size());
+            replicas.forEach(replica -> out.putVar(Collections.binarySearch(ids, replica)));
+        }
+    }
+}

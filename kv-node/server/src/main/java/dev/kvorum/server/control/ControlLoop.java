@@ -1,0 +1,322 @@
+package dev.kvorum.server.control;
+
+import dev.kvorum.core.authority.command.NodeState;
+import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.membership.LocalNode;
+import dev.kvorum.core.membership.MemberView;
+import dev.kvorum.core.membership.Membership;
+import dev.kvorum.core.membership.MembershipConfig;
+import dev.kvorum.core.membership.MembershipEffect;
+import dev.kvorum.core.membership.MembershipInput;
+import dev.kvorum.core.membership.packet.Contact;
+import dev.kvorum.core.membership.packet.MembershipCodec;
+import dev.kvorum.core.membership.packet.MembershipPacket;
+import dev.kvorum.core.membership.packet.Seed;
+import dev.kvorum.core.membership.packet.Transport;
+import dev.kvorum.core.node.data.MemberWatch;
+import dev.kvorum.core.node.link.ControlMessage;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.peer.Addresses;
+import dev.kvorum.server.peer.ControlLinks;
+import dev.kvorum.server.thread.Clock;
+import dev.kvorum.server.thread.OwnThread;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.datagram.DatagramPacket;
+import io.vertx.core.datagram.DatagramSocket;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the gossip protocol that detects failed nodes, and owns the membership port, UDP and TCP. Everything runs on the
+ * node's control event loop; only {@link #view()} and {@link #begunMs()} may be called from other threads.
+ */
+public final class ControlLoop {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
+    private static final int CONNECT_TIMEOUT_MS = 1_000;
+    private static final int STREAM_IDLE_S = 5;
+    private static final int LENGTH_BYTES = 4;
+
+    private final Vertx vertx;
+    private final Addresses addresses;
+    private final Consumer<ReplicationInput> out;
+    private final NetClient client;
+    private final Consumer<Throwable> onBug;
+    private final OwnThread thread;
+    private final Promise<Void> left = Promise.promise();
+    private @Nullable Membership machine;
+    private @Nullable MemberWatch watch;
+    private @Nullable EnrolmentShell enrolment;
+    private @Nullable DatagramSocket datagrams;
+    private @Nullable NetServer server;
+    private volatile MemberView view = MemberView.empty();
+    private volatile long begunMs;
+    private Map<NodeId, NodeEntry> nodes = Map.of();
+
+    /**
+     * Prepares the gossip protocol, without opening its port yet.
+     *
+     * @param out passes news, such as which nodes are alive, to the replication logic on all event loops
+     * @param onBug ends the process
+     */
+    public ControlLoop(Vertx vertx, Addresses addresses, Consumer<ReplicationInput> out, Consumer<Throwable> onBug) {
+        this.vertx = vertx;
+        this.addresses = addresses;
+        this.out = out;
+        this.onBug = onBug;
+        this.thread = new OwnThread(onBug);
+        this.client = vertx.createNetClient(
+                new NetClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS).setIdleTimeout(STREAM_IDLE_S));
+    }
+
+    /**
+     * Opens the membership port for UDP and TCP. Must be called on the control event loop, because Vert.x runs a
+     * socket's handlers on the loop that created the socket.
+     */
+    public Future<Void> listen(String host, int port) {
+        DatagramSocket made = vertx.createDatagramSocket();
+        datagrams = made;
+        vertx.setPeriodic(Membership.TICK_MS, timer -> onTick());
+        NetServer opened = vertx.createNetServer(new NetServerOptions()
+                        .setTcpNoDelay(true)
+                        .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
+                        .setReadIdleTimeout((int) ControlLinks.SILENCE.toMillis()))
+                .connectHandler(this::onStream);
+        server = opened;
+        return made.listen(port, host)
+                .compose(socket -> {
+                    socket.handler(this::onDatagram);
+                    return opened.listen(port, host);
+                })
+                .mapEmpty();
+    }
+
+    public void begin(MembershipConfig config, LocalNode self, CurrentRing first) {
+        begunMs = Clock.nowMs();
+        watch = new MemberWatch(self.id());
+        machine = new Membership(config, self, seeds(first), new SplittableRandom());
+        adopt(first);
+        onTick();
+    }
+
+    /** Tells the gossip protocol which nodes have joined the cluster or were removed from it, if that has changed. */
+    public void adopt(CurrentRing next) {
+        if (!nodes.equals(next.state().nodes())) {
+            nodes = next.state().nodes();
+            TreeSet<NodeId> retired = new TreeSet<>(nodes.keySet());
+            retired.removeIf(id -> next.ring().node(id) != null);
+            step(new MembershipInput.NodesChanged(seeds(next), retired));
+        }
+    }
+
+    private static List<Seed> seeds(CurrentRing founded) {
+        return founded.ring().nodes().stream().map(Seed::of).toList();
+    }
+
+    /** Stops sending and answering gossip probes, because this node has been removed from the cluster for good. */
+    public void fallSilent() {
+        machine = null;
+    }
+
+    /**
+     * Attaches this node's Raft member. From now on it is told which nodes are alive, and gets the Raft connections
+     * that arrive on the membership port.
+     */
+    void enrol(EnrolmentShell begun) {
+        enrolment = begun;
+    }
+
+    public MemberView view() {
+        return view;
+    }
+
+    /** When this node began to gossip, in milliseconds of {@link Clock#nowMs}; 0 before that. */
+    public long begunMs() {
+        return begunMs;
+    }
+
+    /** Tells the other members this node's health score, in per cent. */
+    public void judge(int score) {
+        step(new MembershipInput.ScoreChanged(score));
+    }
+
+    /**
+     * Announces to the members that this node leaves. Completes when the announcement was sent often enough to reach
+     * them.
+     */
+    public Future<Void> leave() {
+        if (machine == null) {
+            return Future.succeededFuture();
+        }
+        step(new MembershipInput.Leave());
+        return left.future();
+    }
+
+    private void onTick() {
+        step(new MembershipInput.Tick());
+        if (machine != null) {
+            view = machine.view();
+        }
+    }
+
+    private void step(MembershipInput input) {
+        if (machine == null || !thread.isThis()) {
+            return;
+        }
+        try {
+            machine.step(Clock.nowMs(), input, this::perform);
+        } catch (RuntimeException bug) {
+            LOG.error("the membership stopped at {}: the process ends and restarts", input, bug);
+            onBug.accept(bug);
+        }
+    }
+
+    private void perform(MembershipEffect effect) {
+        switch (effect) {
+            case MembershipEffect.Send send -> send(send);
+            case MembershipEffect.Left() -> left.tryComplete();
+            case MembershipEffect.MemberChanged(var member) -> {
+                LOG.info("member {} ({}) is {}", member.id(), member.profile().name(), member.state());
+                tell(effect);
+            }
+            case MembershipEffect.SelfRefuted ignored -> tell(effect);
+            case MembershipEffect.LoopGap(long gapMs) -> {
+                LOG.warn("this node stood still for {} ms", gapMs);
+                tell(effect);
+            }
+            case MembershipEffect.Trace(var event) -> LOG.debug("{}", event);
+        }
+    }
+
+    private void tell(MembershipEffect effect) {
+        ReplicationInput input = watch == null ? null : watch.onEffect(effect);
+        if (input != null) {
+            out.accept(input);
+        }
+        if (input instanceof ReplicationInput.MembersChanged(var alive) && enrolment != null) {
+            enrolment.shell().onMembers(alive);
+        }
+    }
+
+    // ---- packets out
+
+    private void send(MembershipEffect.Send send) {
+        byte[] packet = MembershipCodec.encode(send.packet());
+        Contact contact = send.contact();
+        addresses
+                .resolve(contact.host())
+                .onSuccess(address -> {
+                    switch (send.transport()) {
+                        case UDP -> sendDatagram(packet, contact.port(), address);
+                        case TCP -> sendStream(packet, contact.port(), address);
+                    }
+                })
+                .onFailure(unknown -> LOG.debug("{} does not resolve: {}", contact.host(), unknown.getMessage()));
+    }
+
+    private void sendDatagram(byte[] packet, int port, String address) {
+        DatagramSocket open = datagrams;
+        if (open != null) {
+            open.send(Buffer.buffer(packet), port, address);
+        }
+    }
+
+    private void sendStream(byte[] packet, int port, String address) {
+        client.connect(port, address).onSuccess(socket -> {
+            socket.exceptionHandler(broken -> LOG.debug("membership stream: {}", broken.getMessage()));
+            socket.end(Buffer.buffer(LENGTH_BYTES + packet.length)
+                    .appendInt(packet.length)
+                    .appendBytes(packet));
+        });
+    }
+
+    // ---- packets in
+
+    private void onDatagram(DatagramPacket datagram) {
+        receive(Transport.UDP, datagram.sender(), datagram.data().getBytes());
+    }
+
+    private void onStream(NetSocket socket) {
+        Buffer received = Buffer.buffer();
+        socket.exceptionHandler(broken -> LOG.debug("membership stream: {}", broken.getMessage()));
+        socket.handler(piece -> {
+            received.appendBuffer(piece);
+            if (received.length() < LENGTH_BYTES) {
+                return;
+            }
+            int length = received.getInt(0);
+            if (length == ControlLinks.MAGIC) {
+                hand(socket, received.getBuffer(LENGTH_BYTES, received.length()));
+            } else if (length < 0 || length > MembershipCodec.MOST_BYTES) {
+                LOG.warn("membership stream from {}: a packet of {} bytes", socket.remoteAddress(), length);
+                socket.close();
+            } else if (received.length() >= LENGTH_BYTES + length) {
+                receive(Transport.TCP, socket.remoteAddress(), received.getBytes(LENGTH_BYTES, LENGTH_BYTES + length));
+                socket.close();
+            }
+        });
+    }
+
+    /**
+     * Hands a connection that began with {@link ControlLinks#MAGIC} to this node's Raft member. A node that belongs to
+     * no cluster yet runs no Raft, and closes the connection.
+     */
+    private void hand(NetSocket socket, Buffer rest) {
+        EnrolmentShell begun = enrolment;
+        if (begun == null) {
+            socket.close();
+        } else {
+            begun.links().accept(socket, rest);
+        }
+    }
+
+    private void receive(Transport transport, SocketAddress from, byte[] bytes) {
+        MembershipPacket packet;
+        try {
+            packet = MembershipCodec.decode(bytes);
+        } catch (MalformedException malformed) {
+            LOG.debug("packet from {} dropped: {}", from, malformed.getMessage());
+            return;
+        }
+        NodeEntry sender = nodes.get(packet.from());
+        if (sender != null && sender.state() == NodeState.RETIRED && enrolment != null) {
+            // The sender was removed from the cluster but still gossips, so it does not know yet. Tell it.
+            enrolment
+                    .links()
+                    .call(
+                            sender.node().host(),
+                            sender.node().ports().membership(),
+                            new ControlMessage.Retired(sender.id()));
+            return;
+        }
+        step(new MembershipInput.Received(transport, new Contact(from.hostAddress(), from.port()), packet));
+    }
+
+    public Future<Void> close() {
+        machine = null;
+        NetServer opened = server;
+        DatagramSocket open = datagrams;
+        return (open == null ? Future.<Void>succeededFuture() : open.close())
+                .eventually(client::close)
+                .eventually(() -> opened == null ? Future.succeededFuture() : opened.close());
+    }
+}

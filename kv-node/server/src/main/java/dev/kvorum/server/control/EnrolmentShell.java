@@ -1,0 +1,383 @@
+package dev.kvorum.server.control;
+
+import dev.kvorum.core.authority.AuthorityInput;
+import dev.kvorum.core.authority.AuthorityMessage;
+import dev.kvorum.core.authority.Greeting;
+import dev.kvorum.core.authority.GreetingVerdict;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.NodeState;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.consensus.packet.ConsensusPacket;
+import dev.kvorum.core.node.AuthorityGroupInput;
+import dev.kvorum.core.node.Enrolment;
+import dev.kvorum.core.node.EnrolmentEffect;
+import dev.kvorum.core.node.EnrolmentInput;
+import dev.kvorum.core.node.Invitation;
+import dev.kvorum.core.node.Leftovers;
+import dev.kvorum.core.node.NodeInput;
+import dev.kvorum.core.node.NodeStanding.State;
+import dev.kvorum.core.node.link.ControlMessage;
+import dev.kvorum.core.node.link.ScanMessage;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.server.door.ClusterControl;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.peer.ControlLinks;
+import dev.kvorum.server.scan.ClusterScan;
+import dev.kvorum.server.scan.ReplicaKeys;
+import dev.kvorum.server.thread.Clock;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the {@link Enrolment} state machine, which decides whether this process may serve as a cluster member, must
+ * wait, or must restart. This class feeds it the answers of the cluster's Raft group and the handshakes of other nodes,
+ * and carries out its decisions. Runs on the control event loop.
+ */
+public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EnrolmentShell.class);
+
+    /** The reasons for which this node can reject another node's handshake. Each has a counter in the metrics. */
+    private static final List<RefusalCode> REFUSALS = List.of(
+            RefusalCode.FOREIGN_CLUSTER,
+            RefusalCode.FOREIGN_GENERATION,
+            RefusalCode.CLUSTER_CONFLICT,
+            RefusalCode.IDENTITY_TAKEN,
+            RefusalCode.OLD_COPY,
+            RefusalCode.VOLUME_LOST);
+
+    /**
+     * Callbacks that make the rest of the node join its cluster, switch to a new ring, change its state, or leave the
+     * cluster.
+     */
+    public interface Node extends NodeView {
+        /**
+         * The node may now serve as a cluster member: it starts gossip and replication with this ring and cluster
+         * state.
+         */
+        void join(Greetings greetings, CurrentRing founded);
+
+        /** Makes the node serve requests with this newer ring and cluster state from now on. */
+        void adopt(CurrentRing founded);
+
+        /**
+         * Reports an event that may change the node's lifecycle state, such as starting or ready, which the admin API
+         * and the health probes show. An example is that the node must wait for the cluster to register it.
+         */
+        void take(NodeInput input);
+
+        /**
+         * The node has been removed from the cluster for good: it finishes the requests in flight, and stops talking to
+         * other nodes.
+         */
+        void retire();
+    }
+
+    final ClusterScan scan;
+    private final Context context;
+    private final AuthorityStart start;
+    private final Node node;
+    private final ProcessEnd processEnd;
+    private final Greetings greetings;
+    private final ControlLinks links;
+    private final AuthorityShell shell;
+    private final Enrolment machine;
+    private final Leftovers.Past past;
+    private volatile boolean registered;
+    private volatile boolean retired;
+
+    EnrolmentShell(
+            Context context, AuthorityStart start, AuthorityShell.Parts parts, Node node, ProcessEnd processEnd) {
+        this.context = context;
+        this.start = start;
+        this.node = node;
+        this.processEnd = processEnd;
+        this.past = parts.past();
+        this.machine = new Enrolment(
+                start.id(),
+                start.volumeId(),
+                start.keepsContent() ? Enrolment.Volume.KEPT : Enrolment.Volume.ANEW,
+                start.generation());
+        this.greetings = new Greetings(
+                start, verdict -> context.runOnContext(here -> step(new EnrolmentInput.WordOfOthers(verdict))));
+        this.links = new ControlLinks(context.owner(), this);
+        this.shell = new AuthorityShell(context, parts, links, this);
+        this.scan = new ClusterScan(context, node, links, new ReplicaKeys(context, node, start.store()));
+    }
+
+    void begin(GroupWrites.Found found) {
+        node.take(new NodeInput.Waits(State.STARTING, "waits until the authority knows its volume"));
+        step(new EnrolmentInput.Found(past));
+        shell.begin(found);
+        Invitation invitation = start.kept().invitation();
+        if (invitation != null) {
+            onNeighbours(invitation.nodes());
+        }
+    }
+
+    /**
+     * The document that an empty node needs to join this cluster; null unless this node is itself a registered member.
+     * May be called on any thread.
+     */
+    @Nullable
+    Invitation invitation() {
+        AuthorityState state = shell.view().state();
+        List<RingNode> nodes = state.nodes().values().stream()
+                .filter(NodeEntry::isCurrent)
+                .map(NodeEntry::node)
+                .toList();
+        return retired || !state.isCurrent(start.id(), start.volumeId())
+                ? null
+                : new Invitation(start.kept().document(), start.generation(), nodes);
+    }
+
+    ControlLinks links() {
+        return links;
+    }
+
+    AuthorityShell shell() {
+        return shell;
+    }
+
+    List<Reading> readings() {
+        List<Reading> readings = new ArrayList<>();
+        readings.add(Reading.of(
+                "authority_leader_changes_total",
+                "How often this node heard of another leader, or of none.",
+                shell.leaderChanges()));
+        readings.add(Reading.of("authority_links_open", "Open links between control contexts.", links.open()));
+        for (RefusalCode code : REFUSALS) {
+            readings.add(Reading.of(
+                    "greetings_refused_total",
+                    "Nodes that greeted and were not believed.",
+                    "code",
+                    code.word(),
+                    links.refused(code)));
+        }
+        return readings;
+    }
+
+    Future<Void> close() {
+        shell.end();
+        return links.close();
+    }
+
+    // ---- decisions
+
+    private void step(EnrolmentInput input) {
+        machine.step(Clock.nowMs(), input, this::perform);
+        if (machine.hasEnded()) {
+            shell.end();
+        }
+    }
+
+    private void perform(EnrolmentEffect effect) {
+        switch (effect) {
+            case EnrolmentEffect.Join(Ring ring, AuthorityState state) -> node.join(greetings, adopted(ring, state));
+            case EnrolmentEffect.Adopt(Ring ring, AuthorityState state) -> node.adopt(adopted(ring, state));
+            case EnrolmentEffect.ToNode(NodeInput input) -> node.take(input);
+            case EnrolmentEffect.Known() -> processEnd.forgetArrival();
+            case EnrolmentEffect.ProposeRecovery(long generation) -> proposeRecovery(generation);
+            case EnrolmentEffect.Forsake(String why) -> processEnd.forsake(why);
+            case EnrolmentEffect.Supersede(long generation) -> processEnd.supersede(generation);
+            case EnrolmentEffect.ForgetPast() -> processEnd.write(new FormerGenerations(start)::forget, () -> {});
+            case EnrolmentEffect.KeepLeftovers(Leftovers leftovers, String why) ->
+                processEnd.endAfter(() -> new FormerGenerations(start).replaceBy(leftovers, past), why);
+            case EnrolmentEffect.Rename(NodeId id) -> processEnd.rename(id);
+            case EnrolmentEffect.Stay() -> stayOut();
+        }
+    }
+
+    /**
+     * Called when the cluster rejects this process for good. There are three cases. If the node was removed from the
+     * cluster while this process was a member, the process records the removal and keeps running. If the node was
+     * removed before this process registered, the process exits, to restart as a new, empty node. Any other rejection
+     * is logged, and needs an administrator.
+     */
+    private void stayOut() {
+        if (!retired) {
+            LOG.error("this node stays out of the cluster until a person helps");
+        } else if (registered) {
+            processEnd.retire();
+        } else {
+            processEnd.startOver();
+        }
+    }
+
+    private CurrentRing adopted(Ring ring, AuthorityState state) {
+        greetings.adopt(ring, state);
+        links.judgeAgain();
+        node.take(new NodeInput.Rebuilds(state.rebuilds(start.id())));
+        return new CurrentRing(state, ring);
+    }
+
+    private void proposeRecovery(long generation) {
+        LOG.warn("this node leads generation {}, to which the cluster is recovered", generation);
+        shell.decide(0, new Command.Recover(generation, List.of(start.id())))
+                .onSuccess(decision -> LOG.info("the recovery came to {}", decision));
+    }
+
+    // ---- what the authority says
+
+    @Override
+    public void adopt(Ring ring, AuthorityState state) {
+        NodeEntry own = state.node(start.id());
+        if (own != null && own.state() == NodeState.RETIRED) {
+            onRetired(start.id());
+        } else {
+            step(new EnrolmentInput.Decided(ring, state));
+        }
+    }
+
+    @Override
+    public void onLeads() {
+        step(new EnrolmentInput.Leads(shell.durable().state()));
+    }
+
+    /**
+     * Replaces the cluster's Raft group by a new one with this node as its only voter, after most of the voters were
+     * lost. May be called on any thread. Completes when the new group is stored, just before this process exits.
+     */
+    Future<ClusterControl.Recovery> recover(String clusterId, long generation) {
+        Promise<ClusterControl.Recovery> answer = Promise.promise();
+        context.runOnContext(here -> {
+            String refusal = refusal(clusterId, generation);
+            if (refusal != null) {
+                answer.complete(new ClusterControl.Recovery.Refused(refusal));
+                return;
+            }
+            long applied = shell.durable().index();
+            Future.fromCompletionStage(start.beginGeneration(generation, shell.durable()))
+                    .onFailure(answer::fail)
+                    .onSuccess(synced -> {
+                        answer.complete(new ClusterControl.Recovery.Begun(generation, applied));
+                        context.runOnContext(ended -> step(new EnrolmentInput.Recovered(generation)));
+                    });
+        });
+        return answer.future();
+    }
+
+    private @Nullable String refusal(String clusterId, long generation) {
+        AuthorityState state = shell.durable().state();
+        if (!clusterId.equals(start.clusterId())) {
+            return "this node belongs to cluster " + start.clusterId() + ", not to " + clusterId;
+        }
+        if (!state.isCurrent(start.id(), start.volumeId())) {
+            return "what this node has applied does not know its volume; recover at another node";
+        }
+        if (generation != start.generation() + 1) {
+            return "this node is of generation " + start.generation() + "; recover to " + (start.generation() + 1)
+                    + ", or wait until it has heard of the later one";
+        }
+        return shell.view().leader() == null
+                ? null
+                : "the authority has a leader, " + shell.view().leader() + "; there is nothing to recover";
+    }
+
+    @Override
+    public void onRegistered(Answer.Registered answer) {
+        LOG.info("registered: {}", answer);
+        registered = true;
+        step(new EnrolmentInput.Registered(answer));
+    }
+
+    @Override
+    public void onWaits(RefusalCode code, String reason) {
+        if (code == RefusalCode.NOT_FOUNDED) {
+            LOG.info("not registered yet: {}", reason);
+        } else {
+            LOG.warn("not registered yet, {}: {}", code.word(), reason);
+        }
+        step(new EnrolmentInput.Waits(code, reason));
+    }
+
+    @Override
+    public void onRefused(RefusalCode code, String detail) {
+        if (code == RefusalCode.NODE_RETIRED) {
+            onRetired(start.id());
+        } else {
+            step(new EnrolmentInput.Refused(code, detail));
+        }
+    }
+
+    @Override
+    public void onForgotten(String what) {
+        step(new EnrolmentInput.Forgotten(what));
+    }
+
+    @Override
+    public void onBug() {
+        processEnd.halt();
+    }
+
+    // ---- what other nodes say
+
+    @Override
+    public Greeting greeting(@Nullable NodeId other, @Nullable Greeting shown) {
+        return greetings.greeting(other, shown);
+    }
+
+    @Override
+    public GreetingVerdict judge(Greeting other) {
+        return greetings.judge(other);
+    }
+
+    @Override
+    public GreetingVerdict judgeAgain(Greeting other) {
+        return greetings.judgeAgain(other);
+    }
+
+    @Override
+    public @Nullable RingNode place(NodeId other) {
+        return greetings.place(other);
+    }
+
+    @Override
+    public void onPacket(ConsensusPacket packet) {
+        shell.step(new AuthorityGroupInput.PacketReceived(packet));
+    }
+
+    @Override
+    public void onMessage(NodeId from, AuthorityMessage message) {
+        shell.step(new AuthorityGroupInput.MessageReceived(from, message));
+    }
+
+    @Override
+    public @Nullable ControlMessage newsFor(Greeting other) {
+        return greetings.newsFor(other);
+    }
+
+    @Override
+    public void onRetired(NodeId id) {
+        if (id.equals(start.id()) && !machine.hasEnded()) {
+            retired = true;
+            node.retire();
+            step(new EnrolmentInput.Refused(RefusalCode.NODE_RETIRED, "it has left the cluster, and can be stopped"));
+        }
+    }
+
+    @Override
+    public void onNeighbours(List<RingNode> nodes) {
+        greetings.meet(nodes);
+        shell.step(new AuthorityGroupInput.Introduced(
+                new AuthorityInput.Introduced(nodes.stream().map(RingNode::id).toList())));
+    }
+
+    @Override
+    public void onScan(NodeId from, ScanMessage message) {
+        scan.onMessage(from, message);
+    }
+}

@@ -1,0 +1,220 @@
+package dev.kvorum.server.control;
+
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.consensus.Role;
+import dev.kvorum.core.node.AuthorityGroupInput;
+import dev.kvorum.core.node.Invitation;
+import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.server.config.ServerConfig;
+import dev.kvorum.server.door.AuthorityControl;
+import dev.kvorum.server.door.AuthorityView;
+import dev.kvorum.server.door.ClusterControl.Founding;
+import dev.kvorum.server.door.ClusterControl.Recovery;
+import dev.kvorum.server.door.ClusterKeys;
+import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.thread.Contexts;
+import dev.kvorum.server.thread.Workers;
+import dev.kvorum.storage.NodeStorage;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ties this node to its cluster, and gives the admin API access to the cluster's Raft group. An administrator or the
+ * operator sends an empty node either a bootstrap document, to found a new cluster, or an invitation, to join a running
+ * one. Once the node has accepted either, it belongs to that cluster for good. Methods may be called on any thread,
+ * unless their comments say otherwise.
+ */
+public final class OwnCluster implements AuthorityControl {
+
+    private static final String NOT_OPEN = "this node has not opened its store yet; ask again in a moment";
+    private static final String NO_CLUSTER = "this node belongs to no cluster yet: it waits for the bootstrap document";
+
+    private static final AuthorityView NOTHING =
+            new AuthorityView(AuthorityState.EMPTY, null, Role.FOLLOWER, 0, 0, 0, List.of());
+
+    private final Vertx vertx;
+    private final ServerConfig config;
+    private final Context context;
+    private final ControlLoop control;
+    private final EnrolmentShell.Node node;
+    private final ProcessEnd processEnd;
+    private final ShardSizes sizes;
+    private final AtomicBoolean enrolling = new AtomicBoolean();
+    private volatile @Nullable NodeStorage store;
+    private volatile @Nullable FoundingDocument document;
+    private volatile @Nullable EnrolmentShell enrolment;
+
+    /**
+     * Prepares to track which cluster this node belongs to. That stays unknown until {@link #load} has read the store.
+     *
+     * @param context the event loop on which this node's Raft member is to run
+     */
+    public OwnCluster(
+            ServerConfig config,
+            Context context,
+            ControlLoop control,
+            EnrolmentShell.Node node,
+            ProcessEnd processEnd) {
+        this.vertx = context.owner();
+        this.config = config;
+        this.context = context;
+        this.control = control;
+        this.node = node;
+        this.processEnd = processEnd;
+        this.sizes = new ShardSizes(vertx, () -> store);
+    }
+
+    /**
+     * Checks whether the store holds a bootstrap document, which means that this node already belongs to a cluster. If
+     * so, starts this node's Raft member and completes with true.
+     */
+    public Future<Boolean> load(NodeStorage opened) {
+        FoundingDocument kept = new FoundingDocument(opened);
+        store = opened;
+        return vertx.<FoundingDocument.@Nullable Kept>executeBlocking(kept::load, false)
+                // This lets the node accept admin requests to join a cluster. Before the store was read, such a request
+                // could overwrite the record of the cluster to which the node already belongs.
+                .onSuccess(loaded -> document = kept)
+                .compose(accepted -> accepted == null
+                        ? Future.succeededFuture(false)
+                        : enrol(opened, accepted).map(true));
+    }
+
+    /**
+     * Starts this node's member of the cluster's Raft group, unless it is running already. The node serves clients only
+     * after that member has supplied a ring.
+     */
+    private Future<Void> enrol(NodeStorage opened, FoundingDocument.Kept kept) {
+        if (!enrolling.compareAndSet(false, true)) {
+            return Future.succeededFuture();
+        }
+        return Workers.call(vertx, () -> AuthorityStart.of(config, opened, kept))
+                .compose(start -> Workers.call(vertx, start::read)
+                        .compose(parts -> Contexts.on(context, () -> begin(start, parts))));
+    }
+
+    private Future<Void> begin(AuthorityStart start, AuthorityShell.Parts parts) {
+        EnrolmentShell begun = new EnrolmentShell(context, start, parts, node, processEnd);
+        enrolment = begun;
+        control.enrol(begun);
+        begun.begin(parts.found());
+        return Future.succeededFuture();
+    }
+
+    public Future<Founding> found(Bootstrap sent) {
+        FoundingDocument accepting = document;
+        NodeStorage opened = store;
+        if (accepting == null || opened == null) {
+            return Future.succeededFuture(new Founding.Refused(NOT_OPEN));
+        }
+        return Workers.call(vertx, () -> accepting.accept(sent, config.node().zone()))
+                .compose(answer -> {
+                    FoundingDocument.Kept accepted = accepting.kept();
+                    return answer instanceof Founding.Accepted && accepted != null
+                            ? enrol(opened, accepted).map(answer)
+                            : Future.succeededFuture(answer);
+                });
+    }
+
+    @Override
+    public @Nullable Invitation invitation() {
+        EnrolmentShell begun = enrolment;
+        return begun == null ? null : begun.invitation();
+    }
+
+    @Override
+    public Future<Joining> join(Invitation invitation) {
+        FoundingDocument accepting = document;
+        NodeStorage opened = store;
+        if (accepting == null || opened == null) {
+            return Future.failedFuture(NOT_OPEN);
+        }
+        if (retired().isComplete()) {
+            return Future.succeededFuture(new Joining.Conflict("this node is retired; restart it first"));
+        }
+        return Workers.call(vertx, () -> accepting.join(invitation))
+                .compose(answer -> answer instanceof Joining.Accepted
+                        ? enrol(opened, Objects.requireNonNull(accepting.kept()))
+                                .onSuccess(begun -> introduce(invitation))
+                                .map(answer)
+                        : Future.succeededFuture(answer));
+    }
+
+    /**
+     * Passes the node addresses in an invitation to this node's Raft member. This helps a node that was down for so
+     * long that it knows none of the cluster's present nodes: a new invitation lets it find them.
+     */
+    private void introduce(Invitation invitation) {
+        EnrolmentShell begun = enrolment;
+        if (begun != null) {
+            context.runOnContext(here -> begun.onNeighbours(invitation.nodes()));
+        }
+    }
+
+    @Override
+    public Future<Long> shardBytes() {
+        return sizes.estimate(authority().state());
+    }
+
+    public Future<Recovery> recover(String clusterId, long generation) {
+        EnrolmentShell begun = enrolment;
+        return begun == null
+                ? Future.succeededFuture(new Recovery.Refused(NO_CLUSTER))
+                : begun.recover(clusterId, generation);
+    }
+
+    @Override
+    public AuthorityView authority() {
+        EnrolmentShell begun = enrolment;
+        return begun == null ? NOTHING : begun.shell().view();
+    }
+
+    @Override
+    public Future<Decision> decide(long session, Command command) {
+        EnrolmentShell begun = enrolment;
+        return begun == null ? Future.failedFuture(NO_CLUSTER) : begun.shell().decide(session, command);
+    }
+
+    /** Completes when this node learns that it has been removed from the cluster for good. */
+    public Future<Void> retired() {
+        return processEnd.retired();
+    }
+
+    public ClusterKeys clusterKeys() {
+        return Objects.requireNonNull(enrolment, NO_CLUSTER).scan;
+    }
+
+    public List<Reading> readings() {
+        EnrolmentShell begun = enrolment;
+        List<Reading> readings = new ArrayList<>(begun == null ? List.of() : begun.readings());
+        readings.addAll(TransitionReadings.of(authority().state(), sizes));
+        return readings;
+    }
+
+    /**
+     * Passes an event to this node's Raft state machine, if the node belongs to a cluster. Called on the control event
+     * loop.
+     */
+    public void tellAuthority(AuthorityGroupInput input) {
+        EnrolmentShell begun = enrolment;
+        if (begun != null) {
+            begun.shell().step(input);
+        }
+    }
+
+    /**
+     * Stops this node's Raft member and closes its connections. The other members are not told; they just stop hearing
+     * from it. Called on the control event loop.
+     */
+    public Future<Void> close() {
+        EnrolmentShell begun = enrolment;
+        return begun == null ? Future.succeededFuture() : begun.close();
+    }
+}

@@ -1,0 +1,58 @@
+package dev.kvorum.server.data;
+
+import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.lane.RepairLimits;
+import dev.kvorum.core.lane.ReplicationConfig;
+import dev.kvorum.core.node.data.Lanes;
+import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.config.RepairConfig;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.thread.Contexts;
+import dev.kvorum.storage.NodeStorage;
+import io.vertx.core.Future;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * Creates and starts a node's replication state machines. The shards are divided into fixed groups, called lanes, and
+ * each group has one state machine.
+ */
+public final class LaneMachines {
+
+    private LaneMachines() {}
+
+    public static List<Replication> of(NodeId self, Lanes lanes, RepairConfig repair, List<Note> horizons) {
+        var limits = new RepairLimits(
+                repair.repairBytesPerSecond(), repair.hintBytes(), repair.hintMs(), repair.removeAfterMs());
+        ReplicationConfig config = ReplicationConfig.standard().with(limits);
+        SplittableRandom seeds = new SplittableRandom(new SecureRandom().nextLong());
+        List<Replication> machines = new ArrayList<>();
+        for (int lane = 0; lane < lanes.count(); lane++) {
+            machines.add(new Replication(self, config, new Lane(lane, lanes.count()), seeds.split()));
+            machines.getLast().restore(horizons);
+        }
+        return machines;
+    }
+
+    /**
+     * Starts each replication state machine on its event loop, and gives it the first ring. Each loop gets an equal
+     * part of {@code cacheBytes} for its object cache.
+     */
+    public static Future<?> begin(
+            List<Loop> loops, List<Replication> machines, NodeStorage store, long cacheBytes, CurrentRing first) {
+        Lanes lanes = new Lanes(machines.size(), loops.size());
+        List<Future<Void>> begun = new ArrayList<>();
+        for (Loop loop : loops) {
+            begun.add(Contexts.on(loop.context(), () -> {
+                loop.begin(lanes, machines::get, store, cacheBytes / loops.size());
+                loop.adopt(first);
+                return Future.succeededFuture();
+            }));
+        }
+        return Future.join(begun);
+    }
+}

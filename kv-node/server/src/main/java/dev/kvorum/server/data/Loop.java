@@ -1,0 +1,412 @@
+package dev.kvorum.server.data;
+
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ShardOutlook;
+import dev.kvorum.core.node.data.LaneLoop;
+import dev.kvorum.core.node.data.Lanes;
+import dev.kvorum.core.node.data.LoopInput;
+import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.node.data.Rows;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.DoorBugs;
+import dev.kvorum.server.door.ReplySink;
+import dev.kvorum.server.door.Requests;
+import dev.kvorum.server.memory.Budget;
+import dev.kvorum.server.peer.Outbox;
+import dev.kvorum.server.peer.PeerLink;
+import dev.kvorum.server.peer.PeerLinks;
+import dev.kvorum.server.thread.Clock;
+import dev.kvorum.server.thread.Contexts;
+import dev.kvorum.server.thread.OwnThread;
+import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.cache.ObjectCache;
+import dev.kvorum.storage.commit.CommitListener;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntFunction;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One of the event loops that serve clients and replicate data. Its {@link LaneLoop} holds the replication state
+ * machines for a part of the shards, and does no I/O. This class feeds it client requests, messages and time, and
+ * performs its disk accesses and sends. Everything runs on the loop's thread unless a comment says otherwise.
+ */
+public final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLoop.Shell {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
+    private static final int TICK_MS = 10;
+
+    /** What an event loop asks of the rest of the node, and reports to it. */
+    public interface Node {
+        /**
+         * The error with which to answer every client request while the node cannot serve, for example while it starts.
+         * Null if requests are to be carried out.
+         */
+        @Nullable
+        Failed refusal();
+
+        /** Passes an input to another loop of this node. */
+        void hand(int loop, LoopInput input);
+
+        /**
+         * Reports that one of the node's replication state machines has recovered from a host crash. It has fetched
+         * from other replicas any writes to its shards that were not synced and may have been lost. When all state
+         * machines have reported this, the node counts in read quorums again.
+         */
+        void onMerged();
+
+        /**
+         * The replication state machine number {@code lane} has switched to the ring of this epoch, and has finished
+         * all work that it began under older rings.
+         */
+        void onSettled(int lane, long epoch);
+
+        /**
+         * This node has finished copying a shard that it lacked, or deleting one that has moved away. {@code epoch} is
+         * the version of the shard's placement for which it did so.
+         */
+        void onRebuilt(int shard, long epoch);
+
+        /** A replication state machine has hit a bug. Its state can no longer be trusted, so the process must exit. */
+        void onBug(Throwable bug);
+
+        /** The store cannot read something that it acknowledged, or accepts no more writes. */
+        void onStoreTrouble();
+    }
+
+    private final Vertx vertx;
+    private final Context context;
+    private final Node node;
+    private final int number;
+    private final Outbox outbox;
+    private final Budget budget;
+    private final Map<Long, ReplySink> sinks = new HashMap<>();
+    private final Queue<LoopInput> handed = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean woken = new AtomicBoolean();
+    private final EnumMap<Event, long[]> events = new EnumMap<>(Event.class);
+    private final OwnThread thread;
+    private volatile @Nullable LaneLoop data;
+    private @Nullable StoreAccess store;
+    private long lastRequestId;
+    private long tickTimer = -1;
+    private long falls;
+    private boolean diskFull;
+
+    /**
+     * Creates a loop, which refuses client requests until {@link #begin} is called.
+     *
+     * @param number the index of this loop among the node's event loops, from 0
+     */
+    public Loop(Vertx vertx, Context context, int number, Node node, Budget budget) {
+        this.vertx = vertx;
+        this.context = context;
+        this.number = number;
+        this.node = node;
+        this.thread = new OwnThread(node::onBug);
+        this.outbox = new Outbox(context, this::syncedCommit, budget.peers());
+        this.budget = budget;
+        for (Event event : Event.values()) {
+            events.put(event, new long[1]);
+        }
+    }
+
+    @Override
+    public Context context() {
+        return context;
+    }
+
+    /**
+     * Starts this loop's replication state machines, which carry out client requests from now on.
+     *
+     * @param machines returns the state machine for a lane, that is, for one group of shards
+     */
+    void begin(Lanes lanes, IntFunction<Replication> machines, NodeStorage storage, long cacheBytes) {
+        data = new LaneLoop(number, lanes, machines, this);
+        store = new StoreAccess(vertx, storage, new ObjectCache(cacheBytes), this, budget.objects());
+        tickTimer = vertx.setPeriodic(TICK_MS, timer -> onTick());
+        onTick();
+    }
+
+    /**
+     * Stops this loop's timer before Vert.x closes its threads. A tick that reached a closed thread would throw, which
+     * is treated as a bug.
+     */
+    public Future<Void> end() {
+        return Contexts.on(context, () -> {
+            vertx.cancelTimer(tickTimer);
+            return Future.succeededFuture();
+        });
+    }
+
+    /** Passes an event, such as a completed disk read, to the replication state machines of this loop. */
+    public void take(ReplicationInput input) {
+        step(input);
+    }
+
+    @Override
+    public void submit(ClientRequest request, ReplySink sink) {
+        Failed refusal = node.refusal();
+        LaneLoop begun = data;
+        if (refusal != null || begun == null) {
+            sink.reply(refusal != null ? refusal : Failed.notApplied(ErrorCode.STARTING, "the node is starting"));
+            return;
+        }
+        if (!thread.isThis()) {
+            return;
+        }
+        long id = ++lastRequestId;
+        sinks.put(id, sink);
+        try {
+            begun.ask(Clock.nowMs(), id, request);
+        } catch (Throwable bug) {
+            onBug(request, bug);
+        }
+    }
+
+    // ---- figures, for any thread, which may see slightly old values
+
+    /**
+     * The write coordinators and the numbers of reachable replicas for one group of shards. Null until this loop has
+     * started replication.
+     */
+    @Nullable
+    ShardOutlook outlook(int lane) {
+        LaneLoop begun = data;
+        return begun == null ? null : begun.outlook(lane);
+    }
+
+    /** The replication state machines that run on this event loop; empty until the node has joined a cluster. */
+    public List<Replication> machines() {
+        LaneLoop begun = data;
+        return begun == null ? List.of() : begun.machines();
+    }
+
+    public int sum(ToIntFunction<Replication> figure) {
+        return machines().stream().mapToInt(figure).sum();
+    }
+
+    public boolean isSteady() {
+        return !machines().isEmpty()
+                && machines().stream().allMatch(machine -> machine.outlook().isSteady());
+    }
+
+    boolean isCatchingUp() {
+        LaneLoop begun = data;
+        return begun != null && begun.isCatchingUp(Clock.nowMs());
+    }
+
+    public int operationsInFlight() {
+        return sum(Replication::operationsInFlight);
+    }
+
+    public long cacheBytes() {
+        return store == null ? 0 : store.cache().sizeBytes();
+    }
+
+    public long cacheHits() {
+        return store == null ? 0 : store.cache().hits();
+    }
+
+    public long cacheMisses() {
+        return store == null ? 0 : store.cache().misses();
+    }
+
+    public long count(Event event) {
+        return Objects.requireNonNull(events.get(event))[0];
+    }
+
+    // ---- the machines
+
+    private void step(ReplicationInput input) {
+        LaneLoop begun = data;
+        if (begun == null || !thread.isThis()) {
+            return;
+        }
+        try {
+            begun.take(Clock.nowMs(), input);
+        } catch (Throwable bug) {
+            onBug(input, bug);
+        }
+    }
+
+    /**
+     * Ends the process after a replication state machine has thrown. The exception may have left its state half
+     * updated, so going on could corrupt data.
+     */
+    private void onBug(Object input, Throwable bug) {
+        LOG.error("a replication machine stopped at {}: the process ends and restarts", input, bug);
+        node.onBug(bug);
+    }
+
+    /** Queues an input that another event loop passes to this one, in the order of the calls. For any thread. */
+    public void receive(LoopInput input) {
+        handed.add(input);
+        if (woken.compareAndSet(false, true)) {
+            context.runOnContext(here -> takeHanded());
+        }
+    }
+
+    private void takeHanded() {
+        woken.set(false);
+        LaneLoop begun = Objects.requireNonNull(data, "handed something before all loops had begun");
+        for (LoopInput input = handed.poll(); input != null; input = handed.poll()) {
+            try {
+                begun.take(Clock.nowMs(), input);
+            } catch (Throwable bug) {
+                onBug(input, bug);
+            }
+        }
+    }
+
+    @Override
+    public void hand(int loop, LoopInput input) {
+        node.hand(loop, input);
+    }
+
+    @Override
+    public void answer(long requestId, ClientReply reply) {
+        ReplySink sink = sinks.remove(requestId);
+        if (sink == null) {
+            return;
+        }
+        try {
+            sink.reply(reply);
+        } catch (Throwable bug) {
+            // This runs inside a machine's step, which must go on. If the door has submitted another request meanwhile,
+            // and a machine has thrown at that, submit() has ended the process already.
+            DoorBugs.log("a client of loop " + number, bug);
+        }
+    }
+
+    @Override
+    public void perform(ReplicationEffect effect) {
+        switch (effect) {
+            case ReplicationEffect.Send(NodeId to, ReplicationMessage message) -> outbox.send(to, message);
+            // Nothing to do: LaneLoop delivers a client's reply separately, by calling answer().
+            case ReplicationEffect.Reply ignored -> {}
+            case ReplicationEffect.Store write -> store().submit(write);
+            case ReplicationEffect.Overwritten ignored -> {}
+            case ReplicationEffect.Load(long loadId, Key key) -> store().load(loadId, key);
+            case ReplicationEffect.WriteNotes write -> store().notes.write(write);
+            case ReplicationEffect.Drop drop -> store().drop(drop);
+            case ReplicationEffect.ReadNotes read -> store().notes.read(read);
+            case ReplicationEffect.Scan scan -> store().scan(scan, this::step);
+            case ReplicationEffect.ReadHashes read -> step(store().hashes(read));
+            case ReplicationEffect.Rehash rehash -> store().rehash(rehash, this::step);
+            case ReplicationEffect.RingBehind behind -> LOG.debug("a peer acts under a newer ring: {}", behind);
+            case ReplicationEffect.Settled(int lane, long epoch) -> node.onSettled(lane, epoch);
+            case ReplicationEffect.Merged() -> node.onMerged();
+            case ReplicationEffect.Rebuilt(int shard, long epoch) -> node.onRebuilt(shard, epoch);
+            case ReplicationEffect.Trace(Event event, int shard) -> Objects.requireNonNull(events.get(event))[0]++;
+        }
+    }
+
+    /**
+     * Logs a warning if this event loop was paused for long. Each of its state machines reports the same pause, so the
+     * warning is logged here, once for all of them.
+     */
+    private void sayFalls() {
+        long now = count(Event.STOOD_STILL);
+        if (now != falls) {
+            falls = now;
+            LOG.warn(
+                    "loop {} stood still for 400 ms or more: it leaves its shards to steady replicas for a while",
+                    number);
+        }
+    }
+
+    void onStoreTrouble() {
+        node.onStoreTrouble();
+    }
+
+    private void onTick() {
+        step(new ReplicationInput.Tick(Clock.wallMs()));
+        sayFalls();
+        boolean full = store().isFull();
+        if (full != diskFull) {
+            diskFull = full;
+            step(full ? new ReplicationInput.DiskFull() : new ReplicationInput.DiskFreed());
+        }
+        if (store().isBroken()) {
+            node.onStoreTrouble();
+        }
+    }
+
+    // ---- the committer's answers, on the committer's thread
+
+    @Override
+    public void committed(long[] storeIds, int count) {
+        context.runOnContext(here -> {
+            for (int i = 0; i < count; i++) {
+                step(new ReplicationInput.Stored(storeIds[i]));
+            }
+        });
+    }
+
+    @Override
+    public void failed(long[] storeIds, int count, Throwable cause) {
+        LOG.error("{} writes failed to reach the disk", count, cause);
+        long[] ids = Arrays.copyOf(storeIds, count);
+        context.runOnContext(here -> {
+            store().onWritesFailed();
+            for (long id : ids) {
+                step(new ReplicationInput.StoreFailed(id));
+            }
+        });
+    }
+
+    // ---- links
+
+    @Override
+    public void onOpened(PeerLink link) {
+        outbox.open(link);
+        step(new ReplicationInput.LinkOpened(link.peer));
+    }
+
+    @Override
+    public void onClosed(PeerLink link) {
+        if (outbox.close(link)) {
+            step(new ReplicationInput.LinkClosed(link.peer));
+        }
+    }
+
+    @Override
+    public void onMessage(NodeId from, ReplicationMessage message) {
+        step(new ReplicationInput.Received(from, message));
+    }
+
+    private StoreAccess store() {
+        return Objects.requireNonNull(store, "no store yet");
+    }
+
+    /** Makes this loop's replication state machines use a new ring and new bucket settings. */
+    public void adopt(CurrentRing founded) {
+        step(Rows.of(founded.ring(), founded.state()));
+    }
+
+    private long syncedCommit() {
+        return store == null ? 0 : store.syncedCommit();
+    }
+}

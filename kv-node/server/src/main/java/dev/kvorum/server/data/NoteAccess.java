@@ -1,0 +1,74 @@
+package dev.kvorum.server.data;
+
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationInput.NotesFailed;
+import dev.kvorum.core.lane.ReplicationInput.NotesRead;
+import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
+import dev.kvorum.core.lane.ReplicationInput.OfNotes;
+import dev.kvorum.core.ring.Durability;
+import dev.kvorum.server.thread.Workers;
+import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.PageLimits;
+import dev.kvorum.storage.StoreNotes;
+import dev.kvorum.storage.commit.CommitListener;
+import dev.kvorum.storage.commit.Submitted;
+import dev.kvorum.storage.commit.WriteOp;
+import io.vertx.core.Vertx;
+import java.util.Arrays;
+import java.util.function.LongFunction;
+
+/**
+ * Reads and writes the small records, called notes, that the replication logic of one event loop keeps on disk beside
+ * the data. A note is either a hint for hinted handoff, or the time up to which a shard's tombstones may have been
+ * purged.
+ */
+final class NoteAccess implements CommitListener {
+    /**
+     * Limits how many stored hints are read at once. It is small because each hint becomes a write to a replica that
+     * has only just come back.
+     */
+    private static final PageLimits PAGE = new PageLimits(64, 256 << 10);
+
+    private final Vertx vertx;
+    private final NodeStorage storage;
+    private final Loop loop;
+    private final Runnable wakeCommitter;
+
+    NoteAccess(Vertx vertx, NodeStorage storage, Loop loop, Runnable wakeCommitter) {
+        this.vertx = vertx;
+        this.storage = storage;
+        this.loop = loop;
+        this.wakeCommitter = wakeCommitter;
+    }
+
+    void write(ReplicationEffect.WriteNotes write) {
+        WriteOp op = new WriteOp(StoreNotes.change(write.notes()), Durability.FSYNC, write.id(), this);
+        if (storage.queue(op) == Submitted.ACCEPTED) {
+            wakeCommitter.run();
+        } else {
+            loop.take(new NotesFailed(write.id()));
+        }
+    }
+
+    void read(ReplicationEffect.ReadNotes read) {
+        Workers.call(vertx, () -> new StoreNotes(storage).read(read.range(), PAGE))
+                .onSuccess(notes -> loop.take(new NotesRead(read.id(), notes)))
+                .onFailure(failed -> loop.take(new NotesFailed(read.id())));
+    }
+
+    @Override
+    public void committed(long[] ids, int count) {
+        answer(ids, count, NotesWritten::new);
+    }
+
+    @Override
+    public void failed(long[] ids, int count, Throwable cause) {
+        answer(ids, count, NotesFailed::new);
+    }
+
+    private void answer(long[] ids, int count, LongFunction<OfNotes> answer) {
+        loop.context()
+                .runOnContext(
+                        here -> Arrays.stream(ids, 0, count).mapToObj(answer).forEach(loop::take));
+    }
+}

@@ -1,0 +1,60 @@
+package dev.kvorum.server.data;
+
+import dev.kvorum.core.lane.ShardOutlook;
+import dev.kvorum.core.node.data.Lanes;
+import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.shard.Clocks;
+import dev.kvorum.server.thread.Clock;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells which node coordinates the writes of each shard, and how many of its replicas are alive, as seen by the event
+ * loop that serves the shard. May be used from any thread, which may see slightly old values.
+ */
+public record Outlooks(List<Loop> loops, Lanes lanes) {
+
+    public NodeId home(int shard, Ring ring) {
+        ShardOutlook outlook = of(shard);
+        NodeId home = outlook == null ? null : outlook.home(shard);
+        return home != null ? home : ring.entry(shard).replicas().getFirst();
+    }
+
+    /**
+     * How many replicas of the shard can serve requests. Returns 0 while one of this node's event loops works off its
+     * backlog after a pause. The node may then refuse even new requests, because it cannot tell them from stale ones
+     * that waited through the pause. Returning 0 keeps {@code CLUSTER INFO} from reporting a healthy cluster, which
+     * would make clients retry too early.
+     */
+    public int liveReplicas(int shard) {
+        ShardOutlook outlook = of(shard);
+        return outlook == null || loops.stream().anyMatch(Loop::isCatchingUp) ? 0 : outlook.liveReplicas(shard);
+    }
+
+    /** Whether all event loops that serve data have run for a while without a long pause. */
+    public boolean areSteady() {
+        return loops.stream().allMatch(Loop::isSteady);
+    }
+
+    /** The cluster's time. All lanes hear the same clocks, so the first one speaks for the node. */
+    public long clusterMs() {
+        Clocks clocks = clocks();
+        return clocks == null || !clocks.hasTicked() ? Clock.wallMs() : clocks.clusterMs(Clock.nowMs());
+    }
+
+    public boolean doubtsTime() {
+        Clocks clocks = clocks();
+        return clocks != null && clocks.isInDoubt(Clock.nowMs());
+    }
+
+    private @Nullable Clocks clocks() {
+        List<Replication> machines = loops.getFirst().machines();
+        return machines.isEmpty() ? null : machines.getFirst().clocks();
+    }
+
+    private @Nullable ShardOutlook of(int shard) {
+        return loops.get(lanes.loopOf(lanes.of(shard))).outlook(lanes.of(shard));
+    }
+}

@@ -1,0 +1,256 @@
+package dev.kvorum.server.data;
+
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput.HashesRead;
+import dev.kvorum.core.lane.ReplicationInput.LoadFailed;
+import dev.kvorum.core.lane.ReplicationInput.Loaded;
+import dev.kvorum.core.lane.ReplicationInput.Rehashed;
+import dev.kvorum.core.lane.ReplicationInput.ScanFailed;
+import dev.kvorum.core.lane.ReplicationInput.Scanned;
+import dev.kvorum.core.lane.ReplicationInput.StoreFailed;
+import dev.kvorum.core.lane.ReplicationMessage.End;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.server.memory.ObjectSize;
+import dev.kvorum.server.thread.Workers;
+import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.PageLimits;
+import dev.kvorum.storage.Read;
+import dev.kvorum.storage.Scan;
+import dev.kvorum.storage.cache.ObjectCache;
+import dev.kvorum.storage.commit.Change;
+import dev.kvorum.storage.commit.Submitted;
+import dev.kvorum.storage.commit.WriteOp;
+import dev.kvorum.storage.rocks.StoredKey;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads and writes objects for the replication logic of one event loop, through the loop's object cache and {@link
+ * NodeStorage}.
+ */
+final class StoreAccess {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreAccess.class);
+
+    /**
+     * Limits a page of a shard's objects to 256 objects and 1 MiB, because it is sent to another node in one frame of
+     * at most 16 MiB. A single object may be larger than 1 MiB.
+     */
+    private static final PageLimits PAGE = new PageLimits(256, 1 << 20);
+
+    private final Vertx vertx;
+    private final NodeStorage storage;
+    private final ObjectCache cache;
+    private final Loop loop;
+    private final ObjectSize sizes;
+    final NoteAccess notes;
+    private boolean waking;
+
+    StoreAccess(Vertx vertx, NodeStorage storage, ObjectCache cache, Loop loop, ObjectSize sizes) {
+        this.sizes = sizes;
+        this.vertx = vertx;
+        this.storage = storage;
+        this.cache = cache;
+        this.loop = loop;
+        this.notes = new NoteAccess(vertx, storage, loop, this::wakeSoon);
+    }
+
+    /**
+     * Queues a write, and puts the object into the cache. The store's writer thread is woken only once per iteration of
+     * the event loop, so that all writes of that iteration share one sync.
+     */
+    void submit(ReplicationEffect.Store write) {
+        byte[] key = stored(write.key());
+        byte[] value = write.object().encode();
+        Change change = write.object().isAbsent()
+                ? new Change.DeleteObject(key, write.hashChange())
+                : new Change.PutObject(key, value, write.hashChange());
+        Submitted submitted = storage.queue(new WriteOp(change, write.durability(), write.storeId(), loop));
+        if (submitted != Submitted.ACCEPTED) {
+            loop.take(new StoreFailed(write.storeId()));
+            return;
+        }
+        cache.put(key, value);
+        if (write.deletedBytes() > 0) {
+            storage.upkeep().onDeleted(write.deletedBytes());
+        }
+        wakeSoon();
+    }
+
+    void drop(ReplicationEffect.Drop drop) {
+        new SlotDeletion(drop, cache, loop).begin(storage);
+    }
+
+    private void wakeSoon() {
+        if (!waking) {
+            waking = true;
+            loop.context().runOnContext(turnEnds -> wake());
+        }
+    }
+
+    private void wake() {
+        waking = false;
+        storage.wake();
+    }
+
+    /**
+     * Clears the object cache after a failed write. The cache already holds the new values, which may not have reached
+     * the disk.
+     */
+    void onWritesFailed() {
+        cache.clear();
+    }
+
+    void load(long loadId, Key key) {
+        switch (read(key)) {
+            case Read.Found(byte[] value) -> loaded(loadId, value);
+            case Read.Absent() -> loop.take(new Loaded(loadId, KvObject.ABSENT));
+            case Read.NeedsIo() -> readBlocking(key).onComplete(read -> onReadBlocking(loadId, read.result()));
+            case Read.Damaged ignored -> loadFailed(loadId);
+            case Read.Closed() -> loop.take(new LoadFailed(loadId));
+        }
+    }
+
+    private void onReadBlocking(long loadId, @Nullable Read read) {
+        if (read instanceof Read.Found(byte[] value)) {
+            loaded(loadId, value);
+        } else if (read instanceof Read.Absent) {
+            loop.take(new Loaded(loadId, KvObject.ABSENT));
+        } else {
+            loadFailed(loadId);
+        }
+    }
+
+    /**
+     * Decodes a stored object and hands it to the replication logic. A damaged object is reported as a failed read,
+     * because reporting the key as absent would hide the loss.
+     */
+    private void loaded(long loadId, byte[] value) {
+        sizes.note(value.length);
+        KvObject object;
+        try {
+            object = KvObject.decode(value);
+        } catch (MalformedException damaged) {
+            LOG.error("a stored object is damaged: {}", damaged.getMessage());
+            loadFailed(loadId);
+            return;
+        }
+        loop.take(new Loaded(loadId, object));
+    }
+
+    private void loadFailed(long loadId) {
+        loop.take(new LoadFailed(loadId));
+        loop.onStoreTrouble();
+    }
+
+    private Read read(Key key) {
+        byte[] stored = stored(key);
+        byte[] cached = cache.get(stored);
+        if (cached != null) {
+            return new Read.Found(cached);
+        }
+        return kept(key, storage.get(key.slot(), key.bucket(), key.bytes()), cache.ticket(stored));
+    }
+
+    private Future<Read> readBlocking(Key key) {
+        byte[] stored = stored(key);
+        int ticket = cache.ticket(stored);
+        return Workers.call(vertx, () -> storage.getBlocking(key.slot(), key.bucket(), key.bytes()))
+                .map(read -> kept(key, read, ticket));
+    }
+
+    /**
+     * Verifies the checksum of an object that was read from the store, and caches the object. A mismatch is reported as
+     * damage, even though RocksDB noticed nothing.
+     */
+    private Read kept(Key key, Read read, int ticket) {
+        if (read instanceof Read.Found(byte[] value)) {
+            if (!KvObject.isIntact(value)) {
+                return new Read.Damaged(storage.damaged(key.slot(), key.bucket(), key.bytes()));
+            }
+            cache.fill(stored(key), value, ticket);
+        }
+        return read;
+    }
+
+    private static byte[] stored(Key key) {
+        return StoredKey.of(key.slot(), key.bucket(), key.bytes());
+    }
+
+    HashesRead hashes(ReplicationEffect.ReadHashes read) {
+        return new HashesRead(read.id(), storage.tree().hashes(read.ranges()));
+    }
+
+    void rehash(ReplicationEffect.Rehash rehash, Consumer<ReplicationInput> out) {
+        Workers.call(vertx, () -> storage.tree().rehash(rehash.slots()).orElseThrow())
+                .onSuccess(bytes -> out.accept(new Rehashed(rehash.id(), bytes)))
+                .onFailure(failed -> out.accept(new ScanFailed(rehash.id())));
+    }
+
+    void scan(ReplicationEffect.Scan scan, Consumer<ReplicationInput> out) {
+        Workers.call(vertx, () -> page(scan))
+                .onSuccess(out::accept)
+                .onFailure(failed -> out.accept(new ScanFailed(scan.scanId())));
+    }
+
+    private ReplicationInput page(ReplicationEffect.Scan scan) {
+        Scan page = storage.scan(scan.slots().first(), scan.slots().end(), cursor(scan.after()), PAGE);
+        return switch (page) {
+            case Scan.Page(List<Scan.Entry> entries, var cursor) ->
+                areIntact(entries)
+                        ? new Scanned(scan.scanId(), objects(entries), cursor == null ? End.LAST : End.MORE)
+                        : new ScanFailed(scan.scanId());
+            case Scan.Damaged ignored -> new ScanFailed(scan.scanId());
+            case Scan.Closed() -> new ScanFailed(scan.scanId());
+        };
+    }
+
+    private static Optional<byte[]> cursor(@Nullable Key after) {
+        return after == null ? Optional.empty() : Optional.of(stored(after));
+    }
+
+    private boolean areIntact(List<Scan.Entry> entries) {
+        for (Scan.Entry entry : entries) {
+            if (!KvObject.isIntact(entry.value())) {
+                storage.damaged(entry.slot(), entry.bucket(), entry.key());
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static List<StoredObject> objects(List<Scan.Entry> entries) {
+        List<StoredObject> objects = new ArrayList<>(entries.size());
+        for (Scan.Entry entry : entries) {
+            objects.add(new StoredObject(new Key(entry.bucket(), entry.key()), KvObject.decode(entry.value())));
+        }
+        return objects;
+    }
+
+    ObjectCache cache() {
+        return cache;
+    }
+
+    boolean isFull() {
+        return storage.full();
+    }
+
+    /** Whether any thread of this node has found damaged data in the store, or met a failure of the disk. */
+    boolean isBroken() {
+        return storage.damage().isPresent() || storage.broken().isPresent();
+    }
+
+    long syncedCommit() {
+        return storage.syncedCommit();
+    }
+}

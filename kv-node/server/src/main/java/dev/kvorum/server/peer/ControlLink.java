@@ -1,0 +1,62 @@
+package dev.kvorum.server.peer;
+
+import dev.kvorum.core.authority.Greeting;
+import dev.kvorum.core.node.link.ControlMessage;
+import dev.kvorum.core.node.link.Frames;
+import dev.kvorum.core.ring.NodeId;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetSocket;
+
+/**
+ * An open connection between two nodes that have completed their handshake. It carries the messages of the cluster's
+ * Raft group, and is used on the control event loop only.
+ */
+final class ControlLink {
+
+    /** The limit for unsent bytes on this connection. While it is exceeded, further messages are dropped. */
+    private static final int MOST_WAITING_BYTES = 8 << 20;
+
+    final Greeting greeting;
+    private final NetSocket socket;
+    private long waitingBytes;
+    private boolean trusted;
+
+    /**
+     * Wraps a socket on which the handshake is complete.
+     *
+     * @param greeting the handshake message in which the other node has identified itself
+     */
+    ControlLink(Greeting greeting, NetSocket socket) {
+        this.greeting = greeting;
+        this.socket = socket;
+    }
+
+    NodeId peer() {
+        return greeting.node();
+    }
+
+    /**
+     * Whether the other node has passed the identity check, so that its Raft packets are accepted. Commands, such as a
+     * request to register, are accepted regardless, because each is validated when it is applied.
+     */
+    boolean isTrusted() {
+        return trusted;
+    }
+
+    void trust(boolean mayBe) {
+        trusted = mayBe;
+    }
+
+    void send(ControlMessage message) {
+        if (waitingBytes > MOST_WAITING_BYTES) {
+            return;
+        }
+        byte[] frame = Frames.frame(message::write);
+        waitingBytes += frame.length;
+        socket.write(Buffer.buffer(frame)).onComplete(written -> waitingBytes -= frame.length);
+    }
+
+    void close() {
+        socket.close();
+    }
+}

@@ -1,0 +1,355 @@
+package dev.kvorum.server.peer;
+
+import dev.kvorum.core.authority.AuthorityMessage;
+import dev.kvorum.core.authority.Greeting;
+import dev.kvorum.core.authority.GreetingVerdict;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.consensus.packet.ConsensusPacket;
+import dev.kvorum.core.node.link.ControlMessage;
+import dev.kvorum.core.node.link.Frames;
+import dev.kvorum.core.node.link.ScanMessage;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.server.thread.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.NetSocket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The TCP connections between nodes for the cluster's Raft group, on the membership port. A connection is opened when
+ * there is something to send, and closed when nothing has arrived on it for 4 s. A message that cannot be sent is
+ * dropped, because the senders retry. Everything runs on the control event loop.
+ *
+ * <p>Each side first sends a greeting that identifies its cluster, node and data directory. A node of another cluster
+ * is disconnected. If a greeting is rejected for another reason, that node's Raft packets are ignored. It may still
+ * submit commands, because it needs one to register, and each command is validated.
+ */
+public final class ControlLinks {
+
+    /**
+     * The first four bytes of a connection for Raft traffic. They distinguish it from gossip connections on the same
+     * port, which begin with a packet length that is never this large.
+     */
+    public static final int MAGIC = 0x4B56434C;
+
+    /** A connection on which nothing arrived for this long is closed. */
+    public static final Duration SILENCE = Duration.ofSeconds(4);
+
+    private static final Logger LOG = LoggerFactory.getLogger(ControlLinks.class);
+    private static final int CONNECT_TIMEOUT_MS = 1_000;
+    private static final int REDIAL_PAUSE_MS = 200;
+    private static final int MOST_WAITING = 64;
+
+    /**
+     * Supplies handshake messages and node addresses for the Raft connections, and receives the messages that arrive on
+     * them.
+     */
+    public interface Listener {
+        /**
+         * Builds the handshake message in which this node identifies itself to another.
+         *
+         * @param other the other node; null when its id is not known yet
+         * @param shown the handshake message that the other node has sent; null when this node speaks first
+         */
+        Greeting greeting(@Nullable NodeId other, @Nullable Greeting shown);
+
+        GreetingVerdict judge(Greeting other);
+
+        /**
+         * Checks the handshake of a connected node again, because the cluster state has changed and may no longer
+         * accept that node.
+         */
+        GreetingVerdict judgeAgain(Greeting other);
+
+        /** The address of another node; null if it is unknown. */
+        @Nullable
+        RingNode place(NodeId node);
+
+        /**
+         * Returns a message that updates a connecting node whose view of the cluster is outdated. The message says that
+         * the node was removed from the cluster, or gives it the addresses of the present nodes. Null if neither is
+         * needed.
+         */
+        @Nullable
+        ControlMessage newsFor(Greeting other);
+
+        /**
+         * A trusted peer reports that the node with this id, normally the receiver itself, has been removed from the
+         * cluster for good.
+         */
+        void onRetired(NodeId node);
+
+        void onNeighbours(List<RingNode> nodes);
+
+        void onScan(NodeId from, ScanMessage message);
+
+        void onPacket(ConsensusPacket packet);
+
+        void onMessage(NodeId from, AuthorityMessage message);
+    }
+
+    /** Messages that wait for a connection to an address, and the state of that attempt. */
+    private static final class Dial {
+        final List<ControlMessage> waiting = new ArrayList<>();
+        boolean busy;
+        long notBeforeMs;
+    }
+
+    private record Place(String host, int port, @Nullable NodeId expected) {}
+
+    private final Addresses addresses;
+    private final Listener listener;
+    private final NetClient client;
+    private final Map<NodeId, ControlLink> links = new HashMap<>();
+    private final Map<Place, Dial> dials = new HashMap<>();
+
+    /** How many handshakes of other nodes this node has rejected, by reason. */
+    private final Map<RefusalCode, Long> refused = new EnumMap<>(RefusalCode.class);
+
+    /** The last reason for which a node was rejected, so that the same reason is logged only once. */
+    private final Map<NodeId, RefusalCode> refusals = new HashMap<>();
+
+    public ControlLinks(Vertx vertx, Listener listener) {
+        this.addresses = new Addresses(vertx);
+        this.listener = listener;
+        // The read timeout closes the connection to a node that has vanished. Calling close() would not do: it waits
+        // until unsent data are written, and such a node never reads them.
+        this.client = vertx.createNetClient(new NetClientOptions()
+                .setConnectTimeout(CONNECT_TIMEOUT_MS)
+                .setTcpNoDelay(true)
+                .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
+                .setReadIdleTimeout((int) SILENCE.toMillis()));
+    }
+
+    public void send(NodeId to, ControlMessage message) {
+        ControlLink link = links.get(to);
+        if (link != null) {
+            link.send(message);
+            return;
+        }
+        RingNode place = listener.place(to);
+        if (place != null) {
+            dial(new Place(place.host(), place.ports().membership(), to), message);
+        }
+    }
+
+    /** Sends a message to a host and port, without checking which node answers there. */
+    public void call(String host, int membershipPort, ControlMessage message) {
+        dial(new Place(host, membershipPort, null), message);
+    }
+
+    /**
+     * Checks the handshakes of all connected nodes again, because the cluster state has changed and may no longer
+     * accept some of them.
+     */
+    public void judgeAgain() {
+        for (ControlLink link : List.copyOf(links.values())) {
+            judge(link, listener.judgeAgain(link.greeting));
+        }
+    }
+
+    /** How many handshakes of other nodes this node has rejected for this reason. */
+    public long refused(RefusalCode code) {
+        return refused.getOrDefault(code, 0L);
+    }
+
+    public int open() {
+        return links.size();
+    }
+
+    public Future<Void> close() {
+        List.copyOf(links.values()).forEach(ControlLink::close);
+        return client.close();
+    }
+
+    // ---- making connections
+
+    private void dial(Place place, ControlMessage message) {
+        Dial dial = dials.computeIfAbsent(place, each -> new Dial());
+        if (Clock.nowMs() < dial.notBeforeMs || dial.waiting.size() >= MOST_WAITING) {
+            return;
+        }
+        dial.waiting.add(message);
+        if (dial.busy) {
+            return;
+        }
+        dial.busy = true;
+        addresses
+                .resolve(place.host())
+                .compose(address -> client.connect(place.port(), address))
+                .onSuccess(socket -> {
+                    socket.write(Buffer.buffer(Integer.BYTES).appendInt(MAGIC));
+                    say(socket, new ControlMessage.Hello(listener.greeting(place.expected(), null)));
+                    converse(socket, Buffer.buffer(), place);
+                })
+                .onFailure(refused -> giveUp(place));
+    }
+
+    private void giveUp(Place place) {
+        Dial dial = dials.get(place);
+        if (dial != null) {
+            dial.busy = false;
+            dial.waiting.clear();
+            dial.notBeforeMs = Clock.nowMs() + REDIAL_PAUSE_MS;
+        }
+    }
+
+    /**
+     * Takes over a connection whose first four bytes were {@link #MAGIC}.
+     *
+     * @param rest what has arrived after them so far
+     */
+    public void accept(NetSocket socket, Buffer rest) {
+        converse(socket, rest, null);
+    }
+
+    private void converse(NetSocket socket, Buffer begun, @Nullable Place dialled) {
+        Conversation conversation = new Conversation(socket, dialled);
+        socket.exceptionHandler(
+                broken -> LOG.debug("control link {}: {}", socket.remoteAddress(), broken.getMessage()));
+        socket.closeHandler(gone -> conversation.end());
+        socket.handler(conversation::take);
+        conversation.take(begun);
+    }
+
+    private static void say(NetSocket socket, ControlMessage message) {
+        socket.write(Buffer.buffer(Frames.frame(message::write)));
+    }
+
+    /**
+     * Acts on the result of checking a peer's handshake: marks whether its Raft packets are accepted, and disconnects a
+     * node of another cluster. Returns false if the connection was closed.
+     */
+    private boolean judge(ControlLink link, GreetingVerdict verdict) {
+        if (listener.newsFor(link.greeting) instanceof ControlMessage.Retired retired) {
+            link.trust(false);
+            link.send(retired);
+            return true;
+        }
+        link.trust(verdict instanceof GreetingVerdict.Welcome || verdict instanceof GreetingVerdict.Behind);
+        if (!(verdict instanceof GreetingVerdict.Refused)) {
+            refusals.remove(link.peer());
+        }
+        if (verdict instanceof GreetingVerdict.Refused(RefusalCode code, String detail)) {
+            refused.merge(code, 1L, Long::sum);
+            if (refusals.put(link.peer(), code) != code) {
+                LOG.warn("{}: {}", code.word(), detail);
+            }
+            if (code == RefusalCode.FOREIGN_CLUSTER) {
+                link.send(new ControlMessage.TurnedAway(detail));
+                link.close();
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Reads one connection: first the other node's handshake, then its messages, which are passed to the listener. */
+    private final class Conversation {
+        private final NetSocket socket;
+        private final @Nullable Place dialled;
+        private final Frames frames = new Frames();
+        private @Nullable ControlLink link;
+
+        Conversation(NetSocket socket, @Nullable Place dialled) {
+            this.socket = socket;
+            this.dialled = dialled;
+        }
+
+        void take(Buffer piece) {
+            try {
+                frames.feed(piece.getBytes());
+                for (WireReader in = frames.next(); in != null; in = frames.next()) {
+                    hear(ControlMessage.read(in));
+                }
+            } catch (MalformedException malformed) {
+                LOG.warn("control link {} closed: {}", socket.remoteAddress(), malformed.getMessage());
+                socket.close();
+            }
+        }
+
+        private void hear(ControlMessage message) {
+            switch (message) {
+                case ControlMessage.Hello(Greeting greeting) -> open(greeting);
+                case ControlMessage.TurnedAway(String why) ->
+                    LOG.warn("turned away by {}: {}", socket.remoteAddress(), why);
+                case ControlMessage.LogPacket(ConsensusPacket packet) ->
+                    ifTrusted(from -> {
+                        if (packet.from().node().equals(from)) {
+                            listener.onPacket(packet);
+                        }
+                    });
+                case ControlMessage.Scan(var scan) -> ifTrusted(from -> listener.onScan(from, scan));
+                case ControlMessage.Command(AuthorityMessage command) -> {
+                    if (link != null) {
+                        listener.onMessage(link.peer(), command);
+                    }
+                }
+                case ControlMessage.Retired(NodeId node) -> ifTrusted(from -> listener.onRetired(node));
+                case ControlMessage.Neighbours(var nodes) -> ifTrusted(from -> listener.onNeighbours(nodes));
+            }
+        }
+
+        private void ifTrusted(Consumer<NodeId> task) {
+            if (link != null && link.isTrusted()) {
+                task.accept(link.peer());
+            }
+        }
+
+        private void open(Greeting greeting) {
+            if (link != null) {
+                throw new MalformedException("a second greeting");
+            }
+            if (dialled == null) {
+                say(socket, new ControlMessage.Hello(listener.greeting(greeting.node(), greeting)));
+            }
+            ControlLink opened = new ControlLink(greeting, socket);
+            if (!judge(opened, listener.judge(greeting))) {
+                return;
+            }
+            link = opened;
+            links.put(opened.peer(), opened);
+            if (listener.newsFor(greeting) instanceof ControlMessage.Neighbours neighbours) {
+                opened.send(neighbours);
+            }
+            flush(opened);
+        }
+
+        private void flush(ControlLink opened) {
+            Dial dial = dialled == null ? null : dials.remove(dialled);
+            if (dial == null || dialled == null) {
+                return;
+            }
+            for (ControlMessage message : dial.waiting) {
+                if (dialled.expected() == null || dialled.expected().equals(opened.peer())) {
+                    opened.send(message);
+                }
+            }
+        }
+
+        void end() {
+            if (link != null) {
+                links.remove(link.peer(), link);
+            }
+            if (dialled != null) {
+                giveUp(dialled);
+            }
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package dev.kvorum.server.peer;
+
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.node.link.FrameWriter;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.memory.Allowance;
+import dev.kvorum.server.thread.Clock;
+import io.vertx.core.Context;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/**
+ * Sends the messages of one event loop to other nodes. All messages for one node in one turn of the loop leave as one
+ * frame, unless they are very many. Used on that loop's thread; the sockets may belong to other loops.
+ */
+public final class Outbox {
+
+    /** A larger frame leaves at once. Frames have a limit, and a writer keeps the buffer of its largest frame. */
+    private static final int FRAME_BYTES = 256 << 10;
+
+    private static final class Waiting {
+        final PeerLink link;
+        FrameWriter frame = new FrameWriter();
+        boolean due;
+
+        Waiting(PeerLink link) {
+            this.link = link;
+        }
+    }
+
+    private final Context context;
+    private final LongSupplier syncedCommit;
+    private final Allowance allowance;
+    private final Map<NodeId, Waiting> peers = new HashMap<>();
+    private final List<Waiting> toFlush = new ArrayList<>();
+
+    /**
+     * Creates the outbox of one event loop.
+     *
+     * @param syncedCommit returns the number of the last write batch that this node has synced. Every frame carries it,
+     *     so that other nodes notice if this node later restarts from an old copy of its data
+     * @param allowance what the unsent frames of all event loops may take together
+     */
+    public Outbox(Context context, LongSupplier syncedCommit, Allowance allowance) {
+        this.allowance = allowance;
+        this.context = context;
+        this.syncedCommit = syncedCommit;
+    }
+
+    /** Sends all further messages for the peer of this connection over it, in place of any earlier connection. */
+    public void open(PeerLink link) {
+        peers.put(link.peer, new Waiting(link));
+    }
+
+    /**
+     * Stops using a connection; until another one opens, messages to its peer are dropped. Returns false if a newer
+     * connection had already replaced this one.
+     */
+    public boolean close(PeerLink link) {
+        Waiting waiting = peers.get(link.peer);
+        if (waiting == null || waiting.link != link) {
+            return false;
+        }
+        peers.remove(link.peer);
+        return true;
+    }
+
+    public void send(NodeId to, ReplicationMessage message) {
+        Waiting waiting = peers.get(to);
+        if (waiting == null || !waiting.link.takes(waiting.frame.sizeBytes(), allowance)) {
+            return;
+        }
+        if (!waiting.due) {
+            waiting.due = true;
+            if (toFlush.isEmpty()) {
+                context.runOnContext(turnEnds -> flush());
+            }
+            toFlush.add(waiting);
+        }
+        waiting.frame.add(message);
+        if (waiting.frame.sizeBytes() > FRAME_BYTES) {
+            write(waiting);
+            waiting.frame = new FrameWriter();
+        }
+    }
+
+    private void flush() {
+        for (Waiting waiting : toFlush) {
+            waiting.due = false;
+            if (!waiting.frame.isEmpty()) {
+                write(waiting);
+            }
+        }
+        toFlush.clear();
+    }
+
+    private void write(Waiting waiting) {
+        waiting.link.write(waiting.frame.finish(Clock.nowMs(), Clock.wallMs(), syncedCommit.getAsLong()), allowance);
+    }
+}

@@ -1,0 +1,181 @@
+package dev.kvorum.server.peer;
+
+import dev.kvorum.core.authority.Greeting;
+import dev.kvorum.core.authority.GreetingVerdict;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.node.data.Lanes;
+import dev.kvorum.core.node.link.FrameReader;
+import dev.kvorum.core.node.link.FrameWriter;
+import dev.kvorum.core.node.link.Handshake;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.wire.MalformedException;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetSocket;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Performs the handshake on a new replication connection, in which both nodes identify themselves. Closes the
+ * connection if either side rejects the other. Each socket is handled on the event loop that owns it.
+ */
+final class PeerGreeter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PeerGreeter.class);
+    private static final int HANDSHAKE_TIMEOUT_MS = 5_000;
+
+    /** Hears which connections were accepted, and when they close. */
+    interface Listener {
+
+        /**
+         * This node has accepted the other node's handshake. The socket stays paused until {@link PeerLink#begin} is
+         * called.
+         */
+        void onWelcome(PeerLink link);
+
+        /**
+         * A connection to another node has closed.
+         *
+         * @param link null if the connection closed before its handshake was accepted
+         * @param dialled the node that this side wanted to reach; null if the other side opened the connection
+         */
+        void onGone(@Nullable PeerLink link, @Nullable NodeId dialled);
+    }
+
+    private final Vertx vertx;
+    private final Lanes lanes;
+    private final PeerLinks.Self self;
+    private final Listener listener;
+    private final Map<NodeId, String> refusals = new ConcurrentHashMap<>();
+    private volatile Ring ring;
+
+    PeerGreeter(Vertx vertx, Lanes lanes, PeerLinks.Self self, Ring founding, Listener listener) {
+        this.vertx = vertx;
+        this.lanes = lanes;
+        this.self = self;
+        this.ring = founding;
+        this.listener = listener;
+    }
+
+    NodeId self() {
+        return self.id();
+    }
+
+    /** Switches to a newer ring. From now on, connections are accepted only from the nodes in it. */
+    void become(Ring next) {
+        ring = next;
+    }
+
+    /**
+     * Starts the handshake on a new socket. The node that opened the connection identifies itself first. Each side
+     * begins to use the connection when it has accepted the other's identity.
+     */
+    void greet(NetSocket socket, PeerLinks.Listener loop, @Nullable NodeId dialled) {
+        Conversation talk = new Conversation(socket, loop, dialled);
+        socket.exceptionHandler(broken -> LOG.debug("link to {}: {}", socket.remoteAddress(), broken.getMessage()));
+        socket.closeHandler(gone -> talk.onClosed());
+        socket.handler(talk::onBytes);
+        if (dialled != null) {
+            show(socket, dialled, null);
+        }
+    }
+
+    private final class Conversation {
+        private final NetSocket socket;
+        private final PeerLinks.Listener loop;
+        private final @Nullable NodeId dialled;
+        private final FrameReader reader = new FrameReader();
+        private final long timer;
+        private @Nullable PeerLink link;
+
+        Conversation(NetSocket socket, PeerLinks.Listener loop, @Nullable NodeId dialled) {
+            this.socket = socket;
+            this.loop = loop;
+            this.dialled = dialled;
+            this.timer = vertx.setTimer(HANDSHAKE_TIMEOUT_MS, late -> socket.close());
+        }
+
+        void onBytes(Buffer piece) {
+            PeerLink open = link;
+            if (open != null) {
+                open.onBytes(piece);
+                return;
+            }
+            try {
+                reader.feed(piece.getBytes());
+                Handshake other = reader.nextHandshake();
+                if (other != null) {
+                    vertx.cancelTimer(timer);
+                    judge(other);
+                }
+            } catch (MalformedException malformed) {
+                LOG.warn("link from {} closed: {}", socket.remoteAddress(), malformed.getMessage());
+                socket.close();
+            }
+        }
+
+        private void judge(Handshake other) {
+            Greeting greeting = other.greeting();
+            if (dialled == null) {
+                show(socket, greeting.node(), greeting);
+            }
+            String refusal = refusal(other, dialled);
+            if (refusal == null) {
+                refusals.remove(greeting.node());
+                socket.pause();
+                PeerLink open = new PeerLink(greeting, socket, reader, loop, self);
+                link = open;
+                listener.onWelcome(open);
+                return;
+            }
+            if (!refusal.equals(refusals.put(greeting.node(), refusal))) {
+                LOG.warn("link with {} refused, until it changes: {}", socket.remoteAddress(), refusal);
+            }
+            socket.close();
+        }
+
+        void onClosed() {
+            vertx.cancelTimer(timer);
+            listener.onGone(link, dialled);
+        }
+    }
+
+    private void show(NetSocket socket, @Nullable NodeId other, @Nullable Greeting shown) {
+        Handshake handshake = new Handshake(self.greeting(other, shown), lanes.count());
+        socket.write(Buffer.buffer(FrameWriter.handshake(handshake)));
+    }
+
+    private @Nullable String refusal(Handshake other, @Nullable NodeId expected) {
+        NodeId node = other.greeting().node();
+        if (expected != null && !expected.equals(node)) {
+            return "node " + node + " answered at the address of node " + expected;
+        }
+        String refusal = refusal(other.greeting(), self.judge(other.greeting()));
+        return refusal != null ? refusal : other.mismatch(lanes);
+    }
+
+    /**
+     * Checks the peer of an open connection again after the cluster state has changed. Returns why the connection must
+     * be closed, or null if it may stay.
+     */
+    @Nullable
+    String refusalNow(PeerLink link) {
+        return refusal(link.greeting, self.judgeAgain(link.greeting));
+    }
+
+    private @Nullable String refusal(Greeting other, GreetingVerdict verdict) {
+        boolean known = ring.node(other.node()) != null;
+        return switch (verdict) {
+            case GreetingVerdict.Welcome() -> known ? null : other + " is not in the ring";
+            case GreetingVerdict.Behind() -> known ? null : other + " is not in this ring, which is an older one";
+            case GreetingVerdict.Superseded(long generation) ->
+                other + " is of generation " + generation + ", which this node adopts first";
+            case GreetingVerdict.Refused(RefusalCode code, String detail) -> code.word() + ": " + detail;
+            case GreetingVerdict.OwnAmnesia(String detail) -> detail;
+        };
+    }
+}

@@ -1,0 +1,380 @@
+package dev.kvorum.server.peer;
+
+import dev.kvorum.core.authority.Greeting;
+import dev.kvorum.core.authority.GreetingVerdict;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.node.data.Lanes;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.thread.Clock;
+import dev.kvorum.server.thread.Contexts;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.TCPSSLOptions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The replication connections between this node and all others, one per pair of nodes. The node with the lower id opens
+ * the connection, and reopens it whenever it breaks.
+ *
+ * <p>The sockets are spread over the event loops. The first loop keeps track of them, and everything here runs on it
+ * unless a comment says otherwise. Reading from a connection starts only when all loops know it, because any of them
+ * may have to answer a message.
+ */
+public final class PeerLinks {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
+    private static final int CONNECT_TIMEOUT_MS = 1_000;
+    private static final int LEAST_PAUSE_MS = 50;
+    private static final int MOST_PAUSE_MS = 1_000;
+
+    /**
+     * How long a connection stays open after one of its nodes was removed from the cluster, so that the requests which
+     * that node has forwarded still get answers.
+     */
+    private static final int FAREWELL_MS = 2_000;
+
+    /** A connection on which nothing arrived for this long is considered dead: it is closed and opened again. */
+    public static final Duration SILENCE = Duration.ofSeconds(10);
+
+    /** One event loop of this node. All methods except {@link #context} are called on its thread. */
+    public interface Listener {
+        Context context();
+
+        /**
+         * A connection to another node has opened. The event loop must send all further messages for that node over it.
+         */
+        void onOpened(PeerLink link);
+
+        /** A connection to another node has closed. A newer one to the same node may be open already. */
+        void onClosed(PeerLink link);
+
+        /** A message from another node has arrived on a connection whose socket belongs to this event loop. */
+        void onMessage(NodeId from, ReplicationMessage message);
+    }
+
+    /**
+     * Builds the handshake messages in which this node identifies itself, and checks those of other nodes. May be used
+     * from any thread.
+     */
+    public interface Self {
+        NodeId id();
+
+        /**
+         * Builds the handshake message in which this node identifies itself to another.
+         *
+         * @param other the other node; null if it is not known yet
+         * @param shown the handshake message that the other node has sent; null if this node speaks first
+         */
+        Greeting greeting(@Nullable NodeId other, @Nullable Greeting shown);
+
+        GreetingVerdict judge(Greeting other);
+
+        /**
+         * Checks the handshake of a connected node again, because the cluster state has changed and may no longer
+         * accept that node.
+         */
+        GreetingVerdict judgeAgain(Greeting other);
+
+        /**
+         * Remembers the number of the last write batch that another node has synced to the data directory with this id.
+         * If that node later reports a lower number, it was started from an old copy of its data.
+         */
+        void witness(String volumeId, long syncedCommit);
+    }
+
+    private static final class Dial {
+        final RingNode node;
+        int pauseMs = LEAST_PAUSE_MS;
+        boolean busy;
+
+        Dial(RingNode node) {
+            this.node = node;
+        }
+    }
+
+    private final Vertx vertx;
+    private final Context first;
+    private final Addresses addresses;
+    private final List<Listener> loops;
+    private final int silenceMs;
+    private final NetClient client;
+    private final Map<NodeId, PeerLink> links = new ConcurrentHashMap<>();
+    private final Map<NodeId, Long> closedAtMs = new ConcurrentHashMap<>();
+    private final TreeMap<NodeId, Dial> dials = new TreeMap<>();
+    private final List<NetServer> servers = new ArrayList<>();
+    private volatile @Nullable PeerGreeter greeter;
+    private volatile boolean closed;
+
+    /**
+     * Prepares the connections to other nodes, without listening or connecting yet.
+     *
+     * @param addresses resolves host names; used on the first event loop only
+     * @param silence how long a connection may stay without incoming data before it is closed, in whole milliseconds
+     */
+    public PeerLinks(Addresses addresses, Duration silence, List<? extends Listener> loops) {
+        this.loops = List.copyOf(loops);
+        this.first = loops.getFirst().context();
+        this.vertx = first.owner();
+        this.addresses = addresses;
+        this.silenceMs = (int) silence.toMillis();
+        this.client =
+                vertx.createNetClient(closedWhenSilent(new NetClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS)));
+    }
+
+    /**
+     * Sets a read timeout, which closes the connection to a node that has vanished. Calling close() would not do: it
+     * waits until unsent data are written, and such a node never reads them.
+     */
+    private <T extends TCPSSLOptions> T closedWhenSilent(T options) {
+        options.setTcpNoDelay(true).setIdleTimeoutUnit(TimeUnit.MILLISECONDS).setReadIdleTimeout(silenceMs);
+        return options;
+    }
+
+    /** Opens the replication port on all event loops. Each loop gets its share of the connections. */
+    public Future<Void> listen(String host, int port) {
+        Future<Void> opened = Future.succeededFuture();
+        for (Listener loop : loops) {
+            NetServer server = vertx.createNetServer(closedWhenSilent(new NetServerOptions()))
+                    .connectHandler(socket -> onAccepted(socket, loop));
+            servers.add(server);
+            opened = opened.compose(ready ->
+                    Contexts.on(loop.context(), () -> server.listen(port, host).mapEmpty()));
+        }
+        return opened;
+    }
+
+    /**
+     * Starts to accept connections from the nodes of the ring, and to dial them. Called when all event loops can answer
+     * their messages.
+     */
+    public void begin(Ring founding, Self self) {
+        Lanes lanes = new Lanes(Lanes.OF_CLUSTERS, loops.size());
+        greeter = new PeerGreeter(vertx, lanes, self, founding, new Sockets());
+        dialAll(founding, self.id());
+    }
+
+    /**
+     * Switches to a newer ring: connects to nodes that are new or have a new address, and disconnects from nodes that
+     * were removed or whose identity is now rejected.
+     */
+    public void become(Ring next) {
+        PeerGreeter greets = greeter;
+        if (greets == null) {
+            return; // not started yet; begin() will be given the latest ring
+        }
+        greets.become(next);
+        for (PeerLink link : List.copyOf(links.values())) {
+            String refusal = greets.refusalNow(link);
+            if (next.node(link.peer) == null) {
+                closeSoon(link);
+            } else if (refusal != null) {
+                LOG.warn("link with node {} given up: {}", link.peer, refusal);
+                forget(link);
+                link.close();
+            }
+        }
+        dials.keySet().removeIf(node -> next.node(node) == null);
+        closedAtMs.keySet().removeIf(node -> next.node(node) == null);
+        dialAll(next, greets.self());
+    }
+
+    /**
+     * Called when this node has been removed from the cluster. Opens no more connections, and closes the existing ones
+     * after a short delay for requests in flight.
+     */
+    public void retire() {
+        closed = true;
+        links.values().forEach(this::closeSoon);
+    }
+
+    private void closeSoon(PeerLink link) {
+        vertx.setTimer(FAREWELL_MS, due -> {
+            forget(link);
+            link.close();
+        });
+    }
+
+    private void dialAll(Ring ring, NodeId self) {
+        for (RingNode node : ring.nodes()) {
+            Dial known = dials.get(node.id());
+            boolean isNew = known == null || !known.node.equals(node);
+            if (self.compareTo(node.id()) < 0 && isNew) {
+                Dial dial = new Dial(node);
+                dials.put(node.id(), dial);
+                dial(dial);
+            }
+        }
+    }
+
+    /** Connects to a node at once, skipping the reconnect backoff, because gossip reports that it is alive again. */
+    public void hurry(NodeId node) {
+        Dial dial = dials.get(node);
+        if (dial != null && !links.containsKey(node)) {
+            dial.pauseMs = LEAST_PAUSE_MS;
+            dial(dial);
+        }
+    }
+
+    // ---- figures, for any thread
+
+    public int open() {
+        return links.size();
+    }
+
+    /** See {@link NodeView#unlinkedMs}. */
+    public long missingMs(NodeId node) {
+        if (links.containsKey(node)) {
+            return 0;
+        }
+        Long sinceMs = closedAtMs.get(node);
+        return sinceMs == null ? NodeView.NEVER : Clock.nowMs() - sinceMs;
+    }
+
+    public long waitingBytes() {
+        return links.values().stream().mapToLong(PeerLink::waitingBytes).sum();
+    }
+
+    public long dropped() {
+        return links.values().stream().mapToLong(PeerLink::dropped).sum();
+    }
+
+    public Future<Void> close() {
+        closed = true;
+        List.copyOf(links.values()).forEach(PeerLink::close);
+        Future<Void> done = client.close();
+        for (NetServer server : servers) {
+            done = done.eventually(server::close);
+        }
+        return done;
+    }
+
+    // ---- making links
+
+    private void dial(Dial dial) {
+        boolean current = dials.get(dial.node.id()) == dial;
+        if (closed || !current || dial.busy || links.containsKey(dial.node.id())) {
+            return;
+        }
+        dial.busy = true;
+        RingNode node = dial.node;
+        Listener loop = loops.get(dials.headMap(node.id()).size() % loops.size());
+        addresses
+                .resolve(node.host())
+                .compose(address -> Contexts.on(loop.context(), () -> connect(node, address, loop)))
+                .onComplete(answer -> first.runOnContext(here -> onDialled(dial, answer.cause())));
+    }
+
+    /** Opens a connection to a node. Runs on the event loop that will own the socket. */
+    private Future<Void> connect(RingNode node, String address, Listener loop) {
+        return client.connect(node.ports().peer(), address)
+                .onSuccess(socket -> Objects.requireNonNull(greeter).greet(socket, loop, node.id()))
+                .mapEmpty();
+    }
+
+    private void onDialled(Dial dial, @Nullable Throwable failure) {
+        dial.busy = false;
+        if (failure != null) {
+            RingNode node = dial.node;
+            LOG.debug(
+                    "node {} at {}:{} cannot be reached: {}",
+                    node.name(),
+                    node.host(),
+                    node.ports().peer(),
+                    failure.getMessage());
+            dialLater(dial);
+        }
+    }
+
+    private void dialLater(Dial dial) {
+        if (!closed) {
+            vertx.setTimer(dial.pauseMs, due -> dial(dial));
+            dial.pauseMs = Math.min(MOST_PAUSE_MS, dial.pauseMs * 2);
+        }
+    }
+
+    /** Takes a connection that another node has opened. Runs on the event loop that accepted it. */
+    private void onAccepted(NetSocket socket, Listener loop) {
+        PeerGreeter greets = greeter;
+        if (greets == null || closed) {
+            socket.close();
+        } else {
+            greets.greet(socket, loop, null);
+        }
+    }
+
+    private void open(PeerLink link) {
+        PeerLink former = links.put(link.peer, link);
+        if (former != null) {
+            former.close();
+        }
+        Dial dial = dials.get(link.peer);
+        if (dial != null) {
+            dial.pauseMs = LEAST_PAUSE_MS;
+        }
+        LOG.info("link with node {} is open", link.peer);
+        AtomicInteger unaware = new AtomicInteger(loops.size());
+        for (Listener loop : loops) {
+            loop.context().runOnContext(here -> {
+                loop.onOpened(link);
+                if (unaware.decrementAndGet() == 0) {
+                    link.begin();
+                }
+            });
+        }
+    }
+
+    private void forget(PeerLink link) {
+        if (link.equals(links.get(link.peer))) {
+            closedAtMs.put(link.peer, Clock.nowMs());
+        }
+        if (links.remove(link.peer, link)) {
+            LOG.info("link with node {} is closed", link.peer);
+            loops.forEach(loop -> loop.context().runOnContext(here -> loop.onClosed(link)));
+        }
+    }
+
+    /**
+     * Passes events of sockets from the event loops that own them to the first loop, which keeps track of all links.
+     */
+    private final class Sockets implements PeerGreeter.Listener {
+
+        @Override
+        public void onWelcome(PeerLink link) {
+            first.runOnContext(here -> open(link));
+        }
+
+        @Override
+        public void onGone(@Nullable PeerLink link, @Nullable NodeId dialled) {
+            first.runOnContext(here -> {
+                if (link != null) {
+                    forget(link);
+                }
+                NodeId peer = link != null ? link.peer : dialled;
+                Dial dial = peer == null ? null : dials.get(peer);
+                if (dial != null) {
+                    dialLater(dial);
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * The connections between nodes: one for replication and one for control messages to each other node, and the look-up
+ * of their addresses.
+ *
+ * <p>A connection carries messages only after both ends have accepted the other's greeting.
+ */
+@NullMarked
+package dev.kvorum.server.peer;
+
+import org.jspecify.annotations.NullMarked;

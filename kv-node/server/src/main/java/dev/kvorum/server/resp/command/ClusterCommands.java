@@ -1,0 +1,221 @@
+package dev.kvorum.server.resp.command;
+
+import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.core.ring.Slots;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.Identity;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.resp.command.SlotView.Master;
+import dev.kvorum.server.resp.connection.Arguments;
+import dev.kvorum.server.resp.connection.PendingReply;
+import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.scan.HomeWalkers;
+import dev.kvorum.server.resp.wire.Endpoint;
+import dev.kvorum.server.resp.wire.Refusal;
+import dev.kvorum.server.resp.wire.Reply;
+import dev.kvorum.server.resp.wire.RespClient;
+import dev.kvorum.server.resp.wire.RespWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+
+/**
+ * The {@code CLUSTER} subcommands. They show each node as a Redis master without replicas, which owns the hash slots
+ * whose writes it coordinates. So Redis Cluster clients send each command straight to the node that coordinates its
+ * key. The single endpoint shows one virtual node with all slots instead.
+ */
+final class ClusterCommands {
+
+    private static final List<String> SUBCOMMANDS =
+            List.of("slots", "shards", "nodes", "info", "myid", "keyslot", "countkeysinslot");
+    private static final Reply NOTHING = out -> out.array(0);
+
+    private final NodeView node;
+    private final HostNames hosts;
+    private final KeyspaceCommands keyspace;
+
+    ClusterCommands(NodeView node, HostNames hosts, KeyspaceCommands keyspace) {
+        this.node = node;
+        this.hosts = hosts;
+        this.keyspace = keyspace;
+    }
+
+    void cluster(RespConnection connection, Arguments arguments) {
+        String subcommand = arguments.word(1);
+        switch (subcommand + ' ' + (arguments.count() - 2)) {
+            case "slots 0" -> map(connection, ClusterCommands::slots);
+            case "shards 0" -> map(connection, ClusterCommands::shards);
+            case "nodes 0" -> {
+                HomeWalkers.onClusterNodes(connection.client());
+                withView(connection, Reply.bulk(""), ClusterCommands::nodes);
+            }
+            case "info 0" -> {
+                String text = info(connection.client());
+                connection.reply(Reply.verbatim(text));
+            }
+            case "myid 0" -> connection.reply(Reply.bulk(id(connection.client()).toString()));
+            case "keyslot 1" -> connection.reply(Reply.number(Slots.slotOf(arguments.bytes(2))));
+            case "countkeysinslot 1" -> keyspace.countKeysInSlot(connection, arguments);
+            default -> throw Refusal.subcommand("cluster", subcommand, SUBCOMMANDS);
+        }
+    }
+
+    private void map(RespConnection connection, BiFunction<SlotView, Map<String, String>, Reply> shown) {
+        connection.client().routing().onAskedForSlots();
+        withView(connection, NOTHING, shown);
+    }
+
+    private void withView(
+            RespConnection connection, Reply unfounded, BiFunction<SlotView, Map<String, String>, Reply> shown) {
+        CurrentRing founded = node.founded();
+        if (founded == null) {
+            connection.reply(unfounded);
+            return;
+        }
+        Endpoint endpoint = connection.client().endpoint();
+        if (endpoint != null) {
+            connection.reply(shown.apply(SlotView.single(founded.clusterId(), endpoint), Map.of()));
+            return;
+        }
+        SlotView view = SlotView.of(founded.ring(), node);
+        List<String> names = founded.ring().nodes().stream().map(RingNode::host).toList();
+        PendingReply.Later slot = connection.replyLater();
+        hosts.addresses(names)
+                .map(addresses -> shown.apply(view, addresses))
+                .onSuccess(reply -> connection.answered(slot, reply))
+                .onFailure(failure -> connection.answered(slot, Reply.error("ERR host names: " + failure)));
+    }
+
+    private static Reply slots(SlotView view, Map<String, String> addresses) {
+        List<SlotView.Range> ranges = view.ranges();
+        return out -> {
+            out.array(ranges.size());
+            for (SlotView.Range range : ranges) {
+                out.array(3);
+                out.number(range.first());
+                out.number(range.last());
+                out.array(4);
+                out.bulk(address(range.home(), addresses));
+                out.number(range.home().port());
+                out.bulk(range.home().id().toString());
+                out.array(0);
+            }
+        };
+    }
+
+    private static Reply shards(SlotView view, Map<String, String> addresses) {
+        return out -> {
+            out.array(view.nodes().size());
+            for (Master each : view.nodes()) {
+                List<SlotView.Range> ranges = view.rangesOf(each);
+                out.map(2);
+                out.bulk("slots");
+                out.array(2 * ranges.size());
+                for (SlotView.Range range : ranges) {
+                    out.number(range.first());
+                    out.number(range.last());
+                }
+                out.bulk("nodes");
+                out.array(1);
+                shardNode(each, view, addresses, out);
+            }
+        };
+    }
+
+    private static void shardNode(Master each, SlotView view, Map<String, String> addresses, RespWriter out) {
+        String address = address(each, addresses);
+        out.map(7);
+        out.bulk("id");
+        out.bulk(each.id().toString());
+        out.bulk("port");
+        out.number(each.port());
+        out.bulk("ip");
+        out.bulk(address);
+        out.bulk("endpoint");
+        out.bulk(address);
+        out.bulk("role");
+        out.bulk("master");
+        out.bulk("replication-offset");
+        out.number(0);
+        out.bulk("health");
+        out.bulk(view.isAlive(each) ? "online" : "failed");
+    }
+
+    private static Reply nodes(SlotView view, Map<String, String> addresses) {
+        StringBuilder lines = new StringBuilder();
+        for (Master each : view.nodes()) {
+            lines.append(each.id()).append(' ').append(address(each, addresses)).append(':');
+            lines.append(each.port()).append('@').append(each.peerPort());
+            lines.append(view.isSelf(each) ? " myself,master" : " master").append(view.failFlag(each));
+            lines.append(" - 0 0 ").append(view.epoch());
+            lines.append(view.isAlive(each) ? " connected" : " disconnected");
+            for (SlotView.Range range : view.rangesOf(each)) {
+                lines.append(' ').append(range.first());
+                if (range.last() != range.first()) {
+                    lines.append('-').append(range.last());
+                }
+            }
+            lines.append('\n');
+        }
+        String text = lines.toString();
+        return Reply.verbatim(text);
+    }
+
+    private String info(RespClient client) {
+        CurrentRing founded = node.founded();
+        int assigned = founded == null ? 0 : Slots.COUNT;
+        int served = founded == null ? 0 : servedSlots(founded);
+        Ring ring = founded == null ? null : founded.ring();
+        int nodes = ring == null ? 0 : client.endpoint() == null ? ring.nodes().size() : 1;
+        long epoch = ring == null ? 0 : client.endpoint() == null ? ring.epoch() : 1;
+        return "cluster_enabled:1\r\n"
+                + "cluster_state:" + (served == Slots.COUNT ? "ok" : "fail") + "\r\n"
+                + "cluster_slots_assigned:" + assigned + "\r\n"
+                + "cluster_slots_ok:" + served + "\r\n"
+                + "cluster_slots_pfail:0\r\n"
+                + "cluster_slots_fail:" + (assigned - served) + "\r\n"
+                + "cluster_known_nodes:" + Math.max(1, nodes) + "\r\n"
+                + "cluster_size:" + nodes + "\r\n"
+                + (ring == null ? "" : "cluster_id:" + ring.clusterId() + "\r\n")
+                + "cluster_current_epoch:" + epoch + "\r\n"
+                + "cluster_my_epoch:" + epoch + "\r\n";
+    }
+
+    /**
+     * Counts the slots that can serve requests: those with enough live replicas for the consistency levels of the
+     * default bucket.
+     */
+    private int servedSlots(CurrentRing founded) {
+        if (node.standing().state() != NodeStanding.State.READY) {
+            return 0;
+        }
+        Ring ring = founded.ring();
+        int needed = founded.defaultBucket().levels().replicas();
+        int served = 0;
+        for (int shard = 0; shard < ring.shards(); shard++) {
+            if (node.liveReplicas(shard) >= needed) {
+                served += ring.lastSlot(shard) - ring.firstSlot(shard) + 1;
+            }
+        }
+        return served;
+    }
+
+    private NodeId id(RespClient client) {
+        CurrentRing founded = node.founded();
+        if (founded != null && client.endpoint() != null) {
+            return Endpoint.id(founded.clusterId());
+        }
+        Identity identity = node.identity();
+        if (identity == null) {
+            throw new Refusal("LOADING starting this node has not opened its store yet");
+        }
+        return identity.id();
+    }
+
+    private static String address(Master each, Map<String, String> addresses) {
+        return addresses.getOrDefault(each.host(), each.host());
+    }
+}

@@ -1,0 +1,152 @@
+package dev.kvorum.server.resp.command;
+
+import dev.kvorum.core.request.Condition;
+import dev.kvorum.core.request.Expiry;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.version.Kind;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.resp.connection.Arguments;
+import dev.kvorum.server.resp.connection.KeyShape;
+import dev.kvorum.server.resp.connection.ManyKeysReply;
+import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.wire.Refusal;
+import java.util.Arrays;
+
+/**
+ * Commands that read and write values. Each key of a command is read or written by a request of its own. So, unlike in
+ * Redis Cluster, the keys may be in different hash slots.
+ */
+final class KeyCommands {
+
+    static final Operation READ = new Operation.Read();
+    static final Operation DELETE = new Operation.Delete(Condition.NONE);
+
+    private static final String CONTENT_TYPE = "application/octet-stream";
+    private static final Condition ABSENT = new Condition.Absent();
+
+    private final NodeView node;
+
+    KeyCommands(NodeView node) {
+        this.node = node;
+    }
+
+    /** The cluster's default bucket, which holds the keys of all Redis clients. */
+    CurrentRing.Bucket bucket() {
+        CurrentRing founded = node.founded();
+        if (founded == null) {
+            String reason = node.standing().reason();
+            throw new Refusal(
+                    "LOADING starting " + (reason == null ? "this node is not part of a cluster yet" : reason));
+        }
+        return founded.defaultBucket();
+    }
+
+    void get(RespConnection connection, Arguments arguments) {
+        one(connection, arguments, READ, KeyShape.VALUE);
+    }
+
+    void strlen(RespConnection connection, Arguments arguments) {
+        one(connection, arguments, READ, KeyShape.LENGTH);
+    }
+
+    void type(RespConnection connection, Arguments arguments) {
+        one(connection, arguments, READ, KeyShape.TYPE);
+    }
+
+    void getdel(RespConnection connection, Arguments arguments) {
+        one(connection, arguments, DELETE, KeyShape.VALUE);
+    }
+
+    void mget(RespConnection connection, Arguments arguments) {
+        many(connection, arguments, READ, ManyKeysReply.Total.VALUES);
+    }
+
+    void exists(RespConnection connection, Arguments arguments) {
+        many(connection, arguments, READ, ManyKeysReply.Total.LIVE);
+    }
+
+    void del(RespConnection connection, Arguments arguments) {
+        many(connection, arguments, DELETE, ManyKeysReply.Total.LIVE);
+    }
+
+    void set(RespConnection connection, Arguments arguments) {
+        SetOptions options = SetOptions.of(arguments, 3);
+        KeyShape shape = options.answersOld() ? KeyShape.VALUE : KeyShape.OK_OR_NULL;
+        put(connection, arguments, 2, options.expiry(), options.condition(), shape);
+    }
+
+    void setnx(RespConnection connection, Arguments arguments) {
+        put(connection, arguments, 2, Expiry.NEVER, ABSENT, KeyShape.ONE_IF_MET);
+    }
+
+    void setex(RespConnection connection, Arguments arguments) {
+        Expiry expiry = Expiries.afterSeconds(arguments.number(2), "setex");
+        put(connection, arguments, 3, expiry, Condition.NONE, KeyShape.OK_OR_NULL);
+    }
+
+    void psetex(RespConnection connection, Arguments arguments) {
+        Expiry expiry = Expiries.afterMs(arguments.number(2), "psetex");
+        put(connection, arguments, 3, expiry, Condition.NONE, KeyShape.OK_OR_NULL);
+    }
+
+    void getset(RespConnection connection, Arguments arguments) {
+        put(connection, arguments, 2, Expiry.NEVER, Condition.NONE, KeyShape.VALUE);
+    }
+
+    void mset(RespConnection connection, Arguments arguments) {
+        if (arguments.count() % 2 == 0) {
+            throw new Refusal("ERR wrong number of arguments for 'mset' command");
+        }
+        CurrentRing.Bucket bucket = bucket();
+        byte[][] keys = new byte[arguments.count() / 2][];
+        Operation[] writes = new Operation[keys.length];
+        for (int i = 0; i < keys.length; i++) {
+            keys[i] = arguments.key(2 * i + 1);
+            byte[] value = arguments.value(2 * i + 2, keys[i].length);
+            writes[i] = new Operation.Put(Kind.BYTES, CONTENT_TYPE, value, Expiry.NEVER, Condition.NONE);
+        }
+        submitAll(connection, bucket, keys, writes, ManyKeysReply.Total.OK);
+    }
+
+    void one(RespConnection connection, Arguments arguments, Operation operation, KeyShape shape) {
+        CurrentRing.Bucket bucket = bucket();
+        connection.submit(bucket, arguments.key(1), operation, shape);
+    }
+
+    private void put(
+            RespConnection connection,
+            Arguments arguments,
+            int valueAt,
+            Expiry expiry,
+            Condition condition,
+            KeyShape shape) {
+        CurrentRing.Bucket bucket = bucket();
+        byte[] key = arguments.key(1);
+        byte[] value = arguments.value(valueAt, key.length);
+        Operation put = new Operation.Put(Kind.BYTES, CONTENT_TYPE, value, expiry, condition);
+        connection.submit(bucket, key, put, shape);
+    }
+
+    private void many(RespConnection connection, Arguments arguments, Operation operation, ManyKeysReply.Total total) {
+        CurrentRing.Bucket bucket = bucket();
+        byte[][] keys = new byte[arguments.count() - 1][];
+        for (int i = 0; i < keys.length; i++) {
+            keys[i] = arguments.key(i + 1);
+        }
+        Operation[] operations = new Operation[keys.length];
+        Arrays.fill(operations, operation);
+        submitAll(connection, bucket, keys, operations, total);
+    }
+
+    private static void submitAll(
+            RespConnection connection,
+            CurrentRing.Bucket bucket,
+            byte[][] keys,
+            Operation[] operations,
+            ManyKeysReply.Total total) {
+        if (connection.pipeline().admit(operations[0])) {
+            connection.submitAll(new ManyKeysReply(connection, bucket, total, keys, operations));
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package dev.kvorum.server.resp.command;
+
+import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.Slots;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.HomeKeys;
+import dev.kvorum.server.door.HomeKeys.Answer;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.resp.connection.Arguments;
+import dev.kvorum.server.resp.connection.PendingReply;
+import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.scan.ClusterWalk;
+import dev.kvorum.server.resp.scan.HomeWalkers;
+import dev.kvorum.server.resp.scan.ScanCursor;
+import dev.kvorum.server.resp.scan.ScanOptions;
+import dev.kvorum.server.resp.scan.ScanPages;
+import dev.kvorum.server.resp.wire.ErrorLines;
+import dev.kvorum.server.resp.wire.Refusal;
+import dev.kvorum.server.resp.wire.Reply;
+import dev.kvorum.server.resp.wire.RespClient;
+import io.vertx.core.Future;
+import java.util.List;
+
+/**
+ * Commands that list or count keys. {@code SCAN} covers the whole cluster, because a node cannot know which other nodes
+ * its client will ask (decision 0011). Counts cover the whole cluster at the single endpoint, and elsewhere the node's
+ * home slots, because cluster clients add them up.
+ */
+final class KeyspaceCommands {
+
+    private final NodeView node;
+    private final KeyCommands keys;
+    private final ScanPages pages = new ScanPages();
+
+    KeyspaceCommands(NodeView node, KeyCommands keys) {
+        this.node = node;
+        this.keys = keys;
+    }
+
+    void dbsize(RespConnection connection, Arguments arguments) {
+        count(connection, 0, Slots.COUNT - 1);
+    }
+
+    void countKeysInSlot(RespConnection connection, Arguments arguments) {
+        long slot = arguments.number(2);
+        if (slot < 0 || slot >= Slots.COUNT) {
+            throw new Refusal("ERR Invalid slot; a slot is 0 to " + (Slots.COUNT - 1));
+        }
+        count(connection, (int) slot, (int) slot);
+    }
+
+    private void count(RespConnection connection, int first, int last) {
+        CurrentRing.Bucket bucket = keys.bucket();
+        answer(
+                connection,
+                connection.client().endpoint() == null
+                        ? node.homeKeys().count(bucket.number(), first, last).map(KeyspaceCommands::reply)
+                        : walk(connection).count(first, last).map(Reply::number));
+    }
+
+    void scan(RespConnection connection, Arguments arguments) {
+        RespClient client = connection.client();
+        long cursor = cursor(arguments.text(1), client);
+        ScanOptions options = ScanOptions.of(arguments);
+        boolean isOnTrial = cursor == 0
+                ? client.endpoint() == null && HomeWalkers.mayBeOne(client, options)
+                : HomeWalkers.isTrial(cursor) && HomeWalkers.hasChecked(client, cursor);
+        if (isOnTrial && HomeWalkers.isLast(cursor)) {
+            scanHome(connection, HomeKeys.START, options);
+        } else if (isOnTrial) {
+            connection.reply(page(HomeWalkers.next(client, cursor), List.of()));
+        } else if (cursor == 0 || HomeWalkers.isTrial(cursor)) {
+            scanCluster(connection, ScanCursor.before(0), options);
+        } else if (ScanCursor.isOne(cursor)) {
+            scanCluster(connection, ScanCursor.of(cursor), options);
+        } else if (HomeWalkers.mayBeOne(client, options)) {
+            scanHome(connection, cursor, options);
+        } else {
+            // A node of release 0.1.0 began this walk and has left out the slots of other nodes, so it begins again.
+            scanCluster(connection, ScanCursor.before(0), options);
+        }
+    }
+
+    private static long cursor(String text, RespClient client) {
+        try {
+            long cursor = Long.parseUnsignedLong(text);
+            boolean isOfHome = cursor > 0 && (cursor <= HomeKeys.CURSOR_MOST || HomeWalkers.isTrial(cursor));
+            if (cursor == 0 || ScanCursor.isOne(cursor) || (isOfHome && client.endpoint() == null)) {
+                return cursor;
+            }
+        } catch (NumberFormatException noNumber) {
+            // A cursor that is no number is refused below, like a number that SCAN never returns.
+        }
+        throw new Refusal("ERR invalid cursor; begin with 0 and go on with what the last SCAN answered");
+    }
+
+    private void scanHome(RespConnection connection, long cursor, ScanOptions options) {
+        int bucket = keys.bucket().number();
+        HomeKeys.Wanted wanted = (key, newest) -> options.wantsKey(key) && options.wantsValue(newest);
+        answer(
+                connection,
+                node.homeKeys().page(bucket, cursor, options.count(), wanted).map(KeyspaceCommands::reply));
+    }
+
+    private void scanCluster(RespConnection connection, ScanCursor cursor, ScanOptions options) {
+        ClusterWalk walk = walk(connection);
+        answer(connection, pages.page(walk, cursor, options.listed()).compose(page -> chosen(page, options, walk)));
+    }
+
+    private ClusterWalk walk(RespConnection connection) {
+        CurrentRing.Bucket bucket = keys.bucket();
+        return new ClusterWalk(connection, node.clusterKeys(), bucket);
+    }
+
+    private static Future<Reply> chosen(ScanPages.Page page, ScanOptions options, ClusterWalk walk) {
+        List<Key> matching = page.keys().stream()
+                .filter(key -> options.wantsKey(key.bytes()))
+                .toList();
+        List<Key> doubtful = options.type() != null
+                ? matching
+                : page.disputed().stream().filter(matching::contains).toList();
+        long next = page.next() == null ? 0 : page.next().number();
+        return walk.without(doubtful, options::wantsValue)
+                .map(unwanted -> page(
+                        next,
+                        matching.stream()
+                                .filter(key -> !unwanted.contains(key))
+                                .map(Key::bytes)
+                                .toList()));
+    }
+
+    private void answer(RespConnection connection, Future<Reply> asked) {
+        PendingReply.Later pending = connection.replyLater();
+        asked.onSuccess(reply -> connection.answered(pending, reply)).onFailure(failure -> {
+            if (node.standing().state() == NodeStanding.State.RETIRED) {
+                // After an error the client would try again on this connection, and fail again.
+                connection.breakOff();
+            } else {
+                connection.answered(pending, Reply.error(line(failure)));
+            }
+        });
+    }
+
+    private static String line(Throwable failure) {
+        return failure instanceof Refusal refusal
+                ? refusal.line()
+                : "ERR this node cannot read its keys: " + failure.getMessage();
+    }
+
+    private static Reply reply(Answer answer) {
+        return switch (answer) {
+            case Answer.Counted counted -> Reply.number(counted.keys());
+            case Answer.Refused(var failed) -> Reply.error(ErrorLines.of(failed));
+            case Answer.Page(List<byte[]> keys, long cursor) -> page(cursor, keys);
+        };
+    }
+
+    private static Reply page(long cursor, List<byte[]> keys) {
+        return new Reply.Sized(keys.stream().mapToInt(key -> key.length).sum(), out -> {
+            out.array(2);
+            out.bulk(Long.toString(cursor));
+            out.array(keys.size());
+            keys.forEach(out::bulk);
+        });
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The Redis commands: their table, and one class for each family. Imports {@code resp.connection}, {@code resp.scan}
+ * and {@code resp.wire}.
+ */
+@NullMarked
+package dev.kvorum.server.resp.command;
+
+import org.jspecify.annotations.NullMarked;

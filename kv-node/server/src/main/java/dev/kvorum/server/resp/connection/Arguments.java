@@ -1,0 +1,116 @@
+package dev.kvorum.server.resp.connection;
+
+import dev.kvorum.core.version.Limits;
+import dev.kvorum.server.resp.wire.Refusal;
+import dev.kvorum.server.resp.wire.RespParser;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The arguments of the command that is being carried out, read directly from the connection's input buffer. Argument 0
+ * is the command's name.
+ */
+public final class Arguments {
+
+    private static final long NUMBER_DIGITS_MOST = 19;
+    private static final int SHOWN_CHARACTERS = 64;
+
+    private final RespParser parser;
+
+    Arguments(RespParser parser) {
+        this.parser = parser;
+    }
+
+    /** Finds the command that argument 0 names; null if there is no such command. */
+    public @Nullable Command find(CommandTable table) {
+        return table.find(parser.bytes(0), parser.offset(0), parser.length(0));
+    }
+
+    public int count() {
+        return parser.count();
+    }
+
+    /** The length of all arguments together. */
+    public long sizeBytes() {
+        return IntStream.range(0, count()).mapToLong(this::length).sum();
+    }
+
+    int length(int argument) {
+        return parser.length(argument);
+    }
+
+    /** The argument in an array that stays valid when the input buffer is reused. */
+    public byte[] bytes(int argument) {
+        return parser.owned(argument);
+    }
+
+    public String text(int argument) {
+        return new String(
+                parser.bytes(argument), parser.offset(argument), parser.length(argument), StandardCharsets.UTF_8);
+    }
+
+    /** The argument for an error message: printable, in quotes, and shortened. */
+    public String shown(int argument) {
+        String text = text(argument).replaceAll("[^\\p{Print}]", "?");
+        return '\'' + (text.length() <= SHOWN_CHARACTERS ? text : text.substring(0, SHOWN_CHARACTERS) + "...") + '\'';
+    }
+
+    /** The argument in lower case, for subcommands and options. */
+    public String word(int argument) {
+        return text(argument).toLowerCase(Locale.ROOT);
+    }
+
+    /** A copy of a key. Throws a {@link Refusal} if the key is empty or too long. */
+    public byte[] key(int argument) {
+        int length = parser.length(argument);
+        if (length == 0) {
+            throw new Refusal("ERR bad_request key is empty; a key has 1 to " + Limits.KEY_MOST_BYTES + " bytes");
+        }
+        if (length > Limits.KEY_MOST_BYTES) {
+            throw new Refusal(
+                    "ERR key_too_large key of " + length + " bytes; a key has at most " + Limits.KEY_MOST_BYTES);
+        }
+        return bytes(argument);
+    }
+
+    /** A copy of a value. Throws a {@link Refusal} if the value and its key are too long together. */
+    public byte[] value(int argument, int keyLength) {
+        int together = keyLength + parser.length(argument);
+        if (together > Limits.ENTRY_MOST_BYTES) {
+            throw new Refusal("ERR value_too_large key and value of " + together + " bytes; together they have at most "
+                    + Limits.ENTRY_MOST_BYTES);
+        }
+        return bytes(argument);
+    }
+
+    /** A whole number in the form that Redis accepts: no blanks, no plus sign, no leading zeros. */
+    public long number(int argument) {
+        byte[] bytes = parser.bytes(argument);
+        int at = parser.offset(argument);
+        int end = at + parser.length(argument);
+        boolean negative = at < end && bytes[at] == '-';
+        at += negative ? 1 : 0;
+        boolean zero = at < end && bytes[at] == '0';
+        if (at == end || end - at > NUMBER_DIGITS_MOST || (zero && (negative || end - at > 1))) {
+            throw notANumber(argument);
+        }
+        long number = 0;
+        for (; at < end; at++) {
+            int digit = bytes[at] - '0';
+            if (digit < 0 || digit > 9 || number < (Long.MIN_VALUE + digit) / 10) {
+                throw notANumber(argument);
+            }
+            number = number * 10 - digit;
+        }
+        if (!negative && number == Long.MIN_VALUE) {
+            throw notANumber(argument);
+        }
+        return negative ? number : -number;
+    }
+
+    private Refusal notANumber(int argument) {
+        return new Refusal("ERR value is not an integer or out of range: " + shown(argument));
+    }
+}

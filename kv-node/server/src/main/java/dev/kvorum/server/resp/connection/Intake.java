@@ -1,0 +1,63 @@
+package dev.kvorum.server.resp.connection;
+
+import dev.kvorum.server.memory.Budget;
+import io.vertx.core.internal.net.NetSocketInternal;
+
+/**
+ * Decides whether a connection reads from its socket while its commands have to wait. Normally it does not, which slows
+ * the client down. But many clients send a whole pipeline before they read a reply, and would then wait for ever. So
+ * while a client takes no replies, its commands are read into the node's {@link Budget}. If that is used up, the client
+ * is disconnected.
+ */
+final class Intake {
+
+    /** A client that takes no reply for this long is taken to be still sending. */
+    static final int STALL_MS = 50;
+
+    private final NetSocketInternal socket;
+    private final RespLoop loop;
+    private final RespOutput output;
+    private boolean paused;
+
+    Intake(NetSocketInternal socket, RespLoop loop, RespOutput output) {
+        this.socket = socket;
+        this.loop = loop;
+        this.output = output;
+    }
+
+    /** The connection carries out commands as they arrive. */
+    void flow() {
+        if (paused) {
+            paused = false;
+            socket.channelHandlerContext().channel().config().setAutoRead(true);
+            socket.resume();
+        }
+    }
+
+    /** The connection's commands have to wait. Reads on only if the client is stalled and memory is to spare. */
+    void hold() {
+        if (output.stalledMs(loop.nowMs()) >= STALL_MS
+                && loop.budget().clients().hasSpare()) {
+            flow();
+        } else if (!paused) {
+            paused = true;
+            socket.pause();
+            // After pause() alone, Vert.x would read up to eight more times, and keep in memory what arrived.
+            socket.channelHandlerContext().channel().config().setAutoRead(false);
+        }
+    }
+
+    boolean isPaused() {
+        return paused;
+    }
+
+    /**
+     * Whether the client must be disconnected because it takes no replies: at once if the budget is overdrawn, and
+     * after {@code halfRequestTimeoutMs} if memory is short.
+     */
+    boolean isHopeless(long nowMs) {
+        long stalledMs = output.stalledMs(nowMs);
+        return (stalledMs >= STALL_MS && loop.budget().isOverdrawn())
+                || (stalledMs > loop.config().halfRequestTimeoutMs() && loop.isShortOfMemory());
+    }
+}

@@ -1,0 +1,245 @@
+package dev.kvorum.server.resp.connection;
+
+import dev.kvorum.core.overload.Gate;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Sibling;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.ReplySink;
+import dev.kvorum.server.memory.Holding;
+import dev.kvorum.server.resp.wire.EarlyArguments;
+import dev.kvorum.server.resp.wire.ErrorLines;
+import dev.kvorum.server.resp.wire.RespWriter;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pending reply to a command on several keys, each of which is a separate request. The requests begin in order, as
+ * many at a time as the connection's limits allow. A list of values that exceeds the connection's output limit is
+ * written in parts: the next values are read when the client has received the previous part.
+ */
+public final class ManyKeysReply extends PendingReply {
+
+    private static final Operation READ = new Operation.Read();
+
+    /** How the answers for the keys are combined into one reply. */
+    public enum Total {
+        /** The reply of {@code MGET}: a list with the value of each key. */
+        VALUES,
+        /** The reply of {@code EXISTS} and {@code DEL}: how many of the keys have a value, or had one until deleted. */
+        LIVE,
+        /** The reply of {@code MSET}: OK once the values of all keys are written. */
+        OK
+    }
+
+    private static final byte[] BEGUN = {};
+
+    private final RespConnection connection;
+    private final CurrentRing.Bucket bucket;
+    private final Total total;
+    private final byte[][] keys;
+    private final Operation[] operations;
+    private final @Nullable Sibling[] values;
+    private final long startNs;
+    private final Holding holding;
+    private ClientReply.@Nullable Failed failure;
+    private boolean applied;
+    private boolean beginning;
+    private boolean listOpen;
+    private int live;
+    private int begun;
+    private int ended;
+    private int written;
+    private long unbegunBytes;
+
+    /**
+     * Creates the reply to a multi-key command, without submitting any request yet.
+     *
+     * @param operations for each element of {@code keys}, the operation to carry out on it
+     */
+    public ManyKeysReply(
+            RespConnection connection, CurrentRing.Bucket bucket, Total total, byte[][] keys, Operation[] operations) {
+        this.connection = connection;
+        this.bucket = bucket;
+        this.total = total;
+        this.keys = keys;
+        this.operations = operations;
+        this.values = new @Nullable Sibling[total == Total.VALUES ? keys.length : 0];
+        this.startNs = connection.turnNs();
+        this.holding = new Holding(connection.loop().budget().clients());
+        for (int place = 0; place < keys.length; place++) {
+            unbegunBytes += Gate.bytesOf(keys[place], operations[place]);
+        }
+    }
+
+    /**
+     * Charges the keys and values to the node's budget until the last key is answered. Returns false if there is no
+     * room; the command must then not begin.
+     */
+    boolean takeMemory() {
+        long bytes = unbegunBytes - (long) keys.length * Gate.REQUEST_BYTES;
+        return holding.tryResize(EarlyArguments.chargeOf(keys.length, bytes));
+    }
+
+    /** Begins no further key, and frees their memory. */
+    void abandon() {
+        Arrays.fill(keys, BEGUN);
+        Arrays.fill(operations, READ);
+        begun = keys.length;
+        holding.release();
+    }
+
+    /** Whether the command only reads values, so that it is of no use once the client has gone. */
+    boolean readsValues() {
+        return total == Total.VALUES;
+    }
+
+    /**
+     * How many bytes to reserve in the event loop's request queue for this command's keys that are not submitted yet.
+     * At most {@code respPipelineDepth} keys can be in flight, so only that many are charged the fixed overhead of a
+     * request.
+     */
+    long unbegunBytes() {
+        long beyond =
+                Math.max(0, keys.length - begun - connection.loop().config().respPipelineDepth());
+        return begun == keys.length ? 0 : unbegunBytes - beyond * Gate.REQUEST_BYTES;
+    }
+
+    /**
+     * Submits the requests for further keys of this command, as many as the connection's limits allow. Returns false if
+     * some keys are left.
+     */
+    boolean begin() {
+        if (!beginning) {
+            // Guards against recursion: the store may answer for a key at once, and every answer calls this method to
+            // submit further keys.
+            beginning = true;
+            while (begun < keys.length
+                    && connection.pipeline().mayBegin(begun - ended, keys.length, total == Total.VALUES)) {
+                begin(begun++);
+            }
+            beginning = false;
+        }
+        return begun == keys.length;
+    }
+
+    private void begin(int place) {
+        Key key = new Key(bucket.number(), keys[place]);
+        Operation operation = operations[place];
+        unbegunBytes -= Gate.bytesOf(keys[place], operation);
+        // This reply may wait for long behind others, and must not keep the keys and values in memory meanwhile.
+        keys[place] = BEGUN;
+        operations[place] = READ;
+        if (total == Total.VALUES) {
+            connection.output().ask();
+        }
+        ReplySink sink = reply -> {
+            take(place, reply);
+            connection.pipeline().answered(key, operation, reply, startNs);
+        };
+        connection.pipeline().submit(bucket, key, operation, sink);
+    }
+
+    private void take(int place, ClientReply reply) {
+        if (++ended == keys.length) {
+            holding.release();
+        }
+        Sibling newest = newest(reply);
+        live += newest == null ? 0 : 1;
+        if (total == Total.VALUES) {
+            values[place] = newest;
+            connection.output().arrived(bytes(newest));
+            connection.output().keep(bytes(newest));
+        }
+        ClientReply.Failed failed = reply.failure();
+        failure = failure == null ? failed : failure;
+        applied |= reply instanceof ClientReply.Written || (failed != null && failed.outcome() == Outcome.UNKNOWN);
+    }
+
+    /**
+     * Whether the reply to this multi-key command, or a part of it, can be written to the client. Each key is a
+     * separate request to the store, and normally all must have been answered. A large {@code MGET} fetches its keys in
+     * portions. Each portion is written once it is complete, and the next is fetched when the client has read it.
+     */
+    @Override
+    boolean isDone() {
+        return ended == keys.length || (total == Total.VALUES && ended == begun && ended > written && !beginning);
+    }
+
+    @Override
+    boolean isWritten() {
+        return total != Total.VALUES || written == keys.length;
+    }
+
+    @Override
+    void writeTo(RespWriter out) {
+        if (total == Total.VALUES) {
+            writeValues(out);
+        } else if (failure != null) {
+            out.error(ErrorLines.of(told(failure)));
+        } else if (total == Total.OK) {
+            out.ok();
+        } else {
+            out.number(live);
+        }
+    }
+
+    private void writeValues(RespWriter out) {
+        if (failure != null) {
+            fail(failure, out);
+            return;
+        }
+        if (!listOpen) {
+            listOpen = true;
+            out.array(keys.length);
+        }
+        for (; written < ended && !connection.output().isFull(); written++) {
+            Sibling value = values[written];
+            values[written] = null;
+            connection.output().drop(bytes(value));
+            if (value == null || !KeyShape.isText(value)) {
+                out.nothing();
+            } else {
+                out.bulk(value.value());
+            }
+        }
+    }
+
+    /**
+     * Reports the failure of a multi-key command to the client. If part of an {@code MGET} reply has been written
+     * already, RESP cannot turn it into an error, so the connection is closed instead.
+     */
+    private void fail(ClientReply.Failed failed, RespWriter out) {
+        if (listOpen) {
+            connection.breakOff();
+        } else {
+            out.error(ErrorLines.of(failed));
+        }
+        for (; written < keys.length; written++) {
+            connection.output().drop(bytes(values[written]));
+        }
+        abandon();
+    }
+
+    /** If any key was written, the error for the whole command must not say that nothing was applied. */
+    private ClientReply.Failed told(ClientReply.Failed first) {
+        return applied
+                ? new ClientReply.Failed(first.code(), Outcome.UNKNOWN, first.detail(), first.retryAfterMs())
+                : first;
+    }
+
+    private static int bytes(@Nullable Sibling value) {
+        return value == null ? 0 : value.value().length;
+    }
+
+    private static @Nullable Sibling newest(ClientReply reply) {
+        return switch (reply) {
+            case ClientReply.Value value -> value.object().newest(value.nowHlcMs());
+            case ClientReply.Written written -> written.previous().newest(written.nowHlcMs());
+            case ClientReply.ConditionFailed failed -> failed.object().newest(failed.nowHlcMs());
+            case ClientReply.Failed failed -> null;
+        };
+    }
+}

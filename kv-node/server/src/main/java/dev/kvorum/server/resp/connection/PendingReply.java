@@ -1,0 +1,55 @@
+package dev.kvorum.server.resp.connection;
+
+import dev.kvorum.server.resp.wire.Reply;
+import dev.kvorum.server.resp.wire.RespWriter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A placeholder in a connection's queue of replies. It keeps the replies in the order of their commands, even if a
+ * later command finishes first.
+ */
+public abstract class PendingReply {
+
+    @Nullable
+    PendingReply next;
+
+    /** Whether {@link #writeTo} may be called now, because the reply or a part of it is known. */
+    abstract boolean isDone();
+
+    /** Writes the reply, or the part of it that is known. */
+    abstract void writeTo(RespWriter out);
+
+    /** Whether {@link #writeTo} has written the end of the reply. */
+    boolean isWritten() {
+        return true;
+    }
+
+    /** A reply that is written whole, once it is known and the replies to earlier commands are written. */
+    public static final class Later extends PendingReply {
+
+        private final RespOutput output;
+        private @Nullable Reply reply;
+
+        Later(RespOutput output) {
+            this.output = output;
+        }
+
+        void set(Reply known) {
+            reply = known;
+            output.keep(known.sizeBytes());
+        }
+
+        @Override
+        boolean isDone() {
+            return reply != null;
+        }
+
+        @Override
+        void writeTo(RespWriter out) {
+            if (reply != null) {
+                output.drop(reply.sizeBytes());
+                reply.writeTo(out);
+            }
+        }
+    }
+}

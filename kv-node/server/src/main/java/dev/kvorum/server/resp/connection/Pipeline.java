@@ -1,0 +1,158 @@
+package dev.kvorum.server.resp.connection;
+
+import dev.kvorum.core.overload.Caller;
+import dev.kvorum.core.overload.Gate;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.ReplySink;
+import dev.kvorum.server.resp.connection.KeyOrder.Former;
+import dev.kvorum.server.resp.wire.ErrorLines;
+import dev.kvorum.server.resp.wire.Reply;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the requests for keys that one RESP connection has in flight, and reports their size to the event loop's
+ * admission control.
+ */
+public final class Pipeline {
+
+    private static final Reply BUSY = Reply.error(ErrorLines.of(Gate.REFUSAL));
+
+    private final RespLoop loop;
+    private final RespConnection connection;
+    private final Caller caller;
+    private final KeyOrder order = new KeyOrder();
+
+    /**
+     * The multi-key command that still has keys to submit, or null. While there is one, the connection begins no
+     * further command.
+     */
+    private @Nullable ManyKeysReply unfinished;
+
+    private int open;
+    private boolean closed;
+
+    Pipeline(RespLoop loop, RespConnection connection) {
+        this.loop = loop;
+        this.connection = connection;
+        this.caller = new Caller(loop.requests().gate());
+    }
+
+    /** Whether the pipeline is at its maximum depth, or a multi-key command still has keys to submit. */
+    boolean isFull() {
+        return unfinished != null || open >= loop.config().respPipelineDepth();
+    }
+
+    /**
+     * Whether this connection must delay its next command, because too many client requests are queued on its event
+     * loop.
+     */
+    boolean isHeldBack() {
+        return caller.holdsNextCommand();
+    }
+
+    /**
+     * Asks admission control whether the present command may run. If this returns false, the command has been refused.
+     */
+    public boolean admit(Operation first) {
+        if (caller.admit(connection.turnNs() / 1_000_000)) {
+            return true;
+        }
+        loop.meter().finished(first, Gate.REFUSAL, connection.turnNs(), System.nanoTime());
+        connection.reply(BUSY);
+        return false;
+    }
+
+    void submitAll(ManyKeysReply pending) {
+        unfinished = pending;
+        beginUnfinished();
+    }
+
+    /** Submits an operation when the connection's earlier ones on the same key have ended. */
+    void submit(CurrentRing.Bucket bucket, Key key, Operation operation, ReplySink sink) {
+        open++;
+        caller.begin(Gate.bytesOf(key.bytes(), operation));
+        if (order.take(key)) {
+            send(bucket, key, operation, sink);
+            return;
+        }
+        long readNs = connection.turnNs();
+        order.await(key, former -> {
+            if (former == Former.TIMED_OUT
+                    && System.nanoTime() - readNs > loop.config().requestTimeoutMs() * 1_000_000L) {
+                sink.reply(ClientReply.Failed.notApplied(
+                        ErrorCode.TIMEOUT, "an earlier command of this connection on this key took all the time"));
+            } else {
+                send(bucket, key, operation, sink);
+            }
+        });
+    }
+
+    private void send(CurrentRing.Bucket bucket, Key key, Operation operation, ReplySink sink) {
+        ClientRequest request = new ClientRequest(
+                key, operation, bucket.levels(), null, 0, loop.config().requestTimeoutMs());
+        loop.requests().admitted().submit(request, sink);
+    }
+
+    /** A request of this connection was answered, so the next one on the same key may begin. */
+    void answered(Key key, Operation operation, ClientReply reply, long startNs) {
+        open--;
+        long nowNs = System.nanoTime();
+        caller.answered(nowNs / 1_000_000, Gate.bytesOf(key.bytes(), operation), reply);
+        boolean timedOut = reply instanceof ClientReply.Failed failed && failed.code() == ErrorCode.TIMEOUT;
+        try {
+            order.pass(key, timedOut ? Former.TIMED_OUT : Former.ANSWERED);
+            beginUnfinished();
+            loop.meter().finished(operation, reply, startNs, nowNs);
+        } catch (Throwable bug) {
+            abandonUnfinished();
+            connection.fail(bug);
+        }
+        connection.advance();
+    }
+
+    /**
+     * Whether a multi-key command may submit the request for its next key. It must wait while the connection has too
+     * many requests in flight, or while admission control holds it back.
+     *
+     * @param forValue whether the reply will contain the key's value, which then needs room in the client's output
+     *     limit
+     */
+    boolean mayBegin(int keysInFlight, int keys, boolean forValue) {
+        return open < loop.config().respPipelineDepth()
+                && !caller.holdsNextKey(keysInFlight, keys)
+                && (!forValue || (connection.output().hasRoom() && !closed));
+    }
+
+    void beginUnfinished() {
+        if (unfinished == null) {
+            return;
+        }
+        if (unfinished.begin()) {
+            unfinished = null;
+        }
+        // Reserve room in the event loop's request queue for the remaining keys of a multi-key command. With no request
+        // in flight, reserve none: the command then waits for its client to read replies, which may never happen.
+        caller.reserve(unfinished == null || open == 0 ? 0 : unfinished.unbegunBytes());
+    }
+
+    void close() {
+        closed = true;
+        // With no request in flight, no answer will come that could begin the next key.
+        if (unfinished != null && (unfinished.readsValues() || open == 0)) {
+            abandonUnfinished();
+        }
+    }
+
+    private void abandonUnfinished() {
+        if (unfinished != null) {
+            unfinished.abandon();
+            unfinished = null;
+        }
+        caller.reserve(0);
+    }
+}

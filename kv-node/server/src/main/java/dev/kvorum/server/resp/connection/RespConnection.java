@@ -1,0 +1,484 @@
+package dev.kvorum.server.resp.connection;
+
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.DoorBugs;
+import dev.kvorum.server.resp.wire.EarlyArguments;
+import dev.kvorum.server.resp.wire.InputBuffer;
+import dev.kvorum.server.resp.wire.Refusal;
+import dev.kvorum.server.resp.wire.Reply;
+import dev.kvorum.server.resp.wire.RespClient;
+import dev.kvorum.server.resp.wire.RespParser;
+import io.netty.buffer.ByteBuf;
+import io.vertx.core.internal.net.NetSocketInternal;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The RESP connection of one client. Commands on the same key take effect in the order in which they were sent, and
+ * replies leave in the order of all commands. Commands are held while too many replies are pending or the client does
+ * not read them; {@link Intake} decides whether the connection reads on meanwhile.
+ *
+ * <p>It uses Vert.x's internal socket API, which hands over the read buffer without copying and flushes once per read.
+ * With pipelines of 16 commands, that gives 19 % more SETs per second than the public API.
+ */
+public final class RespConnection {
+
+    /** The error for a command that would fit into the node's memory, if other clients had not taken it. */
+    public static final String NO_ROOM = "BUSY overloaded other requests take this node's memory; try again";
+
+    private static final Logger LOG = LoggerFactory.getLogger(RespConnection.class);
+
+    /** How many waiting reads one turn works off, so that a long pipeline does not keep the loop from other work. */
+    private static final int TURN_READS = 4;
+
+    private final RespLoop loop;
+    private final NetSocketInternal socket;
+    private final RespClient client;
+    private final RespParser parser;
+    private final Arguments arguments;
+    private final InputBuffer input;
+    private final RespOutput output;
+    private final Intake intake;
+    private final ReplyQueue owed = new ReplyQueue();
+    private final Pipeline pipeline;
+
+    private long lastReadMs;
+    private long halfSinceMs;
+    private long turnNs;
+    private int turnReads;
+    private boolean lookDue;
+    private boolean progress;
+    private boolean inTurn;
+    private boolean flushDue;
+    private boolean held;
+    private boolean halfClosed;
+    private boolean leaving;
+    private boolean ending;
+    private boolean closed;
+
+    RespConnection(RespLoop loop, NetSocketInternal socket) {
+        this.loop = loop;
+        this.socket = socket;
+        this.lastReadMs = loop.nowMs();
+        this.client = new RespClient(
+                String.valueOf(socket.remoteAddress()), String.valueOf(socket.localAddress()), lastReadMs);
+        this.parser = new RespParser(
+                loop.config().respArrayElements(),
+                new EarlyArguments(loop.budget(), loop.shared(), loop.config().halfRequestBytes()));
+        this.arguments = new Arguments(parser);
+        this.input = new InputBuffer(loop.shared(), loop.budget().clients());
+        this.output = new RespOutput(socket, client, loop, loop.onLoop(this::onDrained));
+        this.intake = new Intake(socket, loop, output);
+        this.pipeline = new Pipeline(loop, this);
+        socket.messageHandler(this::onMessage);
+        socket.closeHandler(gone -> onClosed());
+        socket.exceptionHandler(broken -> socket.close());
+        socket.shutdownHandler(stopping -> leave());
+        SocketEvents.watch(
+                socket.channelHandlerContext(), loop.onLoop(this::onHalfClosed), loop.onLoop(this::onDrained));
+    }
+
+    public RespLoop loop() {
+        return loop;
+    }
+
+    public RespClient client() {
+        return client;
+    }
+
+    public Pipeline pipeline() {
+        return pipeline;
+    }
+
+    RespOutput output() {
+        return output;
+    }
+
+    /** When the commands that are being carried out were received, on the clock of {@link System#nanoTime}. */
+    long turnNs() {
+        return turnNs;
+    }
+
+    public String clientLine() {
+        long nowMs = loop.nowMs();
+        return client.line(nowMs, nowMs - lastReadMs);
+    }
+
+    /** Replies to the command that is being carried out. */
+    public void reply(Reply reply) {
+        if (owed.isEmpty()) {
+            reply.writeTo(output.writer());
+        } else {
+            replyLater().set(reply);
+        }
+    }
+
+    /**
+     * Reserves the present command's place in the order of replies. The caller supplies the reply later, through {@link
+     * #answered(PendingReply.Later, Reply)}.
+     */
+    public PendingReply.Later replyLater() {
+        PendingReply.Later pending = new PendingReply.Later(output);
+        owed.add(pending);
+        return pending;
+    }
+
+    public void answered(PendingReply.Later pending, Reply reply) {
+        pending.set(reply);
+        advance();
+    }
+
+    /**
+     * Submits an operation on one key, unless the event loop is overloaded. {@code shape} turns the result into the
+     * RESP reply.
+     */
+    public void submit(CurrentRing.Bucket bucket, byte[] key, Operation operation, KeyShape shape) {
+        if (!pipeline.admit(operation)) {
+            return;
+        }
+        Key named = new Key(bucket.number(), key);
+        pipeline.submit(bucket, named, operation, new KeyReply(this, named, operation, shape, turnNs));
+    }
+
+    /**
+     * Submits a multi-key command that has already passed admission control. The client gets one reply for all keys.
+     */
+    public void submitAll(ManyKeysReply pending) {
+        // The early arguments have become the command's keys and values, and must not be charged twice.
+        parser.forget();
+        if (!pending.takeMemory()) {
+            throw new Refusal(NO_ROOM);
+        }
+        owed.add(pending);
+        pipeline.submitAll(pending);
+        advance();
+    }
+
+    /** Accepts no more commands, and closes the connection when all pending replies have been written. */
+    public void endWhenAnswered() {
+        ending = true;
+        if (!inTurn) {
+            flush();
+        }
+    }
+
+    /** The node is stopping: closes the connection when everything that the client has sent is answered. */
+    public void leave() {
+        leaving = true;
+        flush();
+    }
+
+    /** Closes the connection in the middle of a reply that cannot be completed. */
+    public void breakOff() {
+        ending = true;
+        output.flush();
+        socket.close();
+    }
+
+    /** Closes the connection after an exception in the door. Pending replies are dropped when they are complete. */
+    void fail(Throwable bug) {
+        if (!closed) {
+            DoorBugs.log("the RESP client " + socket.remoteAddress(), bug);
+        }
+        abort();
+    }
+
+    /** Closes the connection at once. Vert.x's own close would wait until the client has read all replies. */
+    private void abort() {
+        closed = true;
+        ending = true;
+        output.close();
+        var _ = socket.channelHandlerContext().close();
+    }
+
+    /**
+     * Called about once a second: ends a connection that is idle for too long, whose command stays incomplete, or whose
+     * client takes no replies while memory is short.
+     */
+    void sweep(long nowMs) {
+        long idleMs = loop.config().idleTimeoutMs();
+        if (!closed && intake.isHopeless(nowMs)) {
+            giveUp(nowMs);
+        } else if (halfSinceMs != 0 && nowMs - halfSinceMs > loop.config().halfRequestTimeoutMs()) {
+            refuseAndEnd("ERR Protocol error: request is not complete after "
+                    + loop.config().halfRequestTimeoutMs() + " ms");
+        } else if (owed.isEmpty() && idleMs > 0 && nowMs - lastReadMs > idleMs) {
+            endWhenAnswered();
+        } else if (held && !closed) {
+            intake.hold();
+        }
+    }
+
+    private void giveUp(long nowMs) {
+        LOG.warn(
+                "closed the RESP connection of {}: it has read no reply for {} ms, {} bytes of its commands wait, and"
+                        + " the node is short of memory; send shorter pipelines, or raise clientMemoryBytes",
+                socket.remoteAddress(),
+                output.stalledMs(nowMs),
+                input.keptBytes());
+        abort();
+        input.release();
+    }
+
+    void flush() {
+        output.flush();
+        boolean isOver = ending || (leaving && !held && !hasInput());
+        if (isOver && !closed && owed.isEmpty() && output.isFlushed()) {
+            socket.close();
+        }
+    }
+
+    private void onMessage(Object message) {
+        ByteBuf received = (ByteBuf) message;
+        try {
+            if (!ending && !input.append(received)) {
+                endForLackOfMemory();
+            }
+            lastReadMs = loop.nowMs();
+            if (held) {
+                keepInput();
+                hold();
+            } else {
+                turn();
+            }
+        } catch (Throwable bug) {
+            fail(bug);
+        } finally {
+            received.release();
+        }
+    }
+
+    /** Carries out the commands that have arrived, as far as the limits allow. */
+    private void turn() {
+        turnNs = System.nanoTime();
+        progress = false;
+        turnReads = 0;
+        boolean more;
+        do {
+            inTurn = true;
+            more = work();
+            inTurn = false;
+            flush();
+        } while (more && !mustHold());
+        keepInput();
+        held = !closed && mustHold();
+        noteHalf();
+        if (held) {
+            hold();
+        } else {
+            intake.flow();
+        }
+    }
+
+    private void keepInput() {
+        if (!ending && !input.keepRest()) {
+            endForLackOfMemory();
+        }
+        if (ending) {
+            input.release();
+            parser.forget();
+        }
+    }
+
+    /** Bytes of the client are lost, so nobody can tell where its next command begins. */
+    private void endForLackOfMemory() {
+        refuseAndEnd(NO_ROOM);
+    }
+
+    private boolean hasInput() {
+        return !input.isEmpty() || parser.isInCommand();
+    }
+
+    /** Carries out commands one after the other. Returns true if some may be left because a limit was reached. */
+    private boolean work() {
+        try {
+            while (!ending && !input.isEmpty()) {
+                if (mustHold()) {
+                    return true;
+                }
+                if (step()) {
+                    progress = true;
+                } else if (input.showMore()) {
+                    turnReads++;
+                } else {
+                    return false;
+                }
+            }
+            return false;
+        } catch (Throwable bug) {
+            fail(bug);
+            return false;
+        }
+    }
+
+    /** Carries out the next command. Returns false if it has not arrived completely. */
+    private boolean step() {
+        RespParser.Step step = parser.next(input.bytes(), input.from(), input.to());
+        input.consume(parser.consumed());
+        switch (step) {
+            case NEED_MORE -> {
+                return false;
+            }
+            case COMMAND -> command();
+            case REFUSED -> refuse(loop.commands().skipped(parser.skippedName(), parser.problem()));
+            case SKIPPED -> {}
+            case NO_ROOM -> refuse(NO_ROOM);
+            case MALFORMED -> refuseAndEnd("ERR " + parser.problem());
+        }
+        parser.forget();
+        return true;
+    }
+
+    private void command() {
+        if (arguments.count() == 0) {
+            return;
+        }
+        loop.meter().command();
+        try {
+            loop.commands().run(this, arguments);
+        } catch (Refusal refusal) {
+            refuse(refusal.line());
+        }
+    }
+
+    /** Replies to the present command with an error, and counts it as refused. */
+    public void refuse(String line) {
+        loop.meter().refused();
+        reply(Reply.error(line));
+    }
+
+    public void refuseAndEnd(String line) {
+        refuse(line);
+        halfSinceMs = 0;
+        endWhenAnswered();
+    }
+
+    private void noteHalf() {
+        if (!hasInput() || ending || held) {
+            halfSinceMs = 0;
+        } else if (progress || halfSinceMs == 0) {
+            halfSinceMs = loop.nowMs();
+        }
+    }
+
+    /** Writes the replies that are complete, in the order of their commands, as far as the output limit allows. */
+    void advance() {
+        try {
+            writeComplete();
+        } catch (Throwable bug) {
+            fail(bug);
+        }
+    }
+
+    private void writeComplete() {
+        boolean wrote = false;
+        for (PendingReply first = owed.first(); first != null && first.isDone(); first = owed.first()) {
+            if (!closed) {
+                if (output.isFull()) {
+                    break;
+                }
+                first.writeTo(output.writer());
+                wrote = true;
+                if (!first.isWritten()) {
+                    break;
+                }
+            }
+            owed.removeFirst();
+        }
+        if (!inTurn && !flushDue && (wrote || held)) {
+            flushDue = true;
+            loop.flushLater(this);
+        }
+    }
+
+    /**
+     * Flushes the replies that were written during this iteration of the event loop, and resumes reading if the
+     * connection was paused and has room again.
+     */
+    void afterReplies() {
+        flushDue = false;
+        try {
+            flush();
+            resume();
+        } catch (Throwable bug) {
+            fail(bug);
+        }
+    }
+
+    private void onDrained() {
+        try {
+            pipeline.beginUnfinished();
+            writeComplete();
+            flush();
+            resume();
+        } catch (Throwable bug) {
+            fail(bug);
+        }
+    }
+
+    private void onHalfClosed() {
+        halfClosed = true;
+        endIfAllIsRead();
+    }
+
+    /**
+     * If the client has shut down its sending side, closes the connection after the last reply. Does nothing while
+     * commands are held, because they and those in the socket must still be carried out.
+     */
+    private void endIfAllIsRead() {
+        if (halfClosed && !held && !ending) {
+            endWhenAnswered();
+        }
+    }
+
+    private void resume() {
+        if (!held || closed) {
+            return;
+        }
+        if (mustHold()) {
+            hold();
+        } else {
+            turn();
+            endIfAllIsRead();
+        }
+    }
+
+    /** Sets a timer if needed, because no event says that a client has stalled or that the next turn is due. */
+    private void hold() {
+        intake.hold();
+        boolean yields = turnReads >= TURN_READS;
+        boolean mayStall = output.hasUnsent() && intake.isPaused() && output.stalledMs(loop.nowMs()) < Intake.STALL_MS;
+        if (!lookDue && (yields || mayStall)) {
+            lookDue = true;
+            loop.after(yields ? 1 : Intake.STALL_MS, this::lookAgain);
+        }
+    }
+
+    private void lookAgain() {
+        lookDue = false;
+        turnReads = 0;
+        if (!closed && intake.isHopeless(loop.nowMs())) {
+            giveUp(loop.nowMs());
+        }
+        onDrained();
+    }
+
+    private boolean mustHold() {
+        int most = loop.config().respPipelineDepth();
+        // Pausing a socket costs two system calls, so under load pause only a client that has more input waiting.
+        boolean heldBack = !input.isEmpty() && pipeline.isHeldBack();
+        return heldBack || turnReads >= TURN_READS || pipeline.isFull() || owed.size() >= most || !output.hasRoom();
+    }
+
+    private void onClosed() {
+        closed = true;
+        ending = true;
+        input.release();
+        parser.forget();
+        output.close();
+        pipeline.close();
+        loop.forget(this);
+    }
+}

@@ -1,0 +1,105 @@
+package dev.kvorum.server.resp.scan;
+
+import dev.kvorum.core.node.link.ScanMessage;
+import dev.kvorum.core.node.link.ScanPosition;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Sibling;
+import dev.kvorum.server.door.ClusterKeys;
+import dev.kvorum.server.door.ClusterKeys.Found;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.wire.ErrorLines;
+import dev.kvorum.server.resp.wire.Refusal;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Lists and counts the keys of the whole cluster for one command. Its futures complete on the connection's loop, and
+ * fail with a {@link Refusal} if some keys cannot be listed.
+ */
+public record ClusterWalk(RespConnection connection, ClusterKeys cluster, CurrentRing.Bucket bucket)
+        implements ScanPages.Lister {
+
+    private static final int READS_AT_ONCE = 32;
+
+    @Override
+    public Future<Found> after(ScanPosition position, int limit) {
+        if (!connection.loop().connections().contains(connection)) {
+            return Future.failedFuture(new Refusal("ERR the connection is closed"));
+        }
+        Context loop = Objects.requireNonNull(Vertx.currentContext());
+        Promise<Found> listed = Promise.promise();
+        cluster.page(new ScanMessage.Wanted(bucket.number(), new byte[0], position, limit))
+                .onFailure(failure -> loop.runOnContext(here -> listed.fail(failure)))
+                .onSuccess(listing -> loop.runOnContext(here -> {
+                    switch (listing) {
+                        case Found found -> listed.complete(found);
+                        case ClusterKeys.Unavailable(var failed) -> listed.fail(new Refusal(ErrorLines.of(failed)));
+                    }
+                }));
+        return listed.future();
+    }
+
+    /** Counts the keys of the slots {@code first} to {@code last}. */
+    public Future<Long> count(int first, int last) {
+        Promise<Long> counted = Promise.promise();
+        countOn(ScanPosition.before(first), last, 0, counted);
+        return counted.future();
+    }
+
+    private void countOn(ScanPosition position, int last, long before, Promise<Long> counted) {
+        if (position.slot() > last) {
+            counted.complete(before);
+            return;
+        }
+        after(position, ScanMessage.MOST_KEYS)
+                .compose(found -> without(found.disputed(), any -> true).onSuccess(dead -> {
+                    long live = found.keys().stream()
+                            .filter(key -> key.slot() <= last && !dead.contains(key))
+                            .count();
+                    countOn(found.reached(), last, before + live, counted);
+                }))
+                .onFailure(counted::tryFail);
+    }
+
+    /** Reads the keys, and gives those that have no value, or one that is not wanted. */
+    public Future<Set<Key>> without(List<Key> keys, Predicate<Sibling> wanted) {
+        Set<Key> unwanted = new HashSet<>();
+        Future<?> read = Future.succeededFuture();
+        for (int from = 0; from < keys.size(); from += READS_AT_ONCE) {
+            List<Key> some = keys.subList(from, Math.min(keys.size(), from + READS_AT_ONCE));
+            read = read.compose(earlier -> Future.all(
+                    some.stream().map(key -> read(key, wanted, unwanted)).toList()));
+        }
+        return read.map(unwanted);
+    }
+
+    private Future<Void> read(Key key, Predicate<Sibling> wanted, Set<Key> unwanted) {
+        Promise<Void> read = Promise.promise();
+        int timeoutMs = connection.loop().config().requestTimeoutMs();
+        var request = new ClientRequest(key, new Operation.Read(), bucket.levels(), null, 0, timeoutMs);
+        connection.loop().requests().submit(request, reply -> {
+            if (reply instanceof ClientReply.Failed failed) {
+                read.fail(new Refusal(ErrorLines.of(failed)));
+                return;
+            }
+            Sibling newest =
+                    reply instanceof ClientReply.Value value ? value.object().newest(value.nowHlcMs()) : null;
+            if (newest == null || !wanted.test(newest)) {
+                unwanted.add(key);
+            }
+            read.complete();
+        });
+        return read.future();
+    }
+}

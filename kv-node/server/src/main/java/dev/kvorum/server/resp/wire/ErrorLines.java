@@ -1,0 +1,40 @@
+package dev.kvorum.server.resp.wire;
+
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Outcome;
+
+/**
+ * Formats a failed request as a RESP error line: a prefix that Redis clients act on, a stable error code, and the
+ * detail. Clients retry by themselves after {@code CLUSTERDOWN}, {@code LOADING} and {@code READONLY}, so these
+ * prefixes are used only if nothing was applied. Otherwise a retry could apply a write twice.
+ */
+public final class ErrorLines {
+
+    public static final String WRONG_TYPE = "WRONGTYPE Operation against a key holding the wrong kind of value";
+
+    private ErrorLines() {}
+
+    public static String of(Failed failed) {
+        return prefix(failed.code(), failed.outcome()) + ' ' + failed.code().word() + ' ' + failed.detail();
+    }
+
+    private static String prefix(ErrorCode code, Outcome outcome) {
+        boolean unknown = outcome == Outcome.UNKNOWN;
+        return switch (code) {
+            case QUORUM_UNAVAILABLE -> unknown ? "NOQUORUM" : "CLUSTERDOWN";
+            case STARTING, FENCED -> unknown ? "ERR" : "LOADING";
+            case STORAGE_FULL -> unknown ? "ERR" : "READONLY";
+            case OVERLOADED -> unknown ? "ERR" : "BUSY";
+            case TIMEOUT -> "TIMEOUT";
+            case WRONG_KIND -> "WRONGTYPE";
+            case BAD_REQUEST,
+                    KEY_TOO_LARGE,
+                    VALUE_TOO_LARGE,
+                    BUCKET_UNKNOWN,
+                    SIBLING_LIMIT,
+                    SESSION_BEHIND,
+                    POSSIBLE_LOSS -> "ERR";
+        };
+    }
+}

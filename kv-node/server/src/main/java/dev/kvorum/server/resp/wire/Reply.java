@@ -1,0 +1,44 @@
+package dev.kvorum.server.resp.wire;
+
+/** A reply whose content is known, so that it can be written to the client at any time. */
+@FunctionalInterface
+public interface Reply {
+
+    Reply OK = RespWriter::ok;
+    Reply NOTHING = RespWriter::nothing;
+
+    /** A reply that says how much memory it takes while it waits. */
+    record Sized(int sizeBytes, Reply reply) implements Reply {
+        @Override
+        public void writeTo(RespWriter out) {
+            reply.writeTo(out);
+        }
+    }
+
+    void writeTo(RespWriter out);
+
+    /** The bytes that this reply keeps in memory until it is written; 0 if they are few. */
+    default int sizeBytes() {
+        return 0;
+    }
+
+    static Reply error(String line) {
+        return new Sized(line.length(), out -> out.error(line));
+    }
+
+    static Reply number(long value) {
+        return out -> out.number(value);
+    }
+
+    static Reply bulk(byte[] bytes) {
+        return new Sized(bytes.length, out -> out.bulk(bytes));
+    }
+
+    static Reply bulk(String text) {
+        return new Sized(text.length(), out -> out.bulk(text));
+    }
+
+    static Reply verbatim(String text) {
+        return new Sized(text.length(), out -> out.verbatim(text));
+    }
+}

@@ -1,0 +1,131 @@
+package dev.kvorum.server.resp.wire;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** What a client has told about itself, as {@code CLIENT LIST} shows it, and the state of its connection. */
+public final class RespClient {
+
+    /**
+     * The last client id that was given out. All event loops share this counter, because clients compare the ids of
+     * different connections.
+     */
+    private static final AtomicLong LAST_ID = new AtomicLong();
+
+    private final long id = LAST_ID.incrementAndGet();
+    private final String address;
+    private final String localAddress;
+    private final long sinceMs;
+    private final Routing routing = new Routing();
+    private int version = 2;
+    private String name = "";
+    private String library = "";
+    private String libraryVersion = "";
+    private boolean inTransaction;
+    private boolean introduced;
+    private boolean onlyScanned = true;
+    private @Nullable Endpoint endpoint;
+
+    public RespClient(String address, String localAddress, long nowMs) {
+        this.address = address;
+        this.localAddress = localAddress;
+        this.sinceMs = nowMs;
+    }
+
+    public long id() {
+        return id;
+    }
+
+    /** The virtual node that this client is shown; null unless it came through the single endpoint. */
+    public @Nullable Endpoint endpoint() {
+        return endpoint;
+    }
+
+    public void cameThrough(Endpoint shown) {
+        endpoint = shown;
+    }
+
+    public Routing routing() {
+        return routing;
+    }
+
+    /** Whether the client has sent {@code HELLO} or {@code CLIENT SETINFO}, as most libraries do when they connect. */
+    public boolean isIntroduced() {
+        return introduced;
+    }
+
+    public void onCommand(String command) {
+        onlyScanned = onlyScanned && (command.equals("scan") || command.equals("cluster"));
+    }
+
+    /** Whether the connection has carried nothing but {@code SCAN} and {@code CLUSTER}. */
+    public boolean hasOnlyScanned() {
+        return onlyScanned;
+    }
+
+    /** The same text for all connections from one host to this node. */
+    public String hosts() {
+        return address.substring(0, address.lastIndexOf(':') + 1) + localAddress;
+    }
+
+    /** The protocol version: 2 until the client asks for 3. */
+    public int version() {
+        return version;
+    }
+
+    public void chooseVersion(int chosen) {
+        version = chosen;
+        introduced = true;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public void setName(String text) {
+        name = plain("Client names", text);
+    }
+
+    public void setLibrary(String attribute, String text) {
+        introduced = true;
+        switch (attribute) {
+            case "lib-name" -> library = plain("lib-name", text);
+            case "lib-ver" -> libraryVersion = plain("lib-ver", text);
+            default -> throw new Refusal("ERR Unrecognized option '" + attribute + "'; use LIB-NAME or LIB-VER");
+        }
+    }
+
+    /** Whether the client has sent MULTI, but neither EXEC nor DISCARD yet. Until then its commands are refused. */
+    public boolean isInTransaction() {
+        return inTransaction;
+    }
+
+    public void enterTransaction() {
+        inTransaction = true;
+    }
+
+    public void leaveTransaction() {
+        inTransaction = false;
+    }
+
+    /** Returns to the state of a new connection. */
+    public void reset() {
+        version = 2;
+        name = "";
+    }
+
+    /** The line of {@code CLIENT INFO} and {@code CLIENT LIST}. */
+    public String line(long nowMs, long idleMs) {
+        return "id=" + id + " addr=" + address + " laddr=" + localAddress + " name=" + name + " age="
+                + (nowMs - sinceMs) / 1_000 + " idle=" + idleMs / 1_000 + " flags=N db=0 sub=0 psub=0 ssub=0 multi=-1"
+                + " user=default lib-name=" + library + " lib-ver=" + libraryVersion + " resp=" + version;
+    }
+
+    private static String plain(String what, String text) {
+        if (text.length() > 256 || !text.chars().allMatch(c -> c > ' ' && c < 127)) {
+            throw new Refusal(
+                    "ERR " + what + " cannot contain spaces, newlines or special characters, nor more than 256");
+        }
+        return text;
+    }
+}

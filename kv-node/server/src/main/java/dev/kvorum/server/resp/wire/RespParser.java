@@ -1,0 +1,391 @@
+package dev.kvorum.server.resp.wire;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/**
+ * Finds commands in the bytes of one connection, which arrive in pieces. The parser notes the positions of arguments in
+ * the buffer. If a command is incomplete, its complete arguments move to {@link EarlyArguments}.
+ *
+ * <p>A command that exceeds a limit is refused as soon as that is known, and the rest of it is skipped while it
+ * arrives. After a malformed command nobody can tell where the next one begins, so the connection must end.
+ */
+public final class RespParser {
+
+    /** The outcome of trying to parse the next command from the bytes that a client has sent so far. */
+    public enum Step {
+        /** The command is not complete yet. */
+        NEED_MORE,
+        /** A command; its arguments are valid until the next call. */
+        COMMAND,
+        /** A command exceeds a limit; {@link #problem} says which. Further calls skip the rest of it. */
+        REFUSED,
+        /** The last bytes of a command that was reported as {@link #REFUSED} have been skipped. */
+        SKIPPED,
+        /** A command within the limits was skipped, because other clients had taken the memory for it. */
+        NO_ROOM,
+        /** The bytes do not follow the protocol; {@link #problem} says why. */
+        MALFORMED
+    }
+
+    /** Whether the bytes of the present command are being discarded, and why. */
+    private enum Skip {
+        NONE,
+        REFUSED,
+        /** Reported only at the end of the command, because it may yet turn out that it can never fit. */
+        NO_ROOM
+    }
+
+    /** The longest argument. No key or value may be longer. */
+    public static final int ARGUMENT_MOST_BYTES = 10_240;
+
+    /** The longest inline command, with room for escaped characters. */
+    static final int INLINE_MOST_BYTES = 16_384;
+
+    private static final int SKIPPED_MOST_ELEMENTS = 1_048_576;
+    private static final long SKIPPED_MOST_BYTES = 512L * 1_024 * 1_024;
+    private static final int LENGTH_MOST_DIGITS = 9;
+    private static final int SPANS_KEPT = 256;
+    private static final int INCOMPLETE = -2;
+    private static final int INVALID = -3;
+
+    private final int elementsMost;
+    private final EarlyArguments early;
+    private int[] spans = new int[16];
+    private int count;
+    private int expected = -1;
+    private int cursor;
+    private int lineEnd;
+    private int consumed;
+    private long argumentBytes;
+    private Skip skipping = Skip.NONE;
+    private long skipBytes;
+    private String problem = "";
+    private String skippedName = "";
+    private byte[] bytes = {};
+    private int start;
+
+    public RespParser(int elementsMost, EarlyArguments early) {
+        this.elementsMost = elementsMost;
+        this.early = early;
+    }
+
+    /**
+     * Parses the next command from the received bytes.
+     *
+     * @param source holds the bytes that were not consumed so far. After {@link Step#NEED_MORE} the caller passes them
+     *     again, followed by new ones; they may have moved to another offset
+     * @param from the index of the first of these bytes
+     * @param to the index after the last
+     */
+    public Step next(byte[] source, int from, int to) {
+        bytes = source;
+        start = from;
+        consumed = 0;
+        if (skipping != Skip.NONE) {
+            return skip(from, to);
+        }
+        if (expected < 0) {
+            count = 0;
+            argumentBytes = 0;
+            forget();
+            if (from == to) {
+                return Step.NEED_MORE;
+            }
+            if (source[from] != '*') {
+                return inline(to);
+            }
+            Step header = header(to);
+            if (header != Step.COMMAND) {
+                return header;
+            }
+        }
+        return elements(to);
+    }
+
+    /**
+     * How many input bytes the last call of {@link #next} has used up: a whole command, or a part that it has moved
+     * to the early arguments or skipped.
+     */
+    public int consumed() {
+        return consumed;
+    }
+
+    /** The number of words in the parsed command: its name plus its arguments; 0 for an empty line. */
+    public int count() {
+        return count;
+    }
+
+    /** Whether the beginning of a command has been consumed and is kept in memory. */
+    public boolean isInCommand() {
+        return early.count() > 0;
+    }
+
+    /** Frees the memory of the present command. Its arguments cannot be read afterwards. */
+    public void forget() {
+        early.clear();
+        spans = spans.length > SPANS_KEPT ? new int[16] : spans;
+    }
+
+    /** The array that holds the argument, from {@link #offset}. */
+    public byte[] bytes(int argument) {
+        return argument < early.count() ? early.get(argument) : bytes;
+    }
+
+    public int offset(int argument) {
+        return argument < early.count() ? 0 : start + spans[2 * argument];
+    }
+
+    /** The argument in an array of its own, which stays valid when the input buffer is reused. */
+    public byte[] owned(int argument) {
+        int offset = offset(argument);
+        return argument < early.count()
+                ? early.get(argument)
+                : Arrays.copyOfRange(bytes, offset, offset + length(argument));
+    }
+
+    public int length(int argument) {
+        return spans[2 * argument + 1];
+    }
+
+    public String problem() {
+        return problem;
+    }
+
+    /**
+     * The parser skips a command that exceeds a size limit, and reports {@link Step#REFUSED}. This is that command's
+     * name; empty if the name itself was too long.
+     */
+    public String skippedName() {
+        return skippedName;
+    }
+
+    private Step header(int to) {
+        int elements = length(start + 1, to);
+        if (elements == INCOMPLETE) {
+            return Step.NEED_MORE;
+        }
+        if (elements == INVALID || elements > SKIPPED_MOST_ELEMENTS) {
+            return malformed("invalid multibulk length");
+        }
+        cursor = lineEnd - start;
+        expected = Math.max(0, elements);
+        return Step.COMMAND;
+    }
+
+    private Step elements(int to) {
+        while (count < expected) {
+            if (count == 1 && expected > elementsMost) {
+                problem = "bad_request array of " + expected + " elements; a command has at most " + elementsMost;
+                return refuse(start + cursor);
+            }
+            Step step = argument(to);
+            if (step != Step.COMMAND) {
+                return step == Step.NEED_MORE ? keepEarly(to) : step;
+            }
+        }
+        expected = -1;
+        consumed = cursor;
+        cursor = 0;
+        return Step.COMMAND;
+    }
+
+    /** Moves the complete arguments of an incomplete command out of the buffer, if the node has memory for them. */
+    private Step keepEarly(int to) {
+        if (count == early.count()) {
+            return Step.NEED_MORE;
+        }
+        if (!early.makeRoom(count, argumentBytes)) {
+            beginToSkip(Skip.NO_ROOM);
+            return skip(start + cursor, to);
+        }
+        for (int argument = early.count(); argument < count; argument++) {
+            early.add(bytes, offset(argument), length(argument));
+        }
+        consumed = cursor;
+        cursor = 0;
+        return Step.NEED_MORE;
+    }
+
+    /** Moves past the next argument if it is complete and not too long. */
+    private Step argument(int to) {
+        int at = start + cursor;
+        int length = element(at, to);
+        if (length < 0) {
+            return length == INCOMPLETE ? Step.NEED_MORE : Step.MALFORMED;
+        }
+        if (exceedsLimit(length)) {
+            return refuse(at);
+        }
+        int end = lineEnd + length;
+        if (to - end < 2) {
+            return Step.NEED_MORE;
+        }
+        if (bytes[end] != '\r' || bytes[end + 1] != '\n') {
+            return malformed("argument is not followed by CRLF");
+        }
+        add(lineEnd - start, length);
+        argumentBytes += length;
+        cursor = end + 2 - start;
+        return Step.COMMAND;
+    }
+
+    /** Whether a next argument of this length makes the command too large; if so, sets {@link #problem}. */
+    private boolean exceedsLimit(int length) {
+        if (length > ARGUMENT_MOST_BYTES) {
+            problem = "value_too_large argument of " + length + " bytes; key and value together have at most "
+                    + ARGUMENT_MOST_BYTES;
+            return true;
+        }
+        if (!early.canEverHold(count + 1, argumentBytes + length)) {
+            problem = "value_too_large command does not fit into this node's memory: it may have " + early.limit()
+                    + "; split it into smaller commands";
+            return true;
+        }
+        return false;
+    }
+
+    /**
+     * Parses the {@code $length} header of the argument that starts at index {@code at}. Returns the length, {@code
+     * INCOMPLETE} if more bytes are needed, or {@code INVALID} after setting {@link #problem}.
+     */
+    private int element(int at, int to) {
+        if (at == to) {
+            return INCOMPLETE;
+        }
+        if (bytes[at] != '$') {
+            malformed("expected '$', got '" + printable(bytes[at]) + "'");
+            return INVALID;
+        }
+        int length = length(at + 1, to);
+        if (length == INVALID || length == -1 || length > SKIPPED_MOST_BYTES) {
+            malformed("invalid bulk length");
+            return INVALID;
+        }
+        return length;
+    }
+
+    /** Refuses the present command, whose next argument starts at index {@code at}. */
+    private Step refuse(int at) {
+        beginToSkip(Skip.REFUSED);
+        consumed = at - start;
+        return Step.REFUSED;
+    }
+
+    private void beginToSkip(Skip why) {
+        if (skipping == Skip.NONE) {
+            skippedName = count == 0 ? "" : new String(bytes(0), offset(0), length(0), StandardCharsets.UTF_8);
+        }
+        skipping = why;
+        forget();
+    }
+
+    private Step skip(int from, int to) {
+        int at = from;
+        while (true) {
+            long skipped = Math.min(skipBytes, to - at);
+            at += (int) skipped;
+            skipBytes -= skipped;
+            consumed = at - start;
+            if (skipBytes > 0 || count == expected) {
+                return skipBytes > 0 ? Step.NEED_MORE : endSkip();
+            }
+            int length = element(at, to);
+            if (length < 0) {
+                return length == INCOMPLETE ? Step.NEED_MORE : Step.MALFORMED;
+            }
+            if (skipping == Skip.NO_ROOM && exceedsLimit(length)) {
+                return refuse(at);
+            }
+            count++;
+            argumentBytes += length;
+            at = lineEnd;
+            skipBytes = length + 2L;
+        }
+    }
+
+    private Step endSkip() {
+        Step step = skipping == Skip.NO_ROOM ? Step.NO_ROOM : Step.SKIPPED;
+        skipping = Skip.NONE;
+        expected = -1;
+        cursor = 0;
+        return step;
+    }
+
+    /**
+     * Reads a decimal length up to CRLF, and moves {@link #lineEnd} past that line.
+     *
+     * @return the length, or -1 for any negative one; {@code INCOMPLETE} if more bytes are needed; {@code INVALID}
+     *     for anything else
+     */
+    private int length(int from, int to) {
+        boolean negative = from < to && bytes[from] == '-';
+        int first = negative ? from + 1 : from;
+        int at = first;
+        int number = 0;
+        while (at < to && bytes[at] >= '0' && bytes[at] <= '9') {
+            number = number * 10 + bytes[at++] - '0';
+            if (at - first > LENGTH_MOST_DIGITS) {
+                return INVALID;
+            }
+        }
+        if (at == to) {
+            return INCOMPLETE;
+        }
+        if (at == first || bytes[at] != '\r' || (negative && number == 0)) {
+            return INVALID;
+        }
+        if (at + 1 == to) {
+            return INCOMPLETE;
+        }
+        lineEnd = at + 2;
+        return bytes[at + 1] != '\n' ? INVALID : negative ? -1 : number;
+    }
+
+    private Step inline(int to) {
+        int newline = start + cursor;
+        while (newline < to && bytes[newline] != '\n') {
+            newline++;
+        }
+        if (newline - start > INLINE_MOST_BYTES) {
+            return malformed("too big inline request");
+        }
+        cursor = newline - start;
+        if (newline == to) {
+            return Step.NEED_MORE;
+        }
+        consumed = cursor + 1;
+        cursor = 0;
+        int end = newline > start && bytes[newline - 1] == '\r' ? newline - 1 : newline;
+        return words(end);
+    }
+
+    private Step words(int end) {
+        InlineWords words = new InlineWords(bytes, start, end);
+        while (words.next()) {
+            if (count == elementsMost) {
+                return malformed("an inline command has at most " + elementsMost + " words");
+            }
+            add(words.offset() - start, words.length());
+        }
+        return words.isUnbalanced() ? malformed("unbalanced quotes in request") : Step.COMMAND;
+    }
+
+    private void add(int offset, int length) {
+        if (2 * count == spans.length) {
+            spans = Arrays.copyOf(spans, spans.length * 2);
+        }
+        spans[2 * count] = offset;
+        spans[2 * count + 1] = length;
+        count++;
+    }
+
+    private Step malformed(String what) {
+        problem = "Protocol error: " + what;
+        return Step.MALFORMED;
+    }
+
+    private static String printable(byte value) {
+        return value > ' ' && value < 127 ? String.valueOf((char) value) : "0x" + Integer.toHexString(value & 0xFF);
+    }
+}

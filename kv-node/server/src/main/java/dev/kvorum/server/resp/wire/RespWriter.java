@@ -1,0 +1,109 @@
+package dev.kvorum.server.resp.wire;
+
+import io.netty.buffer.ByteBuf;
+import java.nio.charset.StandardCharsets;
+
+/** Writes replies into one buffer, in the protocol version that the connection has chosen. */
+public final class RespWriter {
+
+    private static final byte[] NULL_2 = ascii("$-1\r\n");
+    private static final byte[] NULL_3 = ascii("_\r\n");
+    private static final byte[] OK = ascii("+OK\r\n");
+    private static final byte[] ZERO = ascii(":0\r\n");
+    private static final byte[] ONE = ascii(":1\r\n");
+    private static final int CRLF = '\r' << 8 | '\n';
+
+    private final ByteBuf out;
+    private final RespClient client;
+    private final byte[] digits = new byte[24];
+
+    /**
+     * Creates a writer that appends to {@code out}.
+     *
+     * @param client asked for the protocol version at each reply, because a {@code HELLO} may change it between two
+     *     replies in one buffer
+     */
+    public RespWriter(ByteBuf out, RespClient client) {
+        this.out = out;
+        this.client = client;
+    }
+
+    public void ok() {
+        out.writeBytes(OK);
+    }
+
+    public void simple(String text) {
+        out.writeByte('+').writeBytes(ascii(text)).writeShort(CRLF);
+    }
+
+    /** An error line: a prefix in capitals, a blank, the message. Line breaks in it are replaced by blanks. */
+    public void error(String line) {
+        byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = bytes[i] == '\r' || bytes[i] == '\n' ? (byte) ' ' : bytes[i];
+        }
+        out.writeByte('-').writeBytes(bytes).writeShort(CRLF);
+    }
+
+    public void number(long value) {
+        if (value == 0 || value == 1) {
+            out.writeBytes(value == 0 ? ZERO : ONE);
+        } else {
+            header(':', value);
+        }
+    }
+
+    public void nothing() {
+        out.writeBytes(client.version() == 2 ? NULL_2 : NULL_3);
+    }
+
+    public void bulk(byte[] bytes) {
+        header('$', bytes.length);
+        out.writeBytes(bytes).writeShort(CRLF);
+    }
+
+    public void bulk(String text) {
+        bulk(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Writes human-readable text: as a verbatim string in RESP3, and as a bulk string in RESP2. */
+    void verbatim(String text) {
+        if (client.version() == 2) {
+            bulk(text);
+            return;
+        }
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        header('=', bytes.length + 4L);
+        out.writeBytes(ascii("txt:")).writeBytes(bytes).writeShort(CRLF);
+    }
+
+    /** Begins an array; the elements follow. */
+    public void array(int elements) {
+        header('*', elements);
+    }
+
+    /** Begins a map; keys and values follow in turn. In version 2 of the protocol it is a flat array. */
+    public void map(int entries) {
+        header(client.version() == 2 ? '*' : '%', client.version() == 2 ? 2L * entries : entries);
+    }
+
+    private void header(char type, long value) {
+        int at = digits.length;
+        digits[--at] = '\n';
+        digits[--at] = '\r';
+        long rest = value < 0 ? value : -value;
+        do {
+            digits[--at] = (byte) ('0' - rest % 10);
+            rest /= 10;
+        } while (rest != 0);
+        if (value < 0) {
+            digits[--at] = '-';
+        }
+        digits[--at] = (byte) type;
+        out.writeBytes(digits, at, digits.length - at);
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+}

@@ -1,0 +1,58 @@
+package dev.kvorum.server.resp.wire;
+
+import java.util.BitSet;
+import java.util.function.DoubleSupplier;
+
+/**
+ * The evidence that one connection belongs to a cluster client, which understands {@code MOVED}. Asking for the slots
+ * is evidence enough. But most cluster clients ask on a connection of its own, and often at another node. Their other
+ * connections show it by their keys: these all have this node as their home, more often than chance allows.
+ */
+public final class Routing {
+
+    private static final double CHANCE_MOST = 1e-9;
+
+    private final BitSet ranges = new BitSet(0);
+    private double chance = 1;
+    private boolean hasStrayed;
+    private boolean isRedirected;
+
+    public void onAskedForSlots() {
+        chance = 0;
+    }
+
+    /**
+     * Notes a key of the first shard of one of this node's ranges of slots. Each range counts once, because
+     * neighbouring keys prove nothing: a plain client meets them when it follows a {@code SCAN}.
+     *
+     * @param share the part of all slots whose home this node is
+     */
+    public void onOwnRange(int shard, DoubleSupplier share) {
+        if (!ranges.get(shard)) {
+            ranges.set(shard);
+            chance *= share.getAsDouble();
+        }
+    }
+
+    public void onForeignKey() {
+        hasStrayed = true;
+    }
+
+    public void onRedirected() {
+        isRedirected = true;
+    }
+
+    /** Whether further keys can still show that this is a cluster client. */
+    public boolean isUndecided() {
+        return !hasStrayed && !isByMap();
+    }
+
+    public boolean isByMap() {
+        return chance < CHANCE_MOST;
+    }
+
+    /** Whether this is a cluster client that has not been told {@code MOVED} yet. */
+    public boolean awaitsRedirect() {
+        return isByMap() && !isRedirected;
+    }
+}

@@ -1,0 +1,222 @@
+package dev.kvorum.server.scan;
+
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.ring.Slots;
+import dev.kvorum.core.version.Sibling;
+import dev.kvorum.server.door.HomeKeys;
+import dev.kvorum.server.door.HomeKeys.Answer.Counted;
+import dev.kvorum.server.door.HomeKeys.Answer.Page;
+import dev.kvorum.server.door.HomeKeys.Answer.Refused;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.Scan;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * Scans the keys of the hash slots whose writes this node coordinates, slot by slot. One dedicated thread runs all
+ * scans in turn, so that they do not delay other requests. The node keeps no state between pages. The client's cursor
+ * holds the next slot and, for a slot too large for one page, the key hash at which to continue ({@link SlotKeys}).
+ */
+public final class HomeScan implements HomeKeys {
+
+    private static final int NUMBER_BITS = 34;
+    private static final int SLOT_KEYS_MOST = 1_000;
+
+    /**
+     * Limits the work for one page of a scan. After examining this many objects, the scan finishes the current hash
+     * slot and returns the page, even if few keys matched.
+     */
+    private static final int VISITED_MOST = 5_000;
+
+    private static final int SAMPLE_MOST = 5_000;
+    private static final int WAITING_MOST = 64;
+
+    /** How often a scan looks whether a node that has just started knows the cluster's time. */
+    private static final int DOUBT_STEP_MS = 20;
+
+    private final Vertx vertx;
+    private final NodeStorage storage;
+    private final NodeView node;
+    private final IntPredicate isHome;
+    private final IntPredicate isHeld;
+    private final WorkerExecutor worker;
+    private final AtomicInteger waiting = new AtomicInteger();
+    private final long seed;
+
+    public HomeScan(Vertx vertx, NodeStorage storage, NodeView node) {
+        this.vertx = vertx;
+        this.storage = storage;
+        this.node = node;
+        this.isHome =
+                slot -> node.home(Objects.requireNonNull(node.founded()).ring().shardOf(slot))
+                        .equals(storage.identity().nodeId());
+        this.isHeld = slot -> Objects.requireNonNull(node.founded())
+                .rowOf(slot)
+                .voters()
+                .contains(storage.identity().nodeId());
+        this.worker = vertx.createSharedWorkerExecutor(
+                "kvorum-scans-" + storage.identity().nodeId(), 1);
+        this.seed = storage.identity().volumeId().hashCode();
+    }
+
+    /**
+     * Closes the worker thread. Otherwise Vert.x would keep it, and everything it refers to, as long as the JVM runs.
+     */
+    public void close() {
+        var _ = worker.close();
+    }
+
+    /** Reads what one scan asks for from the store. Runs on the scan thread, because it blocks. */
+    @FunctionalInterface
+    private interface Reading {
+        Answer read() throws IOException;
+    }
+
+    @Override
+    public Future<Answer> page(int bucket, long cursor, int most, Wanted wanted) {
+        return onWorker(() -> walk(cursor, most, (entry, nowMs) -> isWanted(entry, bucket, nowMs, wanted)));
+    }
+
+    @Override
+    public Future<Answer> count(int bucket, int first, int last) {
+        return onWorker(() -> count(new HomeEntries(storage, isHome, first, last + 1), bucket, Long.MAX_VALUE));
+    }
+
+    @Override
+    public Future<Answer> estimate(int bucket) {
+        return onWorker(() -> estimate(bucket, isHome, slots(isHome, Slots.COUNT)));
+    }
+
+    @Override
+    public Future<Answer> estimateCluster(int bucket) {
+        return onWorker(() -> estimate(bucket, isHeld, Slots.COUNT));
+    }
+
+    /** Counts the first objects of the sampled slots, and scales the result to so many slots. */
+    private Counted estimate(int bucket, IntPredicate isSampled, long slots) throws IOException {
+        HomeEntries entries = new HomeEntries(storage, isSampled, 0, Slots.COUNT);
+        Counted sample = count(entries, bucket, SAMPLE_MOST);
+        Scan.Entry unread = entries.peek();
+        long read = Math.max(1, slots(isSampled, unread == null ? Slots.COUNT : unread.slot() + 1));
+        return new Counted(sample.keys() * slots / read, sample.expiring() * slots / read);
+    }
+
+    private static long slots(IntPredicate chosen, int end) {
+        return IntStream.range(0, end).filter(chosen).count();
+    }
+
+    private Counted count(HomeEntries entries, int bucket, long objectsMost) throws IOException {
+        long nowMs = node.clusterMs();
+        long keys = 0;
+        long[] expiring = new long[1];
+        Wanted all = (key, newest) -> {
+            expiring[0] += newest.expiresAtMs() == 0 ? 0 : 1;
+            return true;
+        };
+        long objects = 0;
+        for (Scan.Entry entry = entries.peek(); entry != null && objects++ < objectsMost; entry = entries.peek()) {
+            keys += isWanted(entry, bucket, nowMs, all) ? 1 : 0;
+            entries.skip();
+        }
+        return new Counted(keys, expiring[0]);
+    }
+
+    private Future<Answer> onWorker(Reading reading) {
+        if (node.doubtsTime()) {
+            return vertx.timer(DOUBT_STEP_MS).compose(passed -> onWorker(reading));
+        }
+        if (waiting.incrementAndGet() > WAITING_MOST) {
+            waiting.decrementAndGet();
+            return Future.succeededFuture(refused(
+                    ErrorCode.OVERLOADED, WAITING_MOST + " walks over the keys wait on this node: ask again later"));
+        }
+        return worker.executeBlocking(() -> answer(reading), false)
+                .map(Objects::requireNonNull)
+                .onComplete(done -> waiting.decrementAndGet());
+    }
+
+    private Answer answer(Reading reading) {
+        try {
+            CommitBarrier.await(storage);
+            return reading.read();
+        } catch (IOException unreadable) {
+            return refused(ErrorCode.FENCED, "the store of this node cannot be read: " + unreadable.getMessage());
+        }
+    }
+
+    private static Answer refused(ErrorCode code, String detail) {
+        return new Refused(Failed.notApplied(code, detail));
+    }
+
+    /**
+     * Whether an entry belongs to the bucket, has a value that is neither deleted nor expired, and matches what the
+     * client asks for.
+     */
+    private static boolean isWanted(Scan.Entry entry, int bucket, long nowMs, Wanted wanted) throws IOException {
+        if (entry.bucket() != bucket) {
+            return false;
+        }
+        Sibling newest = HomeEntries.object(entry).newest(nowMs);
+        return newest != null && wanted.test(entry.key(), newest);
+    }
+
+    /** Decides whether a scan returns a stored object. Values that have expired by {@code nowMs} do not count. */
+    @FunctionalInterface
+    private interface Choice {
+        boolean takes(Scan.Entry entry, long nowMs) throws IOException;
+    }
+
+    private Page walk(long cursor, int most, Choice choice) throws IOException {
+        int firstSlot = (int) (cursor >>> NUMBER_BITS);
+        HomeEntries entries = new HomeEntries(storage, isHome, firstSlot, Slots.COUNT);
+        List<byte[]> keys = new ArrayList<>();
+        int visited = 0;
+        for (Scan.Entry next = entries.peek(); next != null; next = entries.peek()) {
+            int slot = next.slot();
+            long from = slot == firstSlot ? cursor & SlotKeys.NUMBERS - 1 : 0;
+            SlotKeys slotKeys = new SlotKeys(from, SLOT_KEYS_MOST);
+            visited += readSlot(entries, slot, slotKeys, choice);
+            keys.addAll(slotKeys.keys());
+            if (slotKeys.bound() < SlotKeys.NUMBERS) {
+                return new Page(keys, cursor(slot, slotKeys.bound()));
+            }
+            if (keys.size() >= most || visited >= VISITED_MOST) {
+                return new Page(keys, slot + 1 == Slots.COUNT ? START : cursor(slot + 1, 0));
+            }
+        }
+        return new Page(keys, START);
+    }
+
+    /**
+     * Reads all objects of a hash slot, and offers {@code keys} the key of each one that {@code choice} accepts.
+     * Returns how many objects the slot holds.
+     */
+    private int readSlot(HomeEntries entries, int slot, SlotKeys keys, Choice choice) throws IOException {
+        long nowMs = node.clusterMs();
+        int visited = 0;
+        Scan.Entry entry = entries.peek();
+        while (entry != null && entry.slot() == slot) {
+            if (choice.takes(entry, nowMs)) {
+                keys.add(entry.key(), SlotKeys.number(entry.key(), seed));
+            }
+            visited++;
+            entries.skip();
+            entry = entries.peek();
+        }
+        return visited;
+    }
+
+    private static long cursor(int slot, long number) {
+        return (long) slot << NUMBER_BITS | number;
+    }
+}

@@ -1,0 +1,50 @@
+package dev.kvorum.server.thread;
+
+import dev.kvorum.server.net.Sockets;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The Vert.x contexts of a node. Each has an event loop thread of its own.
+ *
+ * @param data the event loops that serve clients and replicate data, in order
+ * @param control the event loop for gossip membership, the cluster's Raft group and the admin API
+ * @param sockets the network transport of all these event loops
+ */
+public record Contexts(List<Context> data, Context control, Sockets sockets) {
+
+    public Contexts {
+        data = List.copyOf(data);
+    }
+
+    /**
+     * Creates {@code loops} Vert.x contexts for client requests and replication, and one more for membership, Raft and
+     * the admin API.
+     */
+    public static Contexts create(Vertx vertx, Sockets sockets, int loops) {
+        List<Context> data = Stream.generate(() -> next(vertx)).limit(loops).toList();
+        return new Contexts(data, next(vertx), sockets);
+    }
+
+    /**
+     * Creates a context on the next of Vert.x's event loops. It asks from a new thread, because Vert.x makes a new
+     * context only for a thread that it has not seen before.
+     */
+    private static Context next(Vertx vertx) {
+        return CompletableFuture.supplyAsync(vertx::getOrCreateContext, Thread.ofPlatform()::start)
+                .join();
+    }
+
+    /** Runs a task on a context, from any thread; completes when the task's future does. */
+    public static Future<Void> on(Context context, Supplier<Future<Void>> task) {
+        Promise<Void> done = Promise.promise();
+        context.runOnContext(here -> task.get().onComplete(done));
+        return done.future();
+    }
+}

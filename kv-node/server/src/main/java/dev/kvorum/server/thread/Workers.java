@@ -1,0 +1,41 @@
+package dev.kvorum.server.thread;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+
+/** Runs blocking tasks, such as disk reads and host name look-ups, on the worker pool. */
+public final class Workers {
+
+    private Workers() {}
+
+    /**
+     * Runs a blocking task on Vert.x's shared worker pool. Tasks may run in parallel, so a slow one does not delay the
+     * next. The result arrives on the caller's event loop.
+     */
+    public static <T> Future<T> call(Vertx vertx, Callable<T> task) {
+        return submit(() -> vertx.executeBlocking(task, false));
+    }
+
+    /**
+     * Runs a blocking task on the given worker pool, possibly in parallel with others. The result arrives on the
+     * caller's event loop.
+     */
+    public static <T> Future<T> call(WorkerExecutor pool, Callable<T> task) {
+        return submit(() -> pool.executeBlocking(task, false));
+    }
+
+    private static <T> Future<T> submit(Supplier<Future<T>> submission) {
+        try {
+            return submission.get().map(Objects::requireNonNull);
+        } catch (RejectedExecutionException closed) {
+            // Vert.x closes the worker pool before the event loops. Throwing here would make a normal stop look like a
+            // bug.
+            return Future.failedFuture(closed);
+        }
+    }
+}

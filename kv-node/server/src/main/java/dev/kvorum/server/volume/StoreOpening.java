@@ -1,0 +1,126 @@
+package dev.kvorum.server.volume;
+
+import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.lane.Standing;
+import dev.kvorum.server.config.Memory;
+import dev.kvorum.server.config.ServerConfig;
+import dev.kvorum.server.config.SetUpException;
+import dev.kvorum.server.thread.Workers;
+import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.Recovery;
+import dev.kvorum.storage.Retirement;
+import dev.kvorum.storage.StoreNotes;
+import dev.kvorum.storage.rocks.StorageConfig;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens the store of a node. If the store is damaged or has lost acknowledged writes, it is moved aside, and an empty
+ * one is opened in its place.
+ */
+public final class StoreOpening {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoreOpening.class);
+    private static final int AGAIN_MS = 1_000;
+
+    private final Vertx vertx;
+    private final StorageConfig store;
+    private final Consumer<String> waits;
+
+    /**
+     * A store that has just been opened.
+     *
+     * @param standing whether this node counts in read quorums at once, or must first fetch from other replicas the
+     *     unsynced writes that a host crash may have lost
+     * @param horizons for each shard, the time up to which its tombstones may have been purged; and the marks of strays
+     */
+    public record Opened(NodeStorage storage, Standing standing, List<Note> horizons) {}
+
+    /**
+     * Prepares to open the store in the configured data directory.
+     *
+     * @param waits called with the reason each time the store cannot be opened yet
+     */
+    public StoreOpening(Vertx vertx, ServerConfig config, Consumer<String> waits) {
+        this.vertx = vertx;
+        this.waits = waits;
+        this.store = StorageConfig.of(config.node().dataDir(), config.node().name())
+                .with(new StorageConfig.Memory(
+                        config.store().blockCacheBytes(),
+                        StorageConfig.Memory.DEFAULT.memtableBytes(),
+                        Memory.ofThisProcess().writeQueueBytes()));
+    }
+
+    /**
+     * Completes when the store is open. While the disk is full or does not answer, tries again every second. Fails with
+     * a {@link SetUpException} if a person has to change something.
+     */
+    public Future<Opened> open() {
+        return Workers.call(vertx, () -> NodeStorage.open(store)).compose(this::judge);
+    }
+
+    private Future<Opened> judge(Recovery recovery) {
+        LOG.info("store: {}", recovery.getClass().getSimpleName());
+        return switch (recovery) {
+            case Recovery.Fresh(NodeStorage opened) -> unlessRetired(opened, Standing.VOTING);
+            case Recovery.Clean(NodeStorage opened) -> unlessRetired(opened, Standing.VOTING);
+            case Recovery.AfterKernelRestart(NodeStorage opened, long reached, long synced) ->
+                unlessRetired(opened, Standing.MERGING);
+            case Recovery.Amnesia amnesia -> {
+                LOG.error(
+                        "{}: this volume is not to be believed; it is set aside, and the node comes back on a new one",
+                        amnesia.damage());
+                yield Workers.call(vertx, () -> NodeStorage.openAnew(store, amnesia))
+                        .compose(this::judge);
+            }
+            case Recovery.Refused(String why) -> Future.failedFuture(new SetUpException(why));
+            case Recovery.Unavailable(String why) -> {
+                LOG.warn("the store cannot be opened now: {}", why);
+                waits.accept(why);
+                Promise<Opened> later = Promise.promise();
+                vertx.setTimer(AGAIN_MS, due -> open().onComplete(later));
+                yield later.future();
+            }
+        };
+    }
+
+    /**
+     * Reads, for each shard, the time up to which its tombstones may have been purged. The node must not serve without
+     * these times, or it could accept an old value again whose tombstone is gone.
+     */
+    private Future<Opened> withHorizons(NodeStorage opened, Standing standing) {
+        return Workers.call(vertx, () -> new Opened(opened, standing, horizons(opened)))
+                .recover(failure -> judge(new Recovery.Unavailable(String.valueOf(failure.getMessage()))));
+    }
+
+    private Future<Opened> unlessRetired(NodeStorage opened, Standing standing) {
+        return Workers.call(vertx, () -> Retirement.isMarked(opened)).compose(retired -> {
+            if (!retired) {
+                return withHorizons(opened, standing);
+            }
+            LOG.info(
+                    "node {} was retired; this volume begins again as a new node",
+                    opened.identity().nodeId());
+            return Workers.call(vertx, () -> Retirement.startOver(store, opened))
+                    .compose(this::judge);
+        });
+    }
+
+    private static List<Note> horizons(NodeStorage opened) throws IOException {
+        try {
+            List<Note> notes = new ArrayList<>(new StoreNotes(opened).readAll(Note.HORIZON));
+            notes.addAll(new StoreNotes(opened).readAll(Note.STRAY));
+            return notes;
+        } catch (IOException unreadable) {
+            opened.close();
+            throw unreadable;
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package dev.kvorum.server.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.ring.ShardLayout;
+import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.server.config.ServerConfig;
+import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.PageLimits;
+import dev.kvorum.storage.Recovery;
+import dev.kvorum.storage.StoreNotes;
+import dev.kvorum.storage.files.IdentityFile;
+import dev.kvorum.storage.files.PageCache;
+import dev.kvorum.storage.rocks.StorageConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests that this build opens a data directory written in version 2 of the on-disk format. The cluster that wrote it
+ * had purged six deleted keys and split its 8 shards. It was moving shards from node-3 to node-4 when the directory's
+ * node was killed.
+ */
+class SecondFormatIT {
+    @Test
+    void volumeOpensWithItsObjectsHorizonsAndRunningChange(@TempDir Path directory) throws IOException {
+        FirstReleaseIT.unpack("/second-format.zip", directory);
+        assertThat(IdentityFile.format(directory.resolve("store/identity"))).isEqualTo(2);
+
+        Recovery verdict = NodeStorage.open(
+                StorageConfig.of(directory, "node-1").with(dataDir -> new PageCache(new UUID(1, 1), 1)));
+
+        assertThat(verdict).isInstanceOf(Recovery.AfterKernelRestart.class);
+        try (NodeStorage storage = ((Recovery.AfterKernelRestart) verdict).storage()) {
+            assertThat(FirstReleaseIT.objects(storage)).containsOnlyKeys("0/k0", "0/k1");
+            assertThat(new StoreNotes(storage).read(Note.Range.of(Note.HORIZON), new PageLimits(16, 1_000)))
+                    .isNotEmpty();
+            assertChangeRuns(storage);
+        }
+    }
+
+    private static void assertChangeRuns(NodeStorage storage) throws IOException {
+        FoundingDocument.Kept kept = Objects.requireNonNull(new FoundingDocument(storage).load());
+        ServerConfig config = ServerConfig.load(null, Map.of("KVORUM_NAME", "node-1"));
+        GroupWrites.Found found =
+                AuthorityStart.of(config, storage, kept).read().found();
+        AuthorityState state = found.state().read().state();
+
+        assertThat(found.damage()).isNull();
+        assertThat(state.ring().layout()).isEqualTo(new ShardLayout(16, 1));
+        assertThat(Objects.requireNonNull(state.history().running()).moves()).isEqualTo(16);
+        assertThat(state.history().target().movesFrom(state.rows())).isEqualTo(16);
+        assertThat(state.rows()).filteredOn(Row::hasTwoSets).hasSize(2);
+    }
+}

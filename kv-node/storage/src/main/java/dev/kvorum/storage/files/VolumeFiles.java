@@ -1,0 +1,89 @@
+package dev.kvorum.storage.files;
+
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.storage.files.Starts.Trust;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * The small files beside RocksDB in an open data directory. They hold the ids of node and directory, how often the node
+ * has started on it, and the number of the last acknowledged write batch. Each change is durable on return. Safe for
+ * use from any thread.
+ */
+public final class VolumeFiles implements AutoCloseable {
+
+    private final StoreFiles names;
+    private final CommitFile commit;
+    private volatile Starts starts;
+
+    private VolumeFiles(StoreFiles names, CommitFile commit, Starts starts) {
+        this.names = names;
+        this.commit = commit;
+        this.starts = starts;
+    }
+
+    /**
+     * Opens the files {@code identity} and {@code commit}, and updates them to the ids in {@code starts}. The caller
+     * has already checked the data directory and written the file {@code starts}.
+     *
+     * @param starts the ids of the node and its data directory, and the count of node starts including this one
+     */
+    public static VolumeFiles open(StoreFiles names, Starts starts, CommitMark mark) throws IOException {
+        Identity owner = starts.owner();
+        if (!IdentityFile.read(names.identity()).equals(Optional.of(owner))) {
+            IdentityFile.write(names.identity(), owner);
+        }
+        return new VolumeFiles(names, CommitFile.open(names.commit(), owner, mark), starts);
+    }
+
+    public StoreFiles names() {
+        return names;
+    }
+
+    public CommitFile commit() {
+        return commit;
+    }
+
+    public Identity identity() {
+        return starts.owner();
+    }
+
+    public long boot() {
+        return starts.boot();
+    }
+
+    /**
+     * Gives the data directory another node id. The files {@code starts} and {@code identity} are changed now, in this
+     * order, and {@code commit} at the next open. If they disagree after a crash, the newest id counts, so the change
+     * holds as soon as the first file is written.
+     */
+    public synchronized void become(NodeId node) throws IOException {
+        if (!starts.owner().nodeId().equals(node)) {
+            Identity changed = starts.owner().becoming(node);
+            keep(new Starts(changed, starts.boot(), starts.trust()));
+            IdentityFile.write(names.identity(), changed);
+        }
+    }
+
+    public synchronized void raiseFormat() throws IOException {
+        if (IdentityFile.format(names.identity()) < IdentityFile.FORMAT) {
+            IdentityFile.write(names.identity(), starts.owner(), IdentityFile.FORMAT);
+        }
+    }
+
+    /** Records damage. From now on each open reports lost data ({@code Recovery.Amnesia}). */
+    public synchronized void note(Damage damage) throws IOException {
+        DamageNote.write(names, damage);
+        keep(new Starts(starts.owner(), starts.boot(), Trust.FORSAKEN));
+    }
+
+    private void keep(Starts changed) throws IOException {
+        StartsFile.write(names.starts(), changed);
+        starts = changed;
+    }
+
+    @Override
+    public void close() {
+        commit.close();
+    }
+}

@@ -1,0 +1,33 @@
+package dev.kvorum.storage.recovery;
+
+import java.io.IOException;
+
+/**
+ * A test hook that is called after each step in which a store is created, opened or replaced. Tests throw from it to
+ * stop the work after that step, as a power cut would.
+ */
+@FunctionalInterface
+public interface Passage {
+
+    Passage FREE = step -> {};
+
+    /**
+     * Called when one step of creating, opening or replacing a store is done and durable. A test throws here to
+     * simulate a power cut.
+     */
+    void passed(Step step) throws IOException;
+
+    /** The steps of creating, replacing and opening a store, in order. Each kind of open takes only some of them. */
+    enum Step {
+        FORMER_START_COUNTED,
+        DATABASE_MADE,
+        FILES_MADE,
+        SUCCESSOR_READY,
+        EARLIER_EVIDENCE_DELETED,
+        SET_ASIDE,
+        STORE_IN_PLACE,
+        START_COUNTED,
+        DATABASE_OPENED,
+        MARK_WRITTEN
+    }
+}

@@ -1,0 +1,56 @@
+package dev.kvorum.storage.rocks;
+
+import dev.kvorum.core.wire.WireWriter;
+import org.rocksdb.WriteBatch;
+
+/**
+ * Builds a RocksDB write batch in Java, so that it takes one native call and not one for each key. The form is that of
+ * the records in RocksDB's write-ahead log, which later versions must keep reading.
+ *
+ * <p>A batch is a sequence number (u64) that RocksDB fills in, the number of changes (u32, little-endian), then the
+ * changes. Each has a type, the id of its column family (varint), and one or two byte strings with their lengths.
+ */
+final class BatchBytes {
+
+    private static final int DELETE = 0x4;
+    private static final int PUT = 0x5;
+    private static final int DELETE_RANGE = 0xE;
+
+    private final WireWriter out = new WireWriter(64 << 10);
+    private int count;
+
+    BatchBytes() {
+        begin();
+    }
+
+    void put(int family, byte[] key, byte[] value) {
+        change(PUT, family).putBytes(key).putBytes(value);
+    }
+
+    void delete(int family, byte[] key) {
+        change(DELETE, family).putBytes(key);
+    }
+
+    void deleteRange(int family, byte[] from, byte[] to) {
+        change(DELETE_RANGE, family).putBytes(from).putBytes(to);
+    }
+
+    /** Ends the batch and begins the next one. The caller must close the result. */
+    WriteBatch finish() {
+        out.setInt(Long.BYTES, Integer.reverseBytes(count));
+        WriteBatch batch = new WriteBatch(out.toBytes());
+        begin();
+        return batch;
+    }
+
+    private WireWriter change(int type, int family) {
+        count++;
+        return out.putByte(type).putVar(family);
+    }
+
+    private void begin() {
+        out.reset();
+        out.putLong(0).putInt(0);
+        count = 0;
+    }
+}

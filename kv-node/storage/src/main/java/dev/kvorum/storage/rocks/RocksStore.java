@@ -1,0 +1,331 @@
+package dev.kvorum.storage.rocks;
+
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.storage.commit.Family;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.Options;
+import org.rocksdb.Range;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.ReadTier;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.SizeApproximationFlag;
+import org.rocksdb.Slice;
+import org.rocksdb.Status;
+import org.rocksdb.Status.Code;
+import org.rocksdb.Status.SubCode;
+import org.rocksdb.WriteOptions;
+
+/**
+ * The native database and its column families. Nothing here checks that the database is still open. Callers must have
+ * entered the storage's {@code Gate}, which keeps it open, because the use of a closed handle can crash the process.
+ */
+public final class RocksStore implements AutoCloseable {
+
+    private static final String LIVE_DATA = "rocksdb.estimate-live-data-size";
+    private static final String LIVE_TABLES = "rocksdb.live-sst-files-size";
+
+    /** Bounds the time for which {@link #isEmpty} holds up the committer, to some tens of milliseconds. */
+    private static final int MOST_SKIPPED_KEYS = 200_000;
+
+    private final NativeHandles handles = new NativeHandles();
+    private final RocksOptions options;
+    private final RocksDB database;
+    private final Map<Family, ColumnFamilyHandle> families = new EnumMap<>(Family.class);
+    private final ReadOptions fromMemory;
+    private final ReadOptions fromAnywhere;
+    private final CompactRangeOptions manualCompactions;
+    private FileSizes sizes;
+
+    private RocksStore(RocksOptions options, Opener opener, List<ColumnFamilyDescriptor> descriptors)
+            throws RocksDBException {
+        this.options = handles.own(options);
+        this.sizes = options.sizes();
+        try {
+            List<ColumnFamilyHandle> opened = new ArrayList<>();
+            this.database = handles.own(opener.open(descriptors, opened));
+            opened.forEach(handles::own);
+            nameFamilies(opened.subList(1, opened.size()));
+            this.fromMemory = handles.own(new ReadOptions()).setReadTier(ReadTier.BLOCK_CACHE_TIER);
+            this.fromAnywhere = handles.own(new ReadOptions());
+            this.manualCompactions = handles.own(new CompactRangeOptions())
+                    .setExclusiveManualCompaction(false)
+                    .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
+        } catch (RocksDBException | RuntimeException failed) {
+            handles.close();
+            throw failed;
+        }
+    }
+
+    /**
+     * The key in the column family {@code meta} under which each write batch stores its own number, in a {@link
+     * BatchMark}. From it the next open learns which batch was the last to survive. The keys of named metadata values
+     * begin with a letter, so they cannot collide with this one.
+     */
+    public static byte[] commitKey() {
+        return new byte[] {0};
+    }
+
+    /** The key of the data directory's random id in the column family {@code meta}. Written once, at creation. */
+    public static byte[] volumeKey() {
+        return new byte[] {1};
+    }
+
+    /**
+     * The key in the column family {@code meta} of a flag that says that this store began empty, as after a loss of the
+     * node's data. The node must tell the cluster so, or it would count as a replica that holds its shards. The flag is
+     * deleted once the cluster has registered the new store.
+     */
+    public static byte[] arrivalKey() {
+        return new byte[] {2};
+    }
+
+    /** Makes a database with all families in an empty or missing directory. */
+    public static RocksStore create(Path directory, RocksOptions options) throws RocksDBException {
+        return new RocksStore(
+                options,
+                (families, opened) -> RocksDB.open(options.creating(), directory.toString(), families, opened),
+                options.families());
+    }
+
+    /** Opens an existing database. The options are closed with it. */
+    public static RocksStore open(Path directory, RocksOptions options) throws RocksDBException {
+        return new RocksStore(
+                options,
+                (families, opened) -> RocksDB.open(options.database(), directory.toString(), families, opened),
+                options.families());
+    }
+
+    /**
+     * Opens an existing database read-only: its logs are replayed into memory, and no file changes. The options are
+     * closed with it.
+     */
+    public static RocksStore openReadOnly(Path directory, RocksOptions options) throws RocksDBException {
+        return new RocksStore(
+                options,
+                (families, opened) -> {
+                    refuseUnknownFamilies(directory);
+                    return RocksDB.openReadOnly(options.database(), directory.toString(), families, opened);
+                },
+                options.families());
+    }
+
+    /**
+     * Fails if the database has column families that only a newer release knows. RocksDB itself checks this only when
+     * it opens a database for writing.
+     */
+    private static void refuseUnknownFamilies(Path directory) throws RocksDBException {
+        try (Options any = new Options()) {
+            for (byte[] name : RocksDB.listColumnFamilies(any, directory.toString())) {
+                String text = new String(name, StandardCharsets.US_ASCII);
+                if (!Arrays.equals(name, RocksDB.DEFAULT_COLUMN_FAMILY) && !Family.isKnown(name)) {
+                    String unknown = "Unknown column family: " + text;
+                    throw new RocksDBException(unknown, new Status(Code.InvalidArgument, SubCode.None, unknown));
+                }
+            }
+        }
+    }
+
+    @FunctionalInterface
+    private interface Opener {
+        RocksDB open(List<ColumnFamilyDescriptor> families, List<ColumnFamilyHandle> opened) throws RocksDBException;
+    }
+
+    private void nameFamilies(List<ColumnFamilyHandle> opened) {
+        for (Family family : Family.values()) {
+            families.put(family, opened.get(families.size()));
+        }
+    }
+
+    public RocksDB database() {
+        return database;
+    }
+
+    ColumnFamilyHandle family(Family family) {
+        return Objects.requireNonNull(families.get(family));
+    }
+
+    /**
+     * The record that the last write batch stored about itself. Before the first batch, a record with number 0 and the
+     * id of the data directory for which the database was created. Empty when the database lacks that id, or the last
+     * batch names another one.
+     */
+    public Optional<BatchMark> lastBatch() throws RocksDBException {
+        byte[] last = get(Family.META, commitKey());
+        byte[] volume = get(Family.META, volumeKey());
+        if (volume == null) {
+            return Optional.empty();
+        }
+        String volumeId = new String(volume, StandardCharsets.US_ASCII);
+        return last == null
+                ? Optional.of(new BatchMark(0, 0, volumeId))
+                : BatchMark.read(last).filter(mark -> mark.volumeId().equals(volumeId));
+    }
+
+    /** Looks a key up in memory and files; may wait for the disk. Null if the key is absent. */
+    public byte @Nullable [] get(Family family, byte[] key) throws RocksDBException {
+        return database.get(family(family), fromAnywhere, key);
+    }
+
+    /**
+     * Looks a key up in memory only, and throws if the answer would need the disk. RocksDB also has calls that report
+     * this without an exception, but this one is 20 % faster for a found key and 45 % for an absent one. The exception
+     * costs 5 µs more, which is little beside the disk read that follows.
+     *
+     * @throws RocksDBException with the status Incomplete when the answer is not in memory
+     */
+    public byte @Nullable [] getFromMemory(Family family, byte[] key) throws RocksDBException {
+        return database.get(family(family), fromMemory, key);
+    }
+
+    /** Sets one key, synced. Only for a store that is being created. */
+    public void putDurably(Family family, byte[] key, byte[] value) throws RocksDBException {
+        try (WriteOptions synced = new WriteOptions().setSync(true)) {
+            database.put(family(family), synced, key, value);
+        }
+    }
+
+    /** Sets the sizes of later memtables, files and compactions. Only the storage's writer thread calls this. */
+    void resize(FileSizes wanted) throws RocksDBException {
+        if (!wanted.equals(sizes)) {
+            for (Family family : Family.values()) {
+                database.setOptions(family(family), RocksOptions.resized(family, wanted));
+            }
+            sizes = wanted;
+        }
+    }
+
+    /**
+     * Visits the entries from {@code fromKey} (inclusive) to {@code toKey} (exclusive), in order, until told to stop.
+     */
+    public void each(Family family, byte[] fromKey, byte[] toKey, Visitor visitor) throws RocksDBException {
+        try (ReadOptions range = new ReadOptions()) {
+            each(family, fromKey, toKey, range, visitor);
+        }
+    }
+
+    /**
+     * Visits a range of keys with the caller's read options, such as a snapshot. The options cannot be reused
+     * afterwards, because they get the range's upper bound.
+     *
+     * <p>No read-ahead size is set, because RocksDB reads ahead by itself as a scan gets long. A fixed size would be
+     * read from every table file even for a short scan.
+     */
+    void each(Family family, byte[] fromKey, byte[] toKey, ReadOptions range, Visitor visitor) throws RocksDBException {
+        try (Slice end = new Slice(toKey);
+                RocksIterator at = database.newIterator(
+                        family(family), range.setIterateUpperBound(end).setFillCache(false))) {
+            boolean wanted = true;
+            for (at.seek(fromKey); wanted && at.isValid(); at.next()) {
+                wanted = visitor.visit(at);
+            }
+            at.status();
+        }
+    }
+
+    /** Gets the entries of a range one after the other; returns {@code false} when it needs no more. */
+    @FunctionalInterface
+    public interface Visitor {
+        boolean visit(RocksIterator at);
+    }
+
+    /** Reads every block of every table file and compares its checksum. */
+    public void verifyChecksums() throws RocksDBException {
+        database.verifyChecksum();
+    }
+
+    public long sizeBytes(SlotRange slots) {
+        try (Slice from = new Slice(StoredKey.firstOf(slots.first()));
+                Slice to = new Slice(StoredKey.firstOf(slots.end()))) {
+            return database.getApproximateSizes(
+                            family(Family.DATA),
+                            List.of(new Range(from, to)),
+                            SizeApproximationFlag.INCLUDE_FILES,
+                            SizeApproximationFlag.INCLUDE_MEMTABLES)[0];
+        }
+    }
+
+    /**
+     * Whether the slots hold no object.
+     *
+     * @throws RocksDBException with the status Incomplete if too many deleted keys are in the way
+     */
+    boolean isEmpty(SlotRange slots) throws RocksDBException {
+        try (Slice end = new Slice(StoredKey.firstOf(slots.end()));
+                ReadOptions range = new ReadOptions();
+                RocksIterator at = database.newIterator(
+                        family(Family.DATA),
+                        range.setIterateUpperBound(end).setMaxSkippableInternalKeys(MOST_SKIPPED_KEYS))) {
+            at.seek(StoredKey.firstOf(slots.first()));
+            at.status();
+            return !at.isValid();
+        }
+    }
+
+    /** Whether {@link #deleteTables} would find a file. */
+    public boolean hasTablesWithin(SlotRange slots) {
+        return database.getLiveFilesMetaData().stream()
+                .anyMatch(table -> table.level() > 0
+                        && Arrays.equals(table.columnFamilyName(), Family.DATA.nameBytes())
+                        && Arrays.compareUnsigned(table.smallestKey(), StoredKey.firstOf(slots.first())) >= 0
+                        && Arrays.compareUnsigned(table.largestKey(), StoredKey.firstOf(slots.end())) < 0);
+    }
+
+    /** Deletes the table files below level 0 that lie wholly within the slots. Older versions may show again. */
+    void deleteTables(SlotRange slots) throws RocksDBException {
+        database.deleteFilesInRanges(
+                family(Family.DATA), List.of(StoredKey.firstOf(slots.first()), StoredKey.firstOf(slots.end())), false);
+    }
+
+    /** Flushes all column families, because RocksDB deletes a write-ahead log only when none of them needs it. */
+    public void flush() throws RocksDBException {
+        try (FlushOptions waiting = new FlushOptions()) {
+            database.flush(waiting.setWaitForFlush(true), List.copyOf(families.values()));
+        }
+    }
+
+    public void compact(SlotRange slots) throws RocksDBException {
+        database.compactRange(
+                family(Family.DATA),
+                StoredKey.firstOf(slots.first()),
+                StoredKey.firstOf(slots.end()),
+                manualCompactions);
+    }
+
+    /** Makes a running {@link #compact}, and every later one, fail with the status Incomplete. No data are lost. */
+    public void cancelCompactions() {
+        manualCompactions.setCanceled(true);
+    }
+
+    public long blockCacheUsageBytes() {
+        return options.blockCacheUsageBytes();
+    }
+
+    public long liveDataBytes() throws RocksDBException {
+        return database.getLongProperty(family(Family.DATA), LIVE_DATA);
+    }
+
+    /** The size of the table files in use, without those that a compaction is still writing. */
+    public long tableBytes() throws RocksDBException {
+        return database.getAggregatedLongProperty(LIVE_TABLES);
+    }
+
+    @Override
+    public void close() {
+        handles.close();
+    }
+}

@@ -1,0 +1,57 @@
+package dev.kvorum.storage.rocks;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * The RocksDB key of an object: {@code [hash slot u16][bucket id u32][key]}, big-endian. So the objects of a hash slot
+ * are one range of keys, and so are those of a shard, which is a range of slots.
+ */
+public final class StoredKey {
+
+    /** The number of hash slots into which keys are divided. Slots are numbered from 0. */
+    public static final int SLOTS = 16_384;
+
+    private static final int BUCKET_AT = Short.BYTES;
+    private static final int KEY_AT = BUCKET_AT + Integer.BYTES;
+
+    private StoredKey() {}
+
+    /**
+     * Builds the RocksDB key of an object from its hash slot, its bucket's id and the client's key.
+     *
+     * @throws IllegalArgumentException when there is no such slot
+     */
+    public static byte[] of(int slot, int bucket, byte[] key) {
+        checkSlot(slot, SLOTS - 1);
+        return ByteBuffer.allocate(KEY_AT + key.length)
+                .putShort((short) slot)
+                .putInt(bucket)
+                .put(key)
+                .array();
+    }
+
+    /** The lower bound of all keys of a slot. For {@link #SLOTS}, the upper bound of all keys. */
+    public static byte[] firstOf(int slot) {
+        checkSlot(slot, SLOTS);
+        return ByteBuffer.allocate(Short.BYTES).putShort((short) slot).array();
+    }
+
+    public static int slot(byte[] stored) {
+        return Short.toUnsignedInt(ByteBuffer.wrap(stored).getShort());
+    }
+
+    public static int bucket(byte[] stored) {
+        return ByteBuffer.wrap(stored).getInt(BUCKET_AT);
+    }
+
+    public static byte[] key(byte[] stored) {
+        return Arrays.copyOfRange(stored, KEY_AT, stored.length);
+    }
+
+    private static void checkSlot(int slot, int largest) {
+        if (slot < 0 || slot > largest) {
+            throw new IllegalArgumentException("a slot is 0 to " + largest + ", not " + slot);
+        }
+    }
+}

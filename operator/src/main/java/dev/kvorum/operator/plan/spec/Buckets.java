@@ -1,0 +1,124 @@
+package dev.kvorum.operator.plan.spec;
+
+import dev.kvorum.operator.node.BootstrapDocument.Bucket;
+import dev.kvorum.operator.node.RingReport;
+import dev.kvorum.operator.observe.Observed;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Compares the buckets (named key spaces) of the spec with those of the running cluster. It finds the new buckets,
+ * those whose settings can be changed, and differences that the operator cannot resolve.
+ */
+public final class Buckets {
+
+    /** The settings of a bucket that are compared, by their names in the spec. */
+    private static final Map<String, Function<Bucket, Object>> SETTINGS = new LinkedHashMap<>();
+
+    static {
+        SETTINGS.put("mode", Bucket::mode);
+        SETTINGS.put("conflict", Bucket::conflict);
+        SETTINGS.put("read", Bucket::read);
+        SETTINGS.put("write", Bucket::write);
+        SETTINGS.put("sloppy", Bucket::sloppy);
+    }
+
+    private Buckets() {}
+
+    /**
+     * Buckets of the spec that the running cluster does not have yet. Empty before the nodes have formed a cluster,
+     * because the first buckets are created together with it.
+     */
+    public static List<Bucket> fresh(Observed seen) {
+        Map<String, Bucket> held = held(seen);
+        return held.isEmpty()
+                ? List.of()
+                : Founding.buckets(seen.spec()).stream()
+                        .filter(bucket -> !held.containsKey(bucket.name()))
+                        .toList();
+    }
+
+    /**
+     * Existing buckets for which the spec changes the read quorum, the write quorum or the flag {@code sloppy}, if the
+     * change is allowed. A write quorum can only be lowered, because values that were written before are on too few
+     * replicas for a higher one.
+     */
+    public static List<Bucket> altered(Observed seen) {
+        Map<String, Bucket> held = held(seen);
+        int factor = seen.ring().map(RingReport::factor).orElse(0);
+        return Founding.buckets(seen.spec()).stream()
+                .filter(asked -> held.containsKey(asked.name()) && canBecome(held.get(asked.name()), asked, factor))
+                .toList();
+    }
+
+    private static boolean canBecome(Bucket held, Bucket asked, int factor) {
+        boolean isOther = SETTINGS.values().stream().anyMatch(setting -> isOther(setting, held, asked));
+        return isOther
+                && !isOther(Bucket::mode, held, asked)
+                && !isOther(Bucket::conflict, held, asked)
+                && isAtMost(asked.write(), held.write(), factor);
+    }
+
+    private static boolean isOther(Function<Bucket, Object> setting, Bucket held, Bucket asked) {
+        return !word(setting, held).equals(word(setting, asked));
+    }
+
+    /**
+     * Whether the write quorum {@code asked} in the spec is at most the bucket's present one, {@code held}. False if
+     * either is a word that this version of the operator does not know.
+     */
+    private static boolean isAtMost(Object asked, Object held, int factor) {
+        OptionalInt most = Level.replicas(held, factor);
+        OptionalInt wanted = Level.replicas(asked, factor);
+        return most.isPresent() && wanted.isPresent() && wanted.getAsInt() <= most.getAsInt();
+    }
+
+    /**
+     * Differences between the buckets of the spec and those of the nodes that the operator cannot resolve, described
+     * for the status.
+     */
+    public static List<String> fixed(Observed seen) {
+        List<String> altered = altered(seen).stream().map(Bucket::name).toList();
+        Map<String, Bucket> asked = Founding.buckets(seen.spec()).stream()
+                .collect(Collectors.toMap(Bucket::name, bucket -> bucket, (first, twice) -> first, TreeMap::new));
+        return held(seen).values().stream()
+                .filter(bucket -> !altered.contains(bucket.name()))
+                .flatMap(bucket -> asked.containsKey(bucket.name())
+                        ? difference(bucket, asked.get(bucket.name()))
+                        : Stream.of(bucket.name() + " is no longer in the spec"))
+                .toList();
+    }
+
+    private static Stream<String> difference(Bucket held, Bucket asked) {
+        String settings = SETTINGS.entrySet().stream()
+                .filter(setting -> isOther(setting.getValue(), held, asked))
+                .map(setting -> setting.getKey() + " " + word(setting.getValue(), held) + ", asked "
+                        + word(setting.getValue(), asked))
+                .collect(Collectors.joining("; "));
+        return settings.isEmpty() ? Stream.empty() : Stream.of(held.name() + " (" + settings + ")");
+    }
+
+    /**
+     * A setting of a bucket as text, so that values can be compared. The same quorum can be a number in the spec and a
+     * string of digits in a node's report.
+     */
+    private static String word(Function<Bucket, Object> setting, Bucket bucket) {
+        return String.valueOf(setting.apply(bucket));
+    }
+
+    /**
+     * The buckets that the nodes hold, by name. The reports of all nodes are combined, because some nodes may not know
+     * a new bucket yet.
+     */
+    private static Map<String, Bucket> held(Observed seen) {
+        return seen.reports()
+                .flatMap(report -> report.buckets().stream())
+                .collect(Collectors.toMap(Bucket::name, bucket -> bucket, (first, same) -> first, TreeMap::new));
+    }
+}

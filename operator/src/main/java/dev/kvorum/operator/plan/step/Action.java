@@ -1,0 +1,98 @@
+package dev.kvorum.operator.plan.step;
+
+import dev.kvorum.operator.node.BootstrapDocument;
+import dev.kvorum.operator.node.RingOrder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One write to Kubernetes or to a node. An action on an existing object names the uid of the object, because another
+ * object may have taken the name since the observation. Every action is safe to repeat.
+ */
+public sealed interface Action {
+
+    /**
+     * Creates an object whose name was free when it was observed. If somebody has created an object of this name since,
+     * its fields are not overwritten.
+     */
+    record Create(HasMetadata object) implements Action {}
+
+    /** Creates the Secret of the nodes' admin API with a new random token. */
+    record CreateSecret(Secret object) implements Action {}
+
+    /**
+     * Gives an object of the KVCluster its desired content again.
+     *
+     * @param uid of the live object
+     * @param because path of the first field that differed
+     */
+    record Repair(HasMetadata object, String uid, String because) implements Action {}
+
+    /** Deletes this object of the KVCluster. A newer object with the same name is left alone. */
+    record Remove(HasMetadata object, Reason reason, String because) implements Action {}
+
+    /**
+     * Evicts a pod, so that its StatefulSet creates it again from the changed template. The disruption budget may
+     * forbid it.
+     */
+    record Evict(Pod pod) implements Action {}
+
+    /**
+     * Annotates a volume claim with the ids of the cluster and the node whose data it holds. Also adds or removes the
+     * KVCluster as the claim's owner.
+     */
+    record MarkClaim(PersistentVolumeClaim mark) implements Action {}
+
+    /** Sends an empty node the bootstrap document, which makes it one of the first members of the cluster. */
+    record Found(String pod, String address, BootstrapDocument document) implements Action {}
+
+    /**
+     * Gives settings of a node new values without a restart.
+     *
+     * @param settings by name; null stands for the default
+     */
+    record ChangeSettings(String pod, String address, Map<String, @Nullable String> settings) implements Action {}
+
+    /**
+     * Opens a session with the cluster's Raft group through one of its nodes. From then on the group refuses changes
+     * from earlier operator processes.
+     */
+    record OpenSession(String pod, String address, String clusterId) implements Action {}
+
+    /**
+     * Creates a bucket (a named key space), or changes the quorum settings of an existing one. The request carries this
+     * operator's fencing token, looked up when the action runs, so that the cluster can refuse a superseded operator.
+     *
+     * @param isKnown whether the cluster already has a bucket of this name
+     */
+    record DeclareBucket(String address, String clusterId, BootstrapDocument.Bucket bucket, boolean isKnown)
+            implements Action {}
+
+    /**
+     * Makes the empty node at {@code address} join the cluster. It is sent an invitation document, fetched from the
+     * member at {@code memberAddress}.
+     */
+    record Join(String pod, String address, String memberAddress) implements Action {}
+
+    /** Makes a node fail its readiness probe before it leaves the cluster, so that Services send it no new clients. */
+    record Drain(String pod, String address) implements Action {}
+
+    /**
+     * Sends a request about shards or members, such as to move shards, to the leader of the cluster's Raft group. The
+     * request carries this operator's fencing token, so that the cluster can refuse a superseded operator.
+     */
+    record Order(RingOrder order, String description) implements Action {}
+
+    /**
+     * Declares the volume of a leaving node lost, unless the leader's present ring shows a shard at risk.
+     *
+     * @param serving ids of the nodes that serve
+     * @param copies how many other replicas of each of the node's shards must serve and be complete
+     */
+    record GiveUp(String pod, RingOrder.Lose order, Set<String> serving, int copies) implements Action {}
+}

@@ -1,0 +1,38 @@
+package dev.kvorum.operator.plan.step;
+
+/** The types of condition in the status of a KVCluster. */
+public enum ConditionType {
+    /** Every node serves, the other nodes see it alive, and the whole spec has taken effect. */
+    READY("Ready"),
+    /** Every key can be read and written. */
+    AVAILABLE("Available"),
+    /** The operator is changing something to match the spec, or waits until it can. */
+    PROGRESSING("Progressing"),
+    /** Something is wrong that does not get better by waiting. */
+    DEGRADED("Degraded"),
+    /**
+     * All nodes agree on the ring, the table of shards and their replicas. It has the wanted nodes and number of
+     * shards, and no shard is moving.
+     */
+    RING_STABLE("RingStable"),
+    /** The number or the placement of nodes is not as in the spec. */
+    SCALING_LIMITED("ScalingLimited"),
+    /**
+     * Some change is not applied to the running nodes, and will not be until the spec is edited again. Examples are a
+     * new volume size, which the operator cannot apply, and the default image of a newer operator.
+     */
+    UPDATE_AVAILABLE("UpdateAvailable"),
+    /** The user has paused the KVCluster: the operator changes nothing. */
+    PAUSED("Paused");
+
+    private final String word;
+
+    ConditionType(String word) {
+        this.word = word;
+    }
+
+    /** The type as it is spelled in the status, such as {@code RingStable}. */
+    public String word() {
+        return word;
+    }
+}

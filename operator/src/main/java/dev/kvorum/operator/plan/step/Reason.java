@@ -1,0 +1,135 @@
+package dev.kvorum.operator.plan.step;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** All reasons that conditions and events can have. Tools may rely on this list. */
+public enum Reason {
+    ALL_NODES_SERVE("Every node serves and every peer sees it alive."),
+    NODES_MISSING("Some node does not serve; the message says which and why."),
+    PEERS_DISAGREE("A node serves, but a peer does not see it alive yet."),
+    SPEC_WAITS("Every node serves, but not all that the spec asks is what runs; the message says what is not."),
+    NODES_SILENT("A pod is ready, but its node gives the operator no answer; the message says why."),
+    EVERY_SHARD_SERVES("Every shard has enough ready replicas to read and write."),
+    QUORUM_MISSING("Some shard has too few ready replicas that reach each other, or too few with room for writes."),
+    NOT_FOUNDED("The nodes hold no ring yet."),
+    NO_NODE_IN_ZONE("A pod finds no host for 30 s; the message shows the selector and how to look at labels."),
+    NO_ROOM("A pod finds no host with enough CPU, memory or places for pods for 30 s."),
+    VOLUME_ELSEWHERE(
+            "A pod finds no host because its volume's host is gone or in another zone; the message has the remedy."),
+    VOLUME_MISSING("A pod finds no host because its volume cannot be made; the message names the claim."),
+    NOTHING_TO_DO("What runs is what was asked for, as far as this release can."),
+    CREATING("Objects are being made or repaired."),
+    NODES_STARTING("The operator waits for nodes to answer."),
+    FOUNDING("The bootstrap document is on its way to the nodes."),
+    AUTHORITY_SILENT("The nodes' authority has not decided yet what the operator asked for."),
+    VOTERS_MISSING("Data of an earlier cluster is there, but fewer than a quorum of its voters answer yet."),
+    ROLLING("Nodes are restarted one at a time to take a changed template; the message says which and what changed."),
+    SETTINGS_WAIT("A node is told a setting that needs no restart, such as a timeout; the message names it."),
+    HEALTHY("Nothing is wrong."),
+    CANNOT_REPLICATE("Nodes run, but have no link to each other; the message names them and their versions."),
+    NO_LEADER("No node knows who leads the authority, so what only it decides waits. Requests do not need it."),
+    NODE_DOWN("A node of the ring does not serve; the message says which and why."),
+    NODE_FAILS("A node cannot start, or ends whenever it does; the message says why."),
+    PODS_REFUSED("The API server lets no pod be made, as for a quota; the message has its words."),
+    NODE_FENCED("A node refuses to serve because its volume is damaged; the message names the file."),
+    FOREIGN_VOLUMES("The volumes hold data of different clusters; nothing is written until a person decides."),
+    REBUILDING("A node copies its data from the other replicas, or is about to; status.rebuilds shows how far it is."),
+    NO_DATA_TO_COPY("A node came back with an empty volume, and no node that answers holds the cluster's data."),
+    CLAIM_DELETED("The claim of a running node was deleted; its volume goes when the pod ends."),
+    NODE_AWAITED("Moves or a rebuild stand still for a node; the message names it and the remedy."),
+    NODE_GIVEN_UP("The volume of a leaving node is declared lost; its shards are copied from the other replicas."),
+    POSSIBLE_LOSS("Shards may have lost acknowledged writes, and stop until a person accepts that."),
+    NAME_TAKEN("An object that the operator did not make sits on a name it needs."),
+    INVALID_SPEC("The spec breaks a rule; the message names field, value and remedy."),
+    FOUNDING_REFUSED("A node refused the bootstrap document."),
+    AUTHORITY_REFUSED("The nodes' authority refused what the operator asked for; the message has its words."),
+    SETTING_REFUSED("A node refused the value of a setting; the message has its words."),
+    SESSION_SUPERSEDED("Another operator has opened a session with these nodes; this one changes nothing any more."),
+    API_REFUSED("The API server refused a write; the message has its words."),
+    RING_AGREED("All nodes that answer hold the same ring."),
+    RINGS_DIFFER("Nodes hold different rings."),
+    AS_ASKED("The nodes are as many and where they are wanted, or on their way there."),
+    NODES_JOINING("Shards move once all wanted nodes are members and serve; the message says which do not."),
+    SHARDS_MOVING("A ring change runs, or is about to; status.ring shows what is left."),
+    NODES_LEAVING("Nodes that hold no shards any more are drained and retired; then their pods go."),
+    SHARDS_SPLITTING("The number of shards is being doubled."),
+    AWAITING_APPROVAL("rebalance.approval is Manual; the message has the plan and the command that approves it."),
+    TOO_LITTLE_DISK("The data would not fit on the wanted nodes, so no shard moves."),
+    TOO_FEW_ZONES("With the wanted zones, more copies of a shard would share a zone, so the nodes stay."),
+    TOO_FEW_NODES("Fewer nodes are wanted than the ring keeps copies, so the nodes stay."),
+    UNSCHEDULABLE("A new pod finds no host for 30 s; the message has the scheduler's words."),
+    RING_CHANGE_UNAVAILABLE("The nodes are too old to change their ring, or no ring can change as the spec asks."),
+    ZONES_SHARE_A_HOST("Nodes of two zones run on one host, so its loss is that of both."),
+    AUTOSCALER_LIMITED("The autoscaler cannot meet its targets, as at maxReplicas; the message has the remedy."),
+    REPLICAS_IGNORED("spec.replicas was changed in mode Auto, where it has no effect."),
+    UP_TO_DATE("The nodes were made from this spec."),
+    TEMPLATE_CHANGED(
+            "The size of volumes changed, or the durability under nodes of an older version; they stay as they are."),
+    OPERATOR_CHANGED("This version of the operator makes nodes otherwise; they take it with the next change."),
+    BUCKETS_FIXED("A bucket of the spec is gone, or asks for what cannot change once it is declared; it stays."),
+    REPLACE_IGNORED("A claim is annotated kvorum.dev/replace, but its node is not leaving; nothing is done."),
+    RUNNING("The operator acts."),
+    PAUSED_BY_SPEC("spec.paused is true; the operator looks on and changes nothing."),
+    CREATED("Objects were made."),
+    REPAIRED("Objects that were changed by hand were put back."),
+    UPDATED("Objects were brought to what the spec asks."),
+    REMOVED("Objects that are no longer wanted were removed."),
+    FOUNDED("A node accepted the bootstrap document."),
+    NODE_INVITED("An empty node was invited to join the cluster."),
+    RING_CHANGE_BEGUN("The authority accepted a ring change; the message has its plan."),
+    NODE_DRAINED("A node without shards was made unready, so that it gets no new clients."),
+    NODE_RETIRED("The authority took a node out of the cluster for good."),
+    AUTOSCALER_DECIDED("The autoscaler wants another size, or has another reason; the message has its figures."),
+    SHARDS_SPLIT("The number of shards was doubled."),
+    BUCKET_DECLARED("A bucket that was new in the spec was declared to the nodes' authority."),
+    BUCKET_ALTERED("A bucket got the settings that the spec asks for, without a restart."),
+    SETTINGS_CHANGED("A node took changed settings without a restart."),
+    CLAIMS_MARKED("Volumes were marked with the cluster and the node whose data they hold."),
+    PODS_REPLACED("Pods that could not run were removed to be made from the present template."),
+    NODE_RESTARTED("A node was asked to go, so that its pod is made from the changed template.");
+
+    private final String meaning;
+
+    Reason(String meaning) {
+        this.meaning = meaning;
+    }
+
+    /** Whether this reason means that part of the spec has not taken effect. */
+    public boolean isOfTheSpec() {
+        return switch (this) {
+            case ROLLING, SETTINGS_WAIT, INVALID_SPEC, TEMPLATE_CHANGED, BUCKETS_FIXED -> true;
+            default -> isOfTheRing();
+        };
+    }
+
+    /**
+     * Whether this reason means that a change of the cluster's members or shards is under way, or is wanted but held
+     * up.
+     */
+    public boolean isOfTheRing() {
+        return switch (this) {
+            case NODES_JOINING, SHARDS_MOVING, NODES_LEAVING, SHARDS_SPLITTING -> true;
+            case AWAITING_APPROVAL,
+                    TOO_LITTLE_DISK,
+                    TOO_FEW_ZONES,
+                    TOO_FEW_NODES,
+                    UNSCHEDULABLE,
+                    RING_CHANGE_UNAVAILABLE -> true;
+            default -> false;
+        };
+    }
+
+    /** The explanation of this reason for the reference page in the docs. */
+    public String meaning() {
+        return meaning;
+    }
+
+    /** The reason as the status spells it, such as {@code NameTaken}. */
+    public String word() {
+        return Arrays.stream(name().split("_", -1))
+                .map(part -> part.charAt(0) + part.substring(1).toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining());
+    }
+}
