@@ -85,7 +85,7 @@ class RestrictedPodE2E {
                 .map(name -> name.replace('.', '/'))
                 .toList();
         Set<String> listed = new HashSet<>(Files.readAllLines(
-                ground.home().resolve("images/src/main/resources/dev/kvorum/images/kv-node.classes")));
+                ground.home().resolve("tools/images/src/main/resources/dev/kvorum/images/kv-node.classes")));
 
         assertThat(loaded).hasSizeGreaterThan(200);
         assertThat(loaded.stream().filter(listed::contains).count())
