@@ -57,7 +57,7 @@ final class Convergence {
     }
 
     /**
-     * Waits until anti-entropy has made the replicas equal. Some runs first corrupt a hash in one node's Merkle tree,
+     * Waits until anti-entropy has made the replicas equal. Some runs first corrupt a hash in one node's hash tree,
      * which anti-entropy must correct too.
      */
     private void awaitAntiEntropy(Dice dice) {
@@ -85,8 +85,8 @@ final class Convergence {
     }
 
     /**
-     * Waits until the disks hold no hint (a write kept for an absent replica). If the run removes tombstones, also
-     * waits until all deleted and expired keys are gone. Called only when all nodes are up.
+     * Waits until the disks hold no hint. If the run removes tombstones, also waits until all dead keys are gone.
+     * Called only when all nodes are up.
      */
     void awaitCleanDisks(DotChecker checker) {
         patience.until(
@@ -109,7 +109,7 @@ final class Convergence {
 
     /**
      * Checks that a client which saw a tombstone can still read the key after the tombstone was removed. The client
-     * sends the tombstone's version with its read, although no replica has that version any more.
+     * sends the tombstone's version as the context of its read, although no replica has that version any more.
      */
     private void awaitRead(Key key, KvObject removed) {
         var read = new ClientRequest(

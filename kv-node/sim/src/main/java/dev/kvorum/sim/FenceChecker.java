@@ -10,10 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks that replicas refuse writes that were sent under an outdated replica set. Each shard has an epoch, which grows
- * when its list of replicas changes. A replica whose epoch for the shard is newer than that of a write must not
- * acknowledge the write. An acknowledgement must name the epoch that the replica has when it sends it. No node may ever
- * go back to an older epoch.
+ * Checks that replicas refuse writes that were sent under an outdated epoch. A replica whose epoch for the shard is
+ * newer than that of a write must not acknowledge the write. An acknowledgement must name the epoch that the replica
+ * has when it sends it. No node may ever go back to an older epoch.
  */
 final class FenceChecker {
 

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The second phase of a simulated run, in which the cluster must recover. All faults end, but some nodes may stay dead
  * if quorums do not need them. Within one minute of virtual time all requests must have ended, and the live nodes must
- * agree on membership and on the placement of shards. Quorum reads must succeed, and the replicas of each key must hold
- * the same object.
+ * agree on membership and on the ring. Quorum reads must succeed, and the replicas of each key must hold the same
+ * object.
  */
 final class Recovery {
 
@@ -125,12 +125,12 @@ final class Recovery {
 
     /**
      * Kills some nodes for good, but never so many that a quorum is missing. No node is killed while another one still
-     * has to fetch the writes that it lost in a power failure. That node may need all other replicas.
+     * has to merge the writes that it lost in a power failure. That node may need all other replicas.
      */
     private void killSome() {
         var settings = world.settings();
         if (chaos.decidesRows()) {
-            return; // kill none: this run may have emptied disks, so quorums may need every remaining replica
+            return; // kill none: this run may have emptied volumes, so quorums may need every remaining replica
         }
         long spare = settings.factor()
                 - Math.max(settings.read(), settings.write())
@@ -165,9 +165,7 @@ final class Recovery {
         return chaos.newest().isComplete(shard, node.id()) && !dead.contains(node.index()) && !node.isWiped();
     }
 
-    /**
-     * Whether at least R replicas of the key's shard are up and have their data, so that a quorum read must succeed.
-     */
+    /** Whether at least R replicas of the key's shard are up and complete, so that a quorum read must succeed. */
     private boolean isReadable(Key key) {
         return chaos.newest().knowsBucket(key.bucket())
                 && voters(shardOf(key)).size() >= world.settings().read();
@@ -328,9 +326,9 @@ final class Recovery {
     // ---- agreement
 
     /**
-     * Whether the replicas of the shards that clients use have recovered: each counts towards read quorums again, and
-     * knows its shard's newest list of replicas. A shard's only usable replica need not know that list. Replicas learn
-     * the list from each other, and this one has no peer to learn it from.
+     * Whether the replicas of the shards that clients use have recovered: each votes again, and knows its shard's
+     * newest entry. A shard's only usable replica need not know that entry. Replicas learn the entry from each other,
+     * and this one has no peer to learn it from.
      */
     private boolean areCurrent() {
         for (Key key : clients.keys()) {
@@ -347,9 +345,8 @@ final class Recovery {
     }
 
     /**
-     * Whether all nodes name the same write coordinator (home) for each shard, and that node has all of the shard's
-     * data. Each node computes the coordinator from the shard's replicas and the live members, and by now all nodes
-     * agree on both.
+     * Whether all nodes name the same home for each shard, and that node is complete. Each node computes the home from
+     * the shard's replicas and the live members, and by now all nodes agree on both.
      */
     private boolean homesAgree() {
         for (int shard = 0; shard < chaos.newest().ring().shards(); shard++) {

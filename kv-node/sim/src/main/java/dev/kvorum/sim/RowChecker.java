@@ -26,15 +26,15 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks how nodes act after the replicas of a shard changed, for example because a node lost its disk. Each such
+ * Checks how nodes act after the replicas of a shard changed, for example because a node lost its volume. Each such
  * change raises the shard's epoch. A replica's acknowledgement of a write carries an epoch, and so does the answer to
  * the client. The rules are:
  * <ul>
- *   <li>A replica that may lack data neither coordinates writes nor counts towards read quorums.
+ *   <li>An incomplete replica neither coordinates writes nor votes.
  *   <li>A shard that may have lost acknowledged writes serves nothing until an administrator accepts the loss.
  *   <li>The replicas that an answer counts have acknowledged the write in the answer's epoch or a later one.
- *   <li>Once a node has reported that all its work from before an epoch has ended, it acknowledges no write that was
- *     begun before that epoch.
+ *   <li>Once a node has reported that it has settled in an epoch, it acknowledges no write that was begun before that
+ *     epoch.
  * </ul>
  */
 final class RowChecker {
@@ -75,8 +75,8 @@ final class RowChecker {
     private final TreeMap<Integer, Long> settled = new TreeMap<>();
 
     /**
-     * Called when a node coordinates a write. Checks that the node has all data of the shard, and that the shard is not
-     * stopped because of a possible data loss.
+     * Called when a node coordinates a write. Checks that the node is complete, and that the shard is not stopped
+     * because of a possible loss.
      */
     void onIssued(Node node, Key key) {
         int shard = node.ring().shardOf(key.slot());
@@ -179,9 +179,8 @@ final class RowChecker {
     }
 
     /**
-     * Checks an acknowledged write to a shard whose data loss a person has accepted: a replica that is not still being
-     * rebuilt must hold the write. The shard's next write coordinator reads only from such replicas, and would miss the
-     * write otherwise.
+     * Checks an acknowledged write to a shard whose data loss a person has accepted: a complete replica must hold the
+     * write. The shard's next home reads only from such replicas, and would miss the write otherwise.
      */
     private static void requireHeld(Node node, Sent write) {
         boolean isHeld = node.decided().loss(write.shard) != Loss.ACCEPTED

@@ -16,9 +16,8 @@ import java.util.Set;
 
 /**
  * Checks two rules of background repair directly, because a breach would harm clients only after further, well-timed
- * faults. A node that keeps a write for an absent replica (a hint) confirms this only when the hint is on its disk. And
- * a replica is told to remove a deleted or expired key only after it has confirmed that it holds the key's final
- * version.
+ * faults. A fallback confirms a hint only when the hint is on its disk. And a replica is told to remove a dead key only
+ * after it has confirmed that it holds the key's final version.
  */
 final class UpkeepChecker {
     private record Confirmed(int replica, DeadKey key) {}

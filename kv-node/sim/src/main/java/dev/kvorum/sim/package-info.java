@@ -4,8 +4,8 @@
  *
  * <p>{@link dev.kvorum.sim.Main} runs seeds. Each seed is one run in two phases. In the first, faults are injected
  * while checkers watch every store, message and answer. In the second, all faults end, and within a limited time every
- * request must finish and the replicas must agree. See {@code docs/internals/simulator.md}. Imports {@code core} and
- * its own packages.
+ * request must finish and the replicas must agree. See {@code docs/internals/testing.md}. Imports {@code core} and its
+ * own packages.
  */
 @NullMarked
 package dev.kvorum.sim;

@@ -1,7 +1,4 @@
-/**
- * Tests of the simulator: fixed seeds must pass, the command line must work, and deliberately planted bugs must be
- * found.
- */
+/** Tests of the simulator: fixed seeds must pass, the command line must work, and planted bugs must be found. */
 @NullMarked
 package dev.kvorum.sim;
 

@@ -18,12 +18,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands the decisions of the cluster's Raft group (the authority) to the code that serves reads and writes on this
- * node, and prepares this node's progress reports to that group.
+ * Hands the authority's decisions to this node's lanes, and prepares the node's progress reports.
  *
- * <p>There are two reports. {@link BarrierPassed} names shards whose replica configuration has changed, and on which
- * the node has finished all requests and disk writes from before the change. {@link Rebuilt} names shards whose data it
- * has copied or deleted as required.
+ * <p>There are two reports. {@link BarrierPassed} names shards whose entry has changed and on which the node has
+ * settled. {@link Rebuilt} names shards whose data it has copied or deleted as required.
  */
 final class Adoption {
 
@@ -44,10 +42,9 @@ final class Adoption {
     }
 
     /**
-     * Called when {@code state}, the cluster's metadata as replicated by Raft, is durable on this node. Returns the
-     * ring and metadata that reads and writes must use from now on; null if nothing changes for them. While the Raft
-     * log is still empty, both are derived from the cluster's initial configuration, so that nodes can serve before a
-     * leader is elected.
+     * Called when {@code state} is durable on this node. Returns the ring and state that the lanes must use from now
+     * on; null if nothing changes for them. While the log is still empty, both are derived from the bootstrap document,
+     * so that nodes can serve before a leader is elected.
      */
     @Nullable
     RingChanged adopt(AuthorityState state) {
@@ -97,9 +94,8 @@ final class Adoption {
     }
 
     /**
-     * The Raft command that confirms that this node has finished all requests and disk writes that it began under the
-     * former replica configuration of some shards. Copying or moving such a shard waits until all its replicas have
-     * confirmed that. Null if no confirmation is due.
+     * The command that reports the shards on which this node has settled. Copying or moving a changed shard waits until
+     * all its replicas have reported that. Null if no report is due.
      */
     @Nullable
     BarrierPassed report(AuthorityState durable, NodeId self, VolumeId volume) {

@@ -51,16 +51,16 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's part of the authority, the Raft group that decides about nodes, shards and buckets. Forwards commands to
- * the leader, applies the committed ones, stores the resulting state, and hands it to the code for reads and writes. On
- * the leader it also initialises the cluster, chooses Raft voters, and checks that a node which returns with an empty
- * disk is not still running on its old one.
+ * One node's part of the authority, the replicated state machine that decides the ring, the nodes' identities and the
+ * buckets. Forwards commands to the Raft leader, applies the committed ones, stores the resulting state, and hands it
+ * to the lanes. On the leader it also founds the cluster, chooses the voters, and checks that a node which returns on a
+ * new volume is not still running on its old one.
  *
- * <p>Only the control thread calls this class. Reads and writes never wait for it: they use the last state handed over.
+ * <p>Only the control thread calls this class. The lanes never wait for it: they use the last state handed over.
  */
 public final class Authority implements Machine<AuthorityInput, AuthorityEffect> {
 
-    /** How often the server or the simulator must pass a {@link Tick} to {@link #step}, in milliseconds. */
+    /** How often the shell must pass a {@link Tick} to {@link #step}, in milliseconds. */
     public static final int TICK_MS = 100;
 
     private static final int DUTY_MS = 1_000;
@@ -89,7 +89,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
     private Consumer<? super AuthorityEffect> out = effect -> {};
 
     /**
-     * @param document the cluster's initial configuration; null if this node joined an existing cluster
+     * @param document the bootstrap document; null if this node joined an existing cluster
      * @param stored the replicated state as it was read from this node's disk
      * @param random must not be shared with other code
      */
@@ -389,10 +389,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         report();
     }
 
-    /**
-     * Tells the leader which shards this node has copied or deleted, and on which it has finished all requests and disk
-     * writes begun under a former replica configuration.
-     */
+    /** Tells the leader which shards this node has copied or deleted, and which barriers it has passed. */
     private void report() {
         AuthorityState known = keeper.durable().state();
         VolumeId volume = registration.start().volume().volume();

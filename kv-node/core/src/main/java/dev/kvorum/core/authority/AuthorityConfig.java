@@ -1,7 +1,7 @@
 package dev.kvorum.core.authority;
 
 /**
- * Timeouts and limits for the commands that one node sends to the cluster's Raft group.
+ * Timeouts and limits for the commands that one node sends to the authority.
  *
  * @param answerWithinMs how long a client's command is retried before the client is told that no answer came
  * @param retryMs the time between two attempts to bring a command to the leader

@@ -10,10 +10,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.Ring;
 
-/**
- * The outputs of {@link Authority}, which does no I/O itself: actions that its caller must carry out, such as sending a
- * message or writing to disk, and events that it reports.
- */
+/** The effects of {@link Authority}: what the shell must do, and events that it is told. */
 public sealed interface AuthorityEffect {
 
     /** Send the message to another node. If that fails, drop it; a command is sent again after a timeout. */
@@ -35,7 +32,7 @@ public sealed interface AuthorityEffect {
 
     /**
      * Change Raft's voters and learners, one at a time, until they equal {@link Authority#wantedMembers}. Call that
-     * method again before each change, since a node's disk may have been declared lost meanwhile. This effect is
+     * method again before each change, since a node's volume may have been declared lost meanwhile. This effect is
      * repeated until Raft has the wanted members.
      */
     record ChangeMembers() implements AuthorityEffect {}
@@ -53,19 +50,16 @@ public sealed interface AuthorityEffect {
      */
     record Store(long opId, StoreBatch batch) implements AuthorityEffect {}
 
-    /**
-     * Reads and writes on this node must from now on use this ring and this version of the cluster's metadata (nodes,
-     * shards and buckets). Both are already on this node's disk.
-     */
+    /** The lanes must use this ring and this state from now on. Both are already on this node's disk. */
     record RingChanged(Ring ring, AuthorityState state) implements AuthorityEffect {}
 
     /** The cluster has accepted this process's registration, so it may act as the node that the answer names. */
     record Registered(Answer.Registered answer) implements AuthorityEffect {}
 
     /**
-     * The cluster has refused for good to accept this process as a node. After {@link RefusalCode#OLD_COPY} or {@link
-     * RefusalCode#VOLUME_LOST} the node can start over with an empty data directory and register that, see {@link
-     * Arrival.Anew}.
+     * The cluster has refused for good to accept this process as a node. After {@link RefusalCode#OLD_COPY} or
+     * {@link RefusalCode#VOLUME_LOST} the node can start over on a new volume and register that, see
+     * {@link Arrival.Anew}.
      */
     record RegistrationRefused(RefusalCode code, String detail) implements AuthorityEffect {}
 

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The inputs that the server or the simulator passes to the state machine {@link Authority}: timer ticks, commands,
- * messages, events of the Raft log, and progress reports from the rest of this node.
+ * The inputs of {@link Authority}: ticks, commands, messages, events of the log, and progress reports from the rest of
+ * this node.
  */
 public sealed interface AuthorityInput {
 
@@ -24,7 +24,7 @@ public sealed interface AuthorityInput {
      * A client of this node sends a command.
      *
      * @param ticket a number that comes back with the answer, so that the caller can match the two
-     * @param session the fencing token of the Kubernetes operator that sends the command; 0 if a person sends it
+     * @param session the session of the operator that sends the command; 0 if a person sends it
      */
     record Submit(long ticket, long session, Command command) implements AuthorityInput {}
 
@@ -76,18 +76,18 @@ public sealed interface AuthorityInput {
     record Stored(long opId) implements AuthorityInput {}
 
     /**
-     * All code that serves reads and writes on this node uses this version of the ring now, and has finished or refused
-     * the work that it began under earlier versions.
+     * All lanes of this node have adopted this epoch, and have finished or refused the work that they began under
+     * earlier ones.
      */
     record Settled(long epoch) implements AuthorityInput {}
 
     /**
      * This node has finished copying a shard that it lacked, or deleting one that has moved away. {@code epoch} is the
-     * version of the shard's replica set for which it did so.
+     * shard's epoch under which it did so.
      */
     record Rebuilt(int shard, long epoch) implements AuthorityInput {}
 
-    /** The failure detector's view has changed: these are the nodes that it considers alive now. */
+    /** Membership's view has changed: these nodes are alive now. */
     record MembersChanged(SortedSet<NodeId> alive) implements AuthorityInput {
         public MembersChanged {
             alive = Collections.unmodifiableSortedSet(new TreeSet<>(alive));

@@ -35,6 +35,6 @@ public sealed interface AuthorityMessage {
      */
     record WhoAreYou(long question) implements AuthorityMessage {}
 
-    /** Answers {@link WhoAreYou} with the process's node id, and the id and start count of its data directory. */
+    /** Answers {@link WhoAreYou} with the process's node id, its volume id and the volume's count of starts. */
     record IAm(long question, NodeId node, VolumeStart volume) implements AuthorityMessage {}
 }

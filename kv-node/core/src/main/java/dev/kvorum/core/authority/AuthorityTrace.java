@@ -8,9 +8,7 @@ import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.ring.NodeId;
 
-/**
- * Events that {@link Authority} reports about the cluster's Raft group, for logs, counters and the simulator's checks.
- */
+/** Events that {@link Authority} reports, for logs, counters and the simulator's checks. */
 public sealed interface AuthorityTrace {
 
     /** A log entry was applied; {@code state} is the state after it. */
@@ -23,14 +21,14 @@ public sealed interface AuthorityTrace {
     record Asked(Command command) implements AuthorityTrace {}
 
     /**
-     * A process with an empty disk claims to be {@code node}. To verify that, the leader has asked which process
-     * listens at the node's registered address.
+     * A process on a new volume claims to be {@code node}. To verify that, the leader has asked which process listens
+     * at the node's registered address.
      */
     record PlaceAsked(NodeId node, VolumeStart registered) implements AuthorityTrace {}
 
     /**
-     * A process with an empty disk claims to be {@code node}, and the Raft leader has asked who listens at that node's
-     * registered address. This event reports the answer.
+     * A process on a new volume claims to be {@code node}, and the leader's question at that node's registered address
+     * is answered.
      *
      * @param proof the evidence that the node's former process is gone: {@link Proof.Place} if the claiming process
      *     itself answered, otherwise {@link Proof.None}

@@ -16,12 +16,12 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 
 /**
- * The handshake that two nodes exchange when a connection between them opens. By it they recognise a node of another
- * cluster, or one that runs on an outdated copy of its data directory, before they rely on that node.
+ * The first message on a link, in both directions. By it a node recognises a peer of another cluster, or one that runs
+ * on an old copy of its volume, before it relies on that peer.
  *
- * @param ringHash the hash of the sender's ring, whose version is {@code epoch}
- * @param volume the sender's data directory, with the number of the last write batch that it has synced by now
- * @param witnessed the highest such number that the sender has seen from the receiver's data directory
+ * @param ringHash the hash of the sender's ring, whose epoch is {@code epoch}
+ * @param volume the sender's volume, with its present commit number
+ * @param witnessed the highest commit number that the sender has seen from the receiver's volume
  */
 public record Greeting(
         String clusterId,
@@ -33,10 +33,10 @@ public record Greeting(
         Witnessed witnessed) {
 
     /**
-     * The number of the last write batch that the sender knows the receiver to have synced to this data directory. If
-     * the receiver is at a lower number later, it has lost synced data.
+     * The last commit number that the sender has seen from this volume of the receiver. If the receiver is at a lower
+     * number later, it has lost synced data.
      *
-     * @param commit the number of that batch; 0 when the sender knows of none
+     * @param commit 0 when the sender knows of none
      */
     public record Witnessed(VolumeId volume, long commit) {
 
@@ -66,9 +66,9 @@ public record Greeting(
     }
 
     /**
-     * Checks the handshake of an already accepted peer again, after the cluster's state has changed. The check for lost
-     * writes is skipped. This node has seen the peer sync more writes since the handshake, so the handshake's older
-     * count would look like data loss.
+     * Checks the greeting of an already accepted peer again, after the cluster's state has changed. The check for lost
+     * writes is skipped. This node has seen the peer sync more writes since the greeting, so the greeting's older
+     * commit number would look like data loss.
      *
      * @param known the replicated state that this node uses now
      */
@@ -78,9 +78,9 @@ public record Greeting(
     }
 
     /**
-     * Decides whether to trust the node at the other end of a connection, by comparing its handshake with this one.
+     * Decides whether to trust the node at the other end of a link, by comparing its greeting with this one.
      *
-     * @param known the replicated state that this node uses now, which lists each node's registered data directory
+     * @param known the replicated state that this node uses now, which lists each node's registered volume
      */
     public GreetingVerdict judge(Greeting other, AuthorityState known) {
         if (!clusterId.equals(other.clusterId)) {

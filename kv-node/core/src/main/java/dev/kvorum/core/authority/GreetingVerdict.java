@@ -2,21 +2,21 @@ package dev.kvorum.core.authority;
 
 import dev.kvorum.core.authority.command.RefusalCode;
 
-/** The result of checking the handshake of the node at the other end of a connection. */
+/** The result of checking the greeting of the node at the other end of a link. */
 public sealed interface GreetingVerdict {
 
-    /** The handshake is in order, and this node trusts the other node's messages. */
+    /** The greeting is in order, and this node trusts the other node's messages. */
     record Welcome() implements GreetingVerdict {}
 
     /**
-     * The other node is accepted for now. It has a later version of the ring than this node, so its handshake is
-     * checked again once this node has caught up.
+     * The other node is accepted for now. It has a later epoch than this node, so its greeting is checked again once
+     * this node has caught up.
      */
     record Behind() implements GreetingVerdict {}
 
     /**
-     * The other node's handshake shows that a person has rebuilt the cluster's Raft group, and this node still belongs
-     * to the former group. This node must not act until it has the new group's state.
+     * The other node's greeting shows a recovery by force, and this node still belongs to the former generation. It
+     * must not act until it has the new generation's state.
      */
     record Superseded(long generation) implements GreetingVerdict {}
 
@@ -24,8 +24,8 @@ public sealed interface GreetingVerdict {
     record Refused(RefusalCode code, String detail) implements GreetingVerdict {}
 
     /**
-     * This node's own disk has lost data: the other node has seen it sync more writes than it holds now. This node must
-     * give up its Raft vote and its data, and start over with an empty data directory.
+     * This node has amnesia: the other node has seen a higher commit number than its volume has now. This node must
+     * give up its vote and its data, and start over on a new volume.
      */
     record OwnAmnesia(String detail) implements GreetingVerdict {}
 }

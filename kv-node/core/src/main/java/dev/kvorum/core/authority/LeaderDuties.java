@@ -25,8 +25,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tasks that the leader of the cluster's Raft group performs on its own initiative. It initialises a new cluster,
- * chooses the voters, brings Raft's membership in line with that choice, and raises the feature level after an update.
+ * What the authority's leader does on its own initiative. It founds a new cluster, chooses the voters, brings Raft's
+ * configuration in line with that choice, and raises the feature level after an update.
  */
 public final class LeaderDuties {
 
@@ -36,9 +36,7 @@ public final class LeaderDuties {
     /** A command that the leader should propose now. */
     record Due(Purpose purpose, Command command) {}
 
-    /**
-     * @param document the cluster's initial configuration; null if this node joined an existing cluster
-     */
+    /** @param document the bootstrap document; null if this node joined an existing cluster */
     LeaderDuties(@Nullable Bootstrap document) {
         this.document = document;
     }
@@ -56,7 +54,7 @@ public final class LeaderDuties {
     /**
      * The next command that the Raft leader should propose on its own initiative; null when there is none.
      *
-     * @param answering the nodes that the failure detector considers alive, the leader among them
+     * @param answering the nodes that membership considers alive, the leader among them
      */
     @Nullable
     Due due(long nowMs, StateForm.Snapshot applied, @Nullable ConfigurationChanged log, SortedSet<NodeId> answering) {

@@ -6,7 +6,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The membership that the cluster's Raft group should have: voters, and learners, which receive the log without voting.
+ * The members that the authority's Raft group should have: voters, and learners, which receive the log without voting.
  */
 public record LogMembers(SortedSet<Seat> voters, SortedSet<Seat> learners) {
 

@@ -21,9 +21,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies a process that starts with an empty disk and claims to be an existing node. The Raft leader asks who listens
- * at the node's registered address. If the new process answers, the former one is gone, because two processes cannot
- * hold one address. Without this check, any process that uses the node's name could push out the running node.
+ * Verifies a process that starts on a new volume and claims to be an existing node. The Raft leader asks who listens at
+ * the node's registered address. If the new process answers, the former one is gone, because two processes cannot hold
+ * one address. Without this check, any process that uses the node's name could push out the running node.
  */
 final class PlaceProofs {
 
@@ -39,8 +39,8 @@ final class PlaceProofs {
     }
 
     /**
-     * Whether the Raft leader must hold this command back for an identity check, because in it a process with an empty
-     * disk claims to be an existing node. If so, sends {@link WhoAreYou} to that node's registered address, unless a
+     * Whether the Raft leader must hold this command back for an identity check, because in it a process on a new
+     * volume claims to be an existing node. If so, sends {@link WhoAreYou} to that node's registered address, unless a
      * reply for this command is awaited already.
      */
     boolean asks(long nowMs, AuthorityState state, Submission submission, Consumer<? super AuthorityEffect> out) {
@@ -62,7 +62,7 @@ final class PlaceProofs {
 
     /**
      * The node whose identity must be checked before this command is proposed; null if no check is needed. It is needed
-     * when a process with an empty disk asks to join as an existing node ({@link NewVolume}), while that node's former
+     * when a process on a new volume asks to join as an existing node ({@link NewVolume}), while that node's former
      * process may still run.
      */
     private static @Nullable NodeEntry doubted(AuthorityState state, Command command) {
@@ -78,7 +78,7 @@ final class PlaceProofs {
 
     /**
      * The command without any proof that its sender has put in. Only the leader's own question shows that a node's
-     * former process is gone: anybody with a copy of the node's data directory could make up the rest.
+     * former process is gone: anybody with a copy of the node's volume could make up the rest.
      */
     static Submission withoutProof(Submission asked) {
         return asked.command() instanceof NewVolume(Start start, Proof ignored)
@@ -87,9 +87,8 @@ final class PlaceProofs {
     }
 
     /**
-     * Completes the identity check of a process with an empty disk that asked to join as an existing node. The Raft
-     * leader has held that command back, and asked who listens at the node's registered address; {@code answer} is the
-     * reply.
+     * Completes the identity check of a command that was held back; {@code answer} is the reply from the node's
+     * registered address.
      *
      * <p>Returns the command, to be proposed now. If the joining process itself replied, the command now carries proof
      * that the node's former process is gone. Null if the reply is late or a duplicate.
@@ -106,9 +105,8 @@ final class PlaceProofs {
     }
 
     /**
-     * Removes and returns the commands whose identity check has timed out. In each, a process with an empty disk asks
-     * to join as an existing node, but nobody answered the leader at that node's address. The leader proposes them
-     * without proof of identity, so that the sender gets a refusal and can try again.
+     * Removes and returns the commands whose identity check has timed out. Nobody answered at the node's address. The
+     * leader proposes them without proof of identity, so that the sender gets a refusal and can try again.
      */
     List<Submission> expired(long nowMs) {
         List<Submission> late = new ArrayList<>();

@@ -14,8 +14,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers this process with the cluster's Raft group after a start. Retries with back-off until the process is
- * accepted as a node, or is refused for good.
+ * Registers this process with the authority after a start. Retries with back-off until the process is accepted as a
+ * node, or is refused for good.
  */
 final class Registration {
 
@@ -26,10 +26,7 @@ final class Registration {
     private long nextMs;
     private int pauseMs;
 
-    /**
-     * Whether the cluster's Raft group has yet to admit this process as a node, has admitted it, or has refused it for
-     * good.
-     */
+    /** Whether the authority has yet to admit this process as a node, has admitted it, or has refused it for good. */
     enum Phase {
         ASKING,
         IN,

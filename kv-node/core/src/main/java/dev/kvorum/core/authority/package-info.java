@@ -4,7 +4,7 @@
  *
  * <p>The packages {@code command} and {@code state} have the values, and {@code rules} what a command does.
  * {@link dev.kvorum.core.authority.Authority} runs on each node: it forwards commands to the Raft leader, applies the
- * committed ones, stores the resulting state, and then lets reads and writes use it.
+ * committed ones, stores the resulting state, and then lets the lanes use it.
  *
  * <p>The Raft log is in {@code core.consensus}. Package {@code core.node} passes the proposals of this package to the
  * log, and the committed entries back.
@@ -17,13 +17,13 @@
  * <ul>
  *   <li>Equal logs give equal states.
  *   <li>A command takes effect at most once.
- *   <li>A shard has only one replica set in each version of the ring.
- *   <li>A node's disk that was declared lost is never accepted again.
- *   <li>An instance of the Kubernetes operator changes nothing after another one has taken control.
+ *   <li>A shard has only one replica set in each epoch.
+ *   <li>A volume that was declared lost is never accepted again.
+ *   <li>An operator changes nothing after another one has opened a session.
  *   <li>A node acts only on a state that is durable on its own disk.
  * </ul>
  *
- * <p>Imports {@code core.step}, {@code core.wire}, {@code core.ring}, {@code core.request}.
+ * <p>Imports its own packages, {@code core.step}, {@code core.wire}, {@code core.ring} and {@code core.request}.
  */
 @NullMarked
 package dev.kvorum.core.authority;

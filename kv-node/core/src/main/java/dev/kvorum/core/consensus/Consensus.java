@@ -41,10 +41,9 @@ import org.jspecify.annotations.Nullable;
  * One replica of a Raft group, as a state machine without I/O. A node has one instance per group, and only the thread
  * that owns the group calls it.
  *
- * <p>The caller (the server or the simulator) first passes {@link Recovered}. Then it passes a {@link Tick} every
- * {@link #TICK_MS} ms, each packet that arrives, and a {@link Stored} when a requested disk write is durable. It must
- * carry out the emitted effects in order. There is no input for a failed write: the caller ends the process, and the
- * next start recovers from the disk.
+ * <p>The shell first passes {@link Recovered}. Then it passes a {@link Tick} every {@link #TICK_MS} ms, each packet
+ * that arrives, and a {@link Stored} when a requested disk write is durable. It must carry out the emitted effects in
+ * order. There is no input for a failed write: the shell ends the process, and the next start recovers from the disk.
  */
 public final class Consensus implements Machine<ConsensusInput, ConsensusEffect> {
 

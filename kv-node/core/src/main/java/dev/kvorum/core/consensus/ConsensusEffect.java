@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outputs of a {@link Consensus} replica: I/O that its caller must perform, and events that it reports. Writes to
+ * The effects of a {@link Consensus} replica: I/O that the shell must perform, and events that it reports. Writes to
  * the log, applied states and compactions must reach the disk in the order in which they were emitted.
  */
 public sealed interface ConsensusEffect {
@@ -109,8 +109,8 @@ public sealed interface ConsensusEffect {
 
     /**
      * Data on this replica's disk is damaged or missing, so it may have forgotten a vote or an acknowledged entry. It
-     * never votes or acknowledges again. The caller must give the node's data directory a new volume id, so that the
-     * node rejoins the group as a new replica.
+     * never votes or acknowledges again. The shell must begin a new volume, so that the node rejoins the group as a new
+     * replica.
      */
     record LogLost(String what) implements ConsensusEffect {}
 

@@ -7,10 +7,7 @@ import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.core.consensus.log.Saved;
 import dev.kvorum.core.consensus.packet.ConsensusPacket;
 
-/**
- * The inputs that the server or the simulator passes to a Raft replica ({@link Consensus}): packets, time, answers from
- * the disk, and requests.
- */
+/** The inputs of a {@link Consensus} replica: packets, time, answers from the disk, and requests. */
 public sealed interface ConsensusInput {
 
     /**

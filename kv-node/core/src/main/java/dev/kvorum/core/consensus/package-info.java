@@ -5,9 +5,9 @@
  * "Consensus: Bridging Theory and Practice" (dissertation, 2014), whose section numbers the comments cite; the
  * correction of single-server changes that Ongaro posted to raft-dev in July 2015.
  *
- * <p>Two things differ from these sources. A replica is identified by its node <em>and</em> its data directory: a node
- * that lost its data no longer knows how it voted, so it comes back as a new replica. And no snapshot files are
- * written: a replica that is far behind gets the applied state itself.
+ * <p>Two things differ from these sources. A replica is identified by its node <em>and</em> its volume: a node that
+ * lost its data no longer knows how it voted, so it comes back as a new replica. And no snapshot files are written: a
+ * replica that is far behind gets the applied state itself.
  *
  * <p>Invariants, which {@code docs/internals/consensus.md} explains:
  *
@@ -19,9 +19,9 @@
  *   <li>A vote is durable before it is sent, and an entry before it is acknowledged.
  * </ul>
  *
- * <p>{@link dev.kvorum.core.consensus.Consensus} implements one replica of one group. Every packet carries the
- * group's number, so several groups can share disks and connections. Entries are opaque bytes. Imports
- * {@code core.step}, {@code core.wire} and {@code core.ring}'s node id.
+ * <p>{@link dev.kvorum.core.consensus.Consensus} implements one replica of one group. Every packet carries the group's
+ * number, so several groups can share disks and connections. Entries are opaque bytes. Imports its own packages,
+ * {@code core.step} and {@code core.wire}.
  */
 @NullMarked
 package dev.kvorum.core.consensus;

@@ -9,12 +9,12 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 
 /**
- * A write that this node keeps on its disk for a replica that has missed it. Its database key consists of the record
- * type, the shard's group ({@link Lane}), the replica, the time, the session and a serial number. So within a group of
- * shards, the hints for one replica are adjacent on the disk, the oldest first.
+ * A write that this node keeps on its disk for a replica that has missed it. Its store key consists of the record type,
+ * the shard's {@link Lane}, the replica, the time, the session and a serial number. So within a lane, the hints for one
+ * replica are adjacent on the disk, the oldest first.
  *
- * @param session a random id of the process that wrote the hint. It keeps database keys unique across restarts, and
- *     tells the hints of earlier processes from those of this one
+ * @param session a random id of the process that wrote the hint. It keeps store keys unique across restarts, and tells
+ *     the hints of earlier processes from those of this one
  * @param object {@link KvObject#ABSENT} if this node is a replica of the key too; it then delivers its own current
  *     object
  */

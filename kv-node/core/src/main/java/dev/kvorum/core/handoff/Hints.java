@@ -44,8 +44,8 @@ public final class Hints {
     private final LongMap<Writing> writing = new LongMap<>();
 
     /**
-     * After a start, this node scans the hints on its disk to learn their number and size. This is the range of
-     * database keys that remains to be scanned; null when the scan is done.
+     * After a start, this node scans the hints on its disk to learn their number and size. This is the range of store
+     * keys that remains to be scanned; null when the scan is done.
      */
     private Note.@Nullable Range uncounted;
 

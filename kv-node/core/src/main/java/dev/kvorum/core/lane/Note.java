@@ -3,9 +3,8 @@ package dev.kvorum.core.lane;
 import java.util.Arrays;
 
 /**
- * A small record that the replication code keeps on a node's disk beside the objects. It holds either a write for
- * hinted handoff, or a shard's horizon: the time up to which its tombstones may be purged. Notes are sorted by name, as
- * unsigned bytes. The first byte of the name says which kind it is.
+ * A small record in the store beside the objects: a hint, a horizon or the mark of a stray. Notes are sorted by name,
+ * as unsigned bytes. The first byte of the name says which kind it is.
  *
  * @param content empty to delete the note
  */
@@ -25,14 +24,11 @@ public record Note(byte[] name, byte[] content) {
         return name.length + content.length;
     }
 
-    /**
-     * A range of the keys under which a node stores its hints and other internal records, from {@code from} inclusive
-     * to {@code to} exclusive.
-     */
+    /** A range of names of notes, from {@code from} inclusive to {@code to} exclusive. */
     public record Range(byte[] from, byte[] to) {
         /**
-         * The range of the internal records whose keys begin with this prefix. The prefix's first byte selects the kind
-         * of record, such as {@link #HINT} for hinted handoff.
+         * The range of the notes whose names begin with this prefix. Its first byte selects the kind of note, such as
+         * {@link #HINT}.
          */
         public static Range of(byte... prefix) {
             int length = prefix.length;

@@ -3,10 +3,10 @@ package dev.kvorum.core.lane;
 /** Whether a node has recently been running without long pauses, and with room on its disk. */
 public enum Pace {
     /**
-     * The node has just started or paused, and may pause again, or its disk is full. It coordinates a shard's writes
-     * only if no reachable replica is steady.
+     * The node has just started or paused, and may pause again, or its disk is full. It is a shard's home only if no
+     * live replica is steady.
      */
     WARMING_UP,
-    /** The node has been running without long pauses, and is preferred as a write coordinator. */
+    /** The node has been running without long pauses, and is preferred as a home. */
     STEADY
 }

@@ -31,8 +31,8 @@ final class RepairCodec {
     private static final int FETCH_ANSWER = 18;
 
     /**
-     * A fetch answer that also says up to which time the sender has purged tombstones. Older builds cannot decode it,
-     * but never get it, because purging begins only when all nodes support it.
+     * A fetch answer that also carries the sender's horizon. Older builds cannot decode it, but never get it, because
+     * sweeps begin only when all nodes support them.
      */
     private static final int FETCH_ANSWER_WITH_HORIZON = 19;
 

@@ -5,9 +5,9 @@ package dev.kvorum.core.lane;
  *
  * @param bytesPerSecond the highest rate of all repair work: shard copies, anti-entropy, recomputing hashes, and hinted
  *     handoff
- * @param hintBytes the most disk space for hints, the writes that the node keeps for unreachable replicas
+ * @param hintBytes the most disk space for hints
  * @param hintMs the age at which a hint is dropped
- * @param removeAfterMs how long a deleted or expired key stays on the disk at least
+ * @param removeAfterMs how long a dead key stays on the disk at least
  */
 public record RepairLimits(long bytesPerSecond, long hintBytes, long hintMs, long removeAfterMs) {
     public static final RepairLimits STANDARD = new RepairLimits(100L << 20, 64L << 20, 10_800_000, 300_000);

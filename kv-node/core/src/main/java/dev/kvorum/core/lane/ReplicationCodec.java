@@ -48,9 +48,8 @@ public final class ReplicationCodec {
     private static final int YIELDED = 14;
 
     /**
-     * The length of an unused list of nodes at the end of a {@code Yielded} message, which accepts a write coordinator
-     * or resigns from that role. The empty list is written only because earlier builds fail to decode the message
-     * without it.
+     * The length of an unused list of nodes at the end of a {@code Yielded} message. The empty list is written only
+     * because earlier builds fail to decode the message without it.
      */
     private static final int NO_NODES = 0;
 

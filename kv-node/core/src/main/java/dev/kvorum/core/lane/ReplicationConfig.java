@@ -1,14 +1,14 @@
 package dev.kvorum.core.lane;
 
 /**
- * The limits of one replication state machine; a node runs one for each subset of the shards ({@link Lane}).
+ * The limits of one {@link Lane}.
  *
  * @param hedgeAfterMs how long a read waits for a replica before it asks another one too; a lower value shortens the
  *     slowest reads and costs more messages
- * @param holdMs how long the answer "unknown" to a forwarded write is held back after its coordinator disappeared. The
- *     other nodes notice the loss within about 100 ms, so a client that then retries finds a new coordinator
- * @param rememberedKeys for how many keys a write coordinator remembers that it need not read other replicas before
- *     overwriting them, a power of two; a forgotten key is read again
+ * @param holdMs how long the answer "unknown" to a forwarded write is held back after its home disappeared. The other
+ *     nodes notice the loss within about 100 ms, so a client that then retries finds a new home
+ * @param rememberedKeys for how many keys a home remembers that it need not read other replicas before overwriting
+ *     them, a power of two; a forgotten key is read again
  * @param maxOperations how many requests may be in progress before further ones are refused as overloaded
  */
 public record ReplicationConfig(

@@ -9,9 +9,7 @@ import dev.kvorum.core.version.KvObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The outputs of the replication state machine, which does no I/O itself. The server or the simulator carries them out.
- */
+/** The effects of a lane, which the shell carries out. */
 public sealed interface ReplicationEffect {
 
     /**
@@ -27,7 +25,7 @@ public sealed interface ReplicationEffect {
      * once a later one is durable, all earlier ones are too.
      *
      * @param object {@link KvObject#ABSENT} to remove the key from the disk
-     * @param hashChange to XOR into the key's leaf of the Merkle tree ({@link HashTree}), atomically with the object
+     * @param hashChange to XOR into the key's leaf of the {@link HashTree}, atomically with the object
      * @param deletedBytes about how much space the write frees, if it deletes or removes the key; otherwise 0
      */
     record Store(long storeId, Key key, KvObject object, Durability durability, long hashChange, int deletedBytes)
@@ -46,61 +44,56 @@ public sealed interface ReplicationEffect {
     record Load(long loadId, Key key) implements ReplicationEffect {}
 
     /**
-     * Read one page of the objects whose keys hash to these slots, in the database's key order. The page begins behind
-     * the key {@code after}, or at the first slot if that is null.
+     * Read one page of the objects whose keys hash to these slots, in the store's key order. The page begins behind the
+     * key {@code after}, or at the first slot if that is null.
      */
     record Scan(long scanId, SlotRange slots, @Nullable Key after) implements ReplicationEffect {}
 
-    /** Look up the hash of each of these slot ranges in the node's Merkle tree ({@link HashTree}). Never fails. */
+    /** Look up the hash of each of these slot ranges in the node's {@link HashTree}. Never fails. */
     record ReadHashes(long id, List<SlotRange> ranges) implements ReplicationEffect {}
 
     /**
-     * Read all objects whose keys hash to these slots, and correct the node's Merkle tree where it does not match them.
+     * Read all objects whose keys hash to these slots, and correct the node's hash tree where it does not match them.
      * The same slots are not requested again before the answer has arrived.
      */
     record Rehash(long id, SlotRange slots) implements ReplicationEffect {}
 
-    /**
-     * Write or delete these bookkeeping records, such as hints for handoff, and sync them and all earlier writes to the
-     * disk.
-     */
+    /** Write or delete these notes, and sync them and all earlier writes to the disk. */
     record WriteNotes(long id, List<Note> notes) implements ReplicationEffect {}
 
     /**
-     * Delete all objects whose keys hash to these slots, and reset their Merkle tree hashes. This is one synced write
-     * that must succeed even on a full disk, and take effect before any later {@link Store}. Report success with {@link
-     * ReplicationInput.NotesWritten} and failure with {@link ReplicationInput.NotesFailed}, under the same id.
+     * Delete all objects whose keys hash to these slots, and reset their hashes. This is one synced write that must
+     * succeed even on a full disk, and take effect before any later {@link Store}. Report success with
+     * {@link ReplicationInput.NotesWritten} and failure with {@link ReplicationInput.NotesFailed}, under the same id.
      */
     record Drop(long id, SlotRange slots) implements ReplicationEffect {}
 
-    /**
-     * Read from the disk one page of the bookkeeping records, such as hints for handoff, whose names are in this range.
-     */
+    /** Read from the disk one page of the notes whose names are in this range. */
     record ReadNotes(long id, Note.Range range) implements ReplicationEffect {}
 
     /**
      * Another node knows a newer epoch of this shard, so this node's ring is outdated. The server may fetch the newer
-     * ring at once, but need not: the cluster's Raft log brings it anyway.
+     * ring at once, but need not: the authority's log brings it anyway.
      */
     record RingBehind(NodeId ahead, int shard, long epoch) implements ReplicationEffect {}
 
     /**
-     * This replication state machine has switched to the ring of this epoch. All requests and disk writes that it began
-     * earlier on shards whose replicas changed have ended. From now on it acknowledges, returns and stores nothing for
-     * a request that was sent under such a shard's old replica set. The server reports this to the cluster's Raft
-     * group, which waits for it before new replicas copy the shard. Emitted once for each ring, in order.
+     * The lane has adopted this epoch. All requests and disk writes that it began earlier on shards whose replicas
+     * changed have ended. From now on it acknowledges, returns and stores nothing for a request that was sent under
+     * such a shard's old replica set. The shell reports this to the authority, which waits for it before new replicas
+     * copy the shard. Emitted once for each ring, in order.
      */
     record Settled(int lane, long epoch) implements ReplicationEffect {}
 
     /**
-     * After a kernel restart, this state machine has recovered its shards' unsynced writes from enough other replicas.
-     * The node counts towards read quorums again once all its replication state machines have reported this.
+     * After a kernel restart, this lane has merged its shards from enough other replicas. The node votes again once all
+     * its lanes have reported this.
      */
     record Merged() implements ReplicationEffect {}
 
     /**
      * This node has finished copying a shard whose data it lacked, or deleting the data of a shard that it has left.
-     * The server reports this to the cluster's Raft group, which ignores it if the shard has changed since.
+     * The shell reports this to the authority, which ignores it if the shard has changed since.
      *
      * @param epoch the shard's epoch under which the work was done
      */
@@ -109,8 +102,8 @@ public sealed interface ReplicationEffect {
     /**
      * Count this event in the node's metrics.
      *
-     * @param shard the shard concerned. If the event concerns all shards of the emitting state machine, any one of
-     *     them; -1 if it concerns none
+     * @param shard the shard concerned. If the event concerns all shards of the lane, any one of them; -1 if it
+     *     concerns none
      */
     record Trace(Event event, int shard) implements ReplicationEffect {}
 
@@ -129,7 +122,7 @@ public sealed interface ReplicationEffect {
         EXPIRED,
         REFUSED_OVERLOAD,
         ACTOR_RENEWED,
-        /** This node paused for so long that another node may have replaced it as a write coordinator. */
+        /** This node paused for so long that another node may have replaced it as a home. */
         STOOD_STILL,
         PAGE_MERGED,
         /** Hinted handoff sent an object to a replica that had missed a write of its key. */

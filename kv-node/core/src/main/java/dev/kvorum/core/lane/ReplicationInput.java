@@ -15,14 +15,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The inputs that the server or the simulator passes to the replication state machine: time, client requests, messages,
- * and answers from the disk.
- */
+/** The inputs of a lane: time, client requests, messages, and answers from the disk. */
 public sealed interface ReplicationInput {
 
     /**
-     * A timer tick, which the replication state machine gets every 5 to 10 ms.
+     * A timer tick, which the lane gets every 5 to 10 ms.
      *
      * @param wallMs the wall clock, which may jump, in milliseconds since 1970
      */
@@ -31,7 +28,7 @@ public sealed interface ReplicationInput {
     /** A client request. Answered by exactly one {@link ReplicationEffect.Reply} with the same id. */
     record Submit(long requestId, ClientRequest request) implements ReplicationInput {}
 
-    /** A message from another node, sent by its replication state machine for the same shards. */
+    /** A message from the same lane on another node. */
     record Received(NodeId from, ReplicationMessage message) implements ReplicationInput {}
 
     /** The object that {@link ReplicationEffect.Store} wrote under this id is as durable as asked. */
@@ -51,7 +48,7 @@ public sealed interface ReplicationInput {
      */
     record LoadFailed(long loadId) implements ReplicationInput {}
 
-    /** One page of objects that {@link ReplicationEffect.Scan} asked for, in the database's key order. */
+    /** One page of objects that {@link ReplicationEffect.Scan} asked for, in the store's key order. */
     record Scanned(long scanId, List<ReplicationMessage.StoredObject> objects, ReplicationMessage.End end)
             implements ReplicationInput {
 
@@ -72,10 +69,7 @@ public sealed interface ReplicationInput {
     /** The {@link ReplicationEffect.Rehash} with this id is done. */
     record Rehashed(long id, long readBytes) implements ReplicationInput {}
 
-    /**
-     * The database's answer to a read or write of bookkeeping records, such as hints for handoff. See {@link
-     * ReplicationEffect.ReadNotes} and {@link ReplicationEffect.WriteNotes}.
-     */
+    /** The store's answer to {@link ReplicationEffect.ReadNotes} or {@link ReplicationEffect.WriteNotes}. */
     sealed interface OfNotes extends ReplicationInput {
         long id();
     }
@@ -83,20 +77,19 @@ public sealed interface ReplicationInput {
     record NotesWritten(long id) implements OfNotes {}
 
     /**
-     * The result of reading a range of bookkeeping records, such as hints for handoff, from the database ({@link
-     * ReplicationEffect.ReadNotes}). Holds the first records of that range, sorted by database key; empty only if the
-     * range has none.
+     * The answer to {@link ReplicationEffect.ReadNotes}. Holds the first notes of the range, sorted by name; empty only
+     * if the range has none.
      */
     record NotesRead(long id, List<Note> notes) implements OfNotes {}
 
     /**
      * The {@link ReplicationEffect.ReadNotes} or {@link ReplicationEffect.WriteNotes} with this id failed. After a
-     * failed write, the records may or may not be on the disk.
+     * failed write, the notes may or may not be on the disk.
      */
     record NotesFailed(long id) implements OfNotes {}
 
     /**
-     * Asks for the node's Merkle tree to be recomputed from all objects on the disk, because the tree is missing or an
+     * Asks for the node's hash tree to be recomputed from all objects on the disk, because the tree is missing or an
      * administrator requested a check.
      */
     record CheckAsked() implements ReplicationInput {}
@@ -108,7 +101,7 @@ public sealed interface ReplicationInput {
      *
      * @param buckets the settings of all buckets, at the index that {@link dev.kvorum.core.ring.Key#bucket()} refers
      *     to; the list never shrinks
-     * @param rows by shard number: the shard's replicas, which of them have a full copy, and whether writes may be lost
+     * @param rows by shard number: the shard's replicas, which of them are complete, and whether writes may be lost
      * @param unsettled shards of which some replica may still be working under an earlier epoch
      * @param features the protocol features that all nodes understand
      */
@@ -125,10 +118,7 @@ public sealed interface ReplicationInput {
             unsettled = Collections.unmodifiableSortedSet(new TreeSet<>(unsettled));
         }
 
-        /**
-         * A ring in which every replica has a full copy of its shards, no change is in progress, and all features are
-         * enabled.
-         */
+        /** A ring in which every replica is complete, no change is in progress, and all features are enabled. */
         public RingChanged(Ring ring, List<BucketSettings> buckets) {
             this(
                     ring,
@@ -150,12 +140,12 @@ public sealed interface ReplicationInput {
      */
     record LinkClosed(NodeId node) implements ReplicationInput {}
 
-    /** This node has changed to another {@link Standing}, the state that says whether it may serve reads and writes. */
+    /** This node has changed to another {@link Standing}. */
     record StandingChanged(Standing standing) implements ReplicationInput {}
 
     /**
      * Other nodes may have considered this one dead: it had to refute a suspicion, or its event loop paused for longer
-     * than a probe interval. Another replica may have coordinated its shards' writes meanwhile.
+     * than a probe interval. Another replica may have been the home of its shards meanwhile.
      */
     record WasAway() implements ReplicationInput {}
 

@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages between the replication state machines of two nodes. Requests to a replica carry the shard's epoch in
- * the sender's ring, so that an outdated ring is noticed. Reads and writes also say how long the sender still waits.
+ * The messages between the same lanes of two nodes. Requests to a replica carry the shard's epoch in the sender's ring,
+ * so that an outdated ring is noticed. Reads and writes also say how long the sender still waits.
  */
 public sealed interface ReplicationMessage {
 
@@ -59,44 +59,33 @@ public sealed interface ReplicationMessage {
      * @param session a random number of the sending process, which tells its requests from those of an earlier process
      * @param number counts the requests that this process has forwarded to the receiver, which recognises duplicates by
      *     it
-     * @param detour whether the receiver may relay a write to the shard's write coordinator, because the sender cannot
-     *     reach that node itself
+     * @param detour whether the receiver may relay a write to the shard's home, because the sender cannot reach that
+     *     node itself
      */
     record Forward(long id, long session, long number, Detour detour, ClientRequest request)
             implements ReplicationMessage {}
 
-    /** What the receiver of a forwarded write does if another node coordinates the shard's writes. */
+    /** What the receiver of a forwarded write does if another node is the home. */
     enum Detour {
-        /**
-         * No relaying. If a forwarded write reaches a node that is not the shard's write coordinator, that node only
-         * replies with the coordinator's id.
-         */
+        /** No relaying. A node that is not the home only replies with the home's id. */
         NONE,
-        /**
-         * Relaying is allowed. If a forwarded write reaches a node that is not the shard's write coordinator, that node
-         * passes it on to the coordinator.
-         */
+        /** Relaying is allowed. A node that is not the home passes the write on to the home. */
         ALLOWED
     }
 
     /**
-     * Tells the receiver that the sender considers the node {@code home} the shard's write coordinator. It answers a
-     * {@link Forward}, for which nothing was done, or a request to become the coordinator ({@link Yield}). A replica
-     * also sends it unasked when it stops accepting the receiver as the coordinator.
+     * Tells the receiver which node the sender considers the shard's home. It answers a {@link Forward}, for which
+     * nothing was done, or a {@link Yield}. A replica also sends it unasked when it stops backing the receiver.
      */
     record NotHome(long id, NodeId home) implements ReplicationMessage {}
 
-    /**
-     * The sender wants to coordinate the writes of this shard, and asks the receiver to accept it as the only node that
-     * does.
-     */
+    /** The sender claims to be this shard's home, and asks the receiver to back it. */
     record Yield(long id, long epoch, int shard) implements ReplicationMessage {}
 
     /**
-     * Either accepts the receiver as a shard's write coordinator, or announces that the sender resigns from that role.
-     * A node asks for the role with a {@link Yield} message, and the id here tells the two meanings apart. An
-     * acceptance carries the id with which the receiver asked. A resignation carries the id with which the sender once
-     * asked, and comes after all writes that the sender coordinated.
+     * Either backs the receiver as a shard's home, or announces that the sender resigns as the home. The id tells the
+     * two meanings apart. A backer sends the id of the receiver's {@link Yield}. A resignation carries the id with
+     * which the sender once asked, and comes after all writes that the sender coordinated.
      */
     record Yielded(long id, int shard) implements ReplicationMessage {}
 
@@ -141,8 +130,7 @@ public sealed interface ReplicationMessage {
     /**
      * The replica refused a request, which had no effect.
      *
-     * @param newer the shard's replica list and epoch as the replica knows them, if the asking node's are older; null
-     *     otherwise
+     * @param newer the shard's entry as the replica knows it, if the asking node's is older; null otherwise
      */
     record Refused(long id, Reason reason, @Nullable ShardEntry newer) implements ReplicationMessage {
 
@@ -152,7 +140,7 @@ public sealed interface ReplicationMessage {
             EPOCH_BEHIND,
             /** The node is not a replica of this shard. */
             NOT_A_REPLICA,
-            /** The node may not serve at present, for example while it starts, or it has no full copy of this shard. */
+            /** The node may not serve at present, for example while it starts, or it is incomplete in this shard. */
             NOT_COMPLETE,
             /** The replica's disk is full. */
             STORAGE_FULL,
@@ -171,26 +159,25 @@ public sealed interface ReplicationMessage {
             OVERLOADED,
             /**
              * The write is refused because it might bring back a deleted value, as a late hint or read repair can. It
-             * contains a value that the replica does not know, from a period whose tombstones the replica may have
-             * purged.
+             * contains a value that the replica does not know, from before its horizon.
              */
             BEFORE_HORIZON,
-            /** The replica was asked to purge tombstones up to a time that its own clock has not reached yet. */
+            /** The replica was asked to sweep up to a horizon that its own clock has not reached yet. */
             CLOCK_BEHIND
         }
     }
 
     /**
-     * Checks that another node answers. Also tells it whether the sender may serve reads and writes, and whether it has
-     * recently started or paused.
+     * Checks that another node answers. Also tells it whether the sender may serve reads and writes, and whether it is
+     * steady.
      *
      * @param wallMs the sender's own wall clock, from which all nodes work out a common one: see {@code Clocks}
      */
     record Probe(long id, Standing standing, Pace pace, long wallMs) implements ReplicationMessage {}
 
     /**
-     * The answer to a {@link Probe}. Says whether the answering node may serve, whether it has recently started or
-     * paused, and which time it goes by: see {@code Clocks}.
+     * The answer to a {@link Probe}. Says whether the answering node may serve, whether it is steady, and which time it
+     * goes by: see {@code Clocks}.
      */
     record ProbeAnswer(long id, Standing standing, Pace pace, long wallMs) implements ReplicationMessage {}
 
@@ -201,28 +188,27 @@ public sealed interface ReplicationMessage {
     record PageRequest(
             long id, long epoch, int shard, @Nullable Key after) implements ReplicationMessage {}
 
-    /** Answer to {@link PageRequest}: the next objects of the shard, in the database's key order. */
+    /** Answer to {@link PageRequest}: the next objects of the shard, in the store's key order. */
     record PageAnswer(long id, int shard, List<StoredObject> objects, End end) implements ReplicationMessage {}
 
     /**
-     * The messages of hinted handoff, anti-entropy and the purging of tombstones. Older builds cannot decode them, so
-     * each is sent only once all nodes support its {@link dev.kvorum.core.ring.Feature}.
+     * The messages of hinted handoff, anti-entropy and sweeps. Older builds cannot decode them, so each is sent only
+     * once all nodes support its {@link dev.kvorum.core.ring.Feature}.
      */
     sealed interface Upkeep extends ReplicationMessage {}
 
     /** The messages of hinted handoff. */
     sealed interface Handing extends Upkeep {}
 
-    /** Asks a node outside the replica set (a fallback) to keep this object for a replica that is unreachable. */
+    /** Asks a fallback to keep this object for a replica that is unreachable. */
     record KeepHint(long id, NodeId replica, Key key, KvObject object) implements Handing {}
 
     /** Answer to {@link KeepHint}: the hint is on the disk. */
     record HintKept(long id, NodeId replica) implements Handing {}
 
     /**
-     * Delivers a write that a node outside the replica set kept as a hint for the receiver. It may be hours old and
-     * contain a value deleted since. So a replica that is still copying the shard, and may not know which tombstones
-     * were purged, refuses it.
+     * Delivers a write that a fallback kept as a hint for the receiver. It may be hours old and contain a value deleted
+     * since. So a replica that is still copying the shard, and may not know the horizon, refuses it.
      */
     record HandOver(WriteReplica write) implements Handing {
         @Override
@@ -231,18 +217,16 @@ public sealed interface ReplicationMessage {
         }
     }
 
-    /**
-     * The sender has dropped writes that it kept for the receiver, which should run anti-entropy on this shard at once.
-     */
+    /** The sender has dropped hints for the receiver, which should run anti-entropy on this shard at once. */
     record HintsDropped(long id, int shard) implements Handing {}
 
-    /** The messages by which the replicas of a shard remove deleted and expired keys. */
+    /** The messages by which the replicas of a shard remove dead keys. */
     sealed interface Sweeping extends Upkeep {}
 
-    /** Asks a replica to run one stage of removing keys that were deleted or expired before {@code horizonMs}. */
+    /** Asks a replica to run one stage of a sweep, for keys that died before {@code horizonMs}. */
     record SweepStep(long id, long epoch, int shard, Stage stage, long horizonMs, List<DeadKey> keys)
             implements Sweeping {
-        /** The stages of removing tombstones. All replicas finish one stage before any begins the next. */
+        /** The stages of a sweep. All replicas finish one stage before any begins the next. */
         public enum Stage {
             CONFIRM,
             FENCE,
@@ -251,32 +235,29 @@ public sealed interface ReplicationMessage {
     }
 
     /**
-     * A replica reports that it has finished the stage of purging tombstones that a {@link SweepStep} asked for.
+     * A replica reports that it has finished the stage that a {@link SweepStep} asked for.
      *
-     * @param held filled only in the first stage, which checks that every replica has the tombstones to be purged.
+     * @param held filled only in the first stage, which checks that every replica has the tombstones to be removed.
      *     Lists the requested keys for which this replica durably holds the same tombstone as the asking node
      */
     record SweepDone(long id, List<DeadKey> held) implements Sweeping {}
 
-    /** A deleted or expired key, and the digest of its object. */
+    /** A dead key, and the digest of its object. */
     record DeadKey(Key key, long digest) {}
 
     /** The messages of anti-entropy. */
     sealed interface Comparing extends Upkeep {}
 
-    /** Asks another replica for its Merkle tree hashes of these ranges of hash slots, for anti-entropy. */
+    /** Asks another replica for its hashes of these ranges of slots. */
     record HashRequest(long id, List<SlotRange> ranges) implements Comparing {}
 
-    /**
-     * Answers an anti-entropy {@link HashRequest} with the replica's Merkle tree hash of each requested range of hash
-     * slots, in the order of the request.
-     */
+    /** Answers a {@link HashRequest} with the hash of each range of slots, in the order of the request. */
     record HashAnswer(long id, List<Long> hashes) implements Comparing {}
 
     /**
      * Asks for the objects in a key range of a shard that the sender lacks or has in another state.
      *
-     * @param slots the hash slots in which the range lies
+     * @param slots the slots in which the range lies
      * @param after the range begins behind this key; null if it begins with the first of the slots
      * @param through the last key of the range; null if it ends with the last of the slots
      * @param held the hashes of the sender's objects in the range; the receiver sends only objects with other hashes

@@ -1,17 +1,15 @@
 package dev.kvorum.core.lane;
 
-/** The state of a node that decides whether it may serve reads and writes from the data on its disk. */
+/** What a node may do with the data on its disk. */
 public enum Standing {
     /** The store is not open yet, or the node has not joined a cluster yet. It refuses every request. */
     STARTING,
     /**
      * The kernel restarted, so writes that were not synced yet may be missing. The node coordinates and acknowledges
-     * writes. It does not count towards read quorums until it has copied the missing writes from N−W+1 other replicas.
+     * writes. It does not vote until it has merged the missing writes from N−W+1 other replicas.
      */
     MERGING,
-    /**
-     * The normal state: the node coordinates requests, acknowledges writes, and its answers count towards read quorums.
-     */
+    /** The normal state: the node coordinates requests, acknowledges writes, and votes. */
     VOTING,
     /** The node is about to stop. It still stores writes as a replica, but coordinates no new requests. */
     DRAINING,

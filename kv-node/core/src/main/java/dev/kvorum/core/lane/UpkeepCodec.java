@@ -17,7 +17,7 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.List;
 
-/** The part of {@link ReplicationCodec} for the messages of hinted handoff and of the purging of tombstones. */
+/** The part of {@link ReplicationCodec} for the messages of hinted handoff and of sweeps. */
 final class UpkeepCodec {
     private static final int KEEP_HINT = 20;
     private static final int HINT_KEPT = 21;

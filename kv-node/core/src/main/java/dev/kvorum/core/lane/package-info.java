@@ -1,6 +1,6 @@
 /**
- * The interface of the replication state machine: its settings, inputs, outputs and messages, as values and in binary
- * form. A node runs one such state machine for each {@link dev.kvorum.core.lane.Lane}, a fixed subset of the shards.
+ * The interface of a lane's machine: its settings, inputs, effects and messages, as values and in binary form. A node
+ * runs one such machine for each {@link dev.kvorum.core.lane.Lane}.
  */
 @NullMarked
 package dev.kvorum.core.lane;

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 
 /**
  * Builds the packets of the membership protocol. Each begins with this node's own id, address and state. If this node
- * considers the receiver suspect, dead or departed, the packet says so, which lets the receiver refute it. Queued
- * gossip about other members fills the remaining space.
+ * has recorded the receiver as suspect, dead or left, the packet says so, which lets the receiver refute it. Queued
+ * rumours about other members fill the remaining space.
  */
 final class Courier {
 
@@ -62,7 +62,7 @@ final class Courier {
             return first;
         }
         MembershipPacket bare = packet(to, message, first);
-        // keep one byte free: the packet's count of gossip items is a varint, which may grow to two bytes
+        // keep one byte free: the packet's count of rumours is a varint, which may grow to two bytes
         int budgetBytes = config.gossiping().packetBytes() - MembershipCodec.sizeBytes(bare) - 1;
         List<Rumour> riding = new ArrayList<>(first);
         riding.addAll(gossip.take(budgetBytes, timesToTell(), to));

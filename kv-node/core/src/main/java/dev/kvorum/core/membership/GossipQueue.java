@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The rumours (statements about a member's state) that this node still has to spread by gossip, at most one per member.
- * Those sent least often go first, and among these the newest. Each is sent a limited number of times.
+ * The rumours that this node still has to spread by gossip, at most one per member. Those sent least often go first,
+ * and among these the newest. Each is sent a limited number of times.
  */
 final class GossipQueue {
 
@@ -34,7 +34,7 @@ final class GossipQueue {
         return bySubject.containsKey(subject);
     }
 
-    /** Queues a statement about a member for gossip, replacing any earlier one about the same member. */
+    /** Queues a rumour, replacing any earlier one about the same member. */
     void add(Rumour rumour) {
         remove(rumour.subject());
         put(new Entry(rumour, MembershipCodec.sizeBytes(rumour), 0, nextSerial++));
@@ -48,11 +48,11 @@ final class GossipQueue {
     }
 
     /**
-     * Selects the queued gossip for one packet, as much as fits into {@code budgetBytes}. Each selected item counts as
-     * sent once more, and leaves the queue after {@code mostTimes} sends.
+     * Selects the rumours for one packet, as many as fit into {@code budgetBytes}. Each selected rumour counts as sent
+     * once more, and leaves the queue after {@code mostTimes} sends.
      *
-     * @param receiver is not sent the item about itself, but that item still counts as sent. Otherwise, in a cluster of
-     *     two, the item about the only other node would never leave the queue
+     * @param receiver is not sent the rumour about itself, but that rumour still counts as sent. Otherwise, in a
+     *     cluster of two, the rumour about the only other node would never leave the queue
      */
     List<Rumour> take(int budgetBytes, int mostTimes, NodeId receiver) {
         List<Entry> taken = new ArrayList<>();

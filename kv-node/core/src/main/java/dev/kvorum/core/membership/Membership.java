@@ -34,9 +34,8 @@ import java.util.random.RandomGenerator;
  * The membership protocol of one node, as a state machine without I/O: finds out which members are alive, and spreads
  * the result by gossip. There is one instance per node, used only by the node's control thread.
  *
- * <p>The caller (the server or a simulator) passes in a {@link Tick} every {@link #TICK_MS} ms and each packet that
- * arrives, and sends the emitted packets. After a step that emitted {@link MemberChanged}, {@link #view()} returns the
- * new state of all members.
+ * <p>The shell passes in a {@link Tick} every {@link #TICK_MS} ms and each packet that arrives, and sends the emitted
+ * packets. After a step that emitted {@link MemberChanged}, {@link #view()} returns the new state of all members.
  */
 public final class Membership implements Machine<MembershipInput, MembershipEffect> {
 
@@ -61,7 +60,7 @@ public final class Membership implements Machine<MembershipInput, MembershipEffe
     private boolean leftTold;
 
     /**
-     * Creates the membership protocol of a node that knows no other members yet.
+     * Creates the machine of a node that knows no other members yet.
      *
      * @param seeds the nodes to contact in order to join the cluster; this node itself may be among them
      * @param random must not be shared with other code, so that a simulated run can be repeated

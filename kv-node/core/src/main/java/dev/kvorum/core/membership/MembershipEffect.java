@@ -6,7 +6,7 @@ import dev.kvorum.core.membership.packet.MembershipPacket;
 import dev.kvorum.core.membership.packet.Transport;
 import dev.kvorum.core.ring.NodeId;
 
-/** The outputs of {@link Membership}: packets that its caller must send, and events that it reports. */
+/** The effects of {@link Membership}: packets that the shell must send, and events that it reports. */
 public sealed interface MembershipEffect {
 
     /**
@@ -16,8 +16,8 @@ public sealed interface MembershipEffect {
     record Send(NodeId to, Contact contact, Transport transport, MembershipPacket packet) implements MembershipEffect {}
 
     /**
-     * This node has learned of a new member, or a member's state, incarnation, name, address or health score has
-     * changed. The member may be this node itself.
+     * This node has learned of a new member, or a member's state, incarnation, name, address or score has changed. The
+     * member may be this node itself.
      */
     record MemberChanged(Member member) implements MembershipEffect {}
 

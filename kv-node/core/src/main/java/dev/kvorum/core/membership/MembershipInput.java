@@ -10,7 +10,7 @@ import dev.kvorum.core.ring.NodeId;
 import java.util.List;
 import java.util.SortedSet;
 
-/** The inputs that the server or a simulator passes to {@link Membership}: time, packets and changes on this node. */
+/** The inputs of {@link Membership}: time, packets and changes on this node. */
 public sealed interface MembershipInput {
 
     /** Lets the protocol check its timers. The caller passes this input about every {@link Membership#TICK_MS} ms. */
@@ -46,10 +46,10 @@ public sealed interface MembershipInput {
     record Leave() implements MembershipInput {}
 
     /**
-     * Nodes have joined the cluster or were removed from it for good.
+     * Nodes have joined the cluster or were retired.
      *
      * @param seeds all nodes that belong to the cluster now
-     * @param retired the removed nodes; this node forgets them and ignores further gossip about them
+     * @param retired the retired nodes; this node forgets them and ignores further rumours about them
      */
     record NodesChanged(List<Seed> seeds, SortedSet<NodeId> retired) implements MembershipInput {}
 }

@@ -14,12 +14,14 @@ public sealed interface MembershipTrace {
     record Misdirected(NodeId from, NodeId to) implements MembershipTrace {}
 
     /**
-     * A packet arrived that carries this node's own id: a second process runs on a copy of its data directory, or the
-     * network sent a packet back.
+     * A packet arrived that carries this node's own id: a second process runs on a copy of its volume, or the network
+     * sent a packet back.
      */
     record OwnIdSeen(Contact source) implements MembershipTrace {}
 
-    /** Gossip about an unknown node was dropped, because the member list has reached its limit, {@code maxMembers}. */
+    /**
+     * A rumour about an unknown node was dropped, because the member list has reached its limit, {@code maxMembers}.
+     */
     record RosterFull(NodeId subject) implements MembershipTrace {}
 
     /** This node began to probe a member. */

@@ -44,7 +44,7 @@ final class Own {
     }
 
     /**
-     * Whether this gossip about the local node would make other members ignore the node's own announcements as
+     * Whether this rumour about the local node would make other members ignore the node's own announcements as
      * outdated. That happens after a restart, when the node begins again at incarnation 1. Others may then remember a
      * higher incarnation or heartbeat counter, or another name or address under the same incarnation.
      */
@@ -64,7 +64,7 @@ final class Own {
     }
 
     void score(int score) {
-        vitals = vitals.withScore(score).beat(); // others accept a new health score only with a higher heartbeat
+        vitals = vitals.withScore(score).beat(); // others accept a new score only with a higher heartbeat
     }
 
     void profile(Profile changed) {

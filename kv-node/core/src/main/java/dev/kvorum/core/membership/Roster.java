@@ -16,9 +16,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node knows about all other members. Of two statements about a member, the one with the higher incarnation
+ * What this node knows about all other members. Of two rumours about a member, the one with the higher incarnation
  * wins, and within one incarnation the later {@link MemberState}. So all nodes end with the same view, in whatever
- * order the statements reach them. Each change is passed on by gossip.
+ * order the rumours reach them. Each change is passed on by gossip.
  */
 final class Roster {
 
@@ -59,8 +59,8 @@ final class Roster {
     }
 
     /**
-     * Merges a statement about another member into the member list. The statement may come from that member or from any
-     * other node. The caller filters out statements about the local node.
+     * Merges a rumour about another member into the member list. The rumour may come from that member or from any other
+     * node. The caller filters out rumours about the local node.
      */
     void hear(long nowMs, Rumour rumour, Consumer<? super MembershipEffect> out) {
         Peer peer = peers.get(rumour.subject());
@@ -124,7 +124,7 @@ final class Roster {
         }
     }
 
-    /** Forgets the nodes that were removed from the cluster for good, and ignores later gossip about them. */
+    /** Forgets the retired nodes, and ignores later rumours about them. */
     void forget(long nowMs, SortedSet<NodeId> gone, Consumer<? super MembershipEffect> out) {
         retired = gone;
         for (NodeId id : gone) {

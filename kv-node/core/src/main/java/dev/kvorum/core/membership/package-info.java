@@ -20,9 +20,9 @@
  *   <li>Datagrams stay within {@code packetBytes}.
  * </ul>
  *
- * <p>{@link dev.kvorum.core.membership.Membership} implements the protocol, and
- * {@code docs/internals/membership.md} explains it. Imports {@code core.step}, {@code core.wire} and the values of
- * {@code core.ring} that describe a node.
+ * <p>{@link dev.kvorum.core.membership.Membership} implements the protocol, and {@code docs/internals/membership.md}
+ * explains it. Imports {@code membership.packet}, {@code core.step} and the values of {@code core.ring} that describe a
+ * node.
  */
 @NullMarked
 package dev.kvorum.core.membership;

@@ -46,10 +46,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * One node's part of the authority, the Raft group that decides the cluster's nodes, shards and buckets. Wires the
- * node's Raft replica ({@link Consensus}) to the state machine that applies the log's commands ({@link Authority}).
- * Requests between the two stay inside this class, and the disk writes of both leave it in a single order. The server
- * or the simulator calls {@link #begin} before anything else.
+ * Wires one node's Raft replica ({@link Consensus}) to its {@link Authority}, which applies the log's commands.
+ * Requests between the two stay inside this class, and the disk writes of both leave it in a single order. The shell
+ * calls {@link #begin} before anything else.
  */
 public final class AuthorityGroup implements Machine<AuthorityGroupInput, AuthorityGroupEffect> {
 
@@ -72,10 +71,7 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
     private long toldApplied;
     private Consumer<? super AuthorityGroupEffect> out = effect -> {};
 
-    /**
-     * A disk write in flight: whether the Raft log or its state machine requested it, and the id that the requester
-     * gave it.
-     */
+    /** A disk write in flight: whether the log or the authority requested it, and the id that the requester gave it. */
     private record Write(Writer writer, long opId) {}
 
     private enum Writer {
@@ -83,15 +79,14 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
         AUTHORITY
     }
 
-    /** An encoded snapshot of the Raft state machine, kept while it is sent to a replica that lags behind. */
+    /** An encoded snapshot of the authority's state, kept while it is sent to a replica that lags behind. */
     @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
     private record Sent(Mark mark, byte[] bytes) {}
 
     /**
-     * Connects this node's Raft replica to the state machine that applies its log.
+     * Connects this node's Raft replica to its authority.
      *
-     * @param log the Raft replica; its id is that of this node's {@link Seat}, the node together with its data
-     *     directory
+     * @param log the Raft replica; its id is that of this node's {@link Seat}
      */
     public AuthorityGroup(Consensus log, Authority authority) {
         this.log = log;
@@ -108,9 +103,7 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
         return Configuration.ofVoters(replicas);
     }
 
-    /**
-     * Converts a seat, which is a node together with the data directory that holds its Raft log, to a Raft replica id.
-     */
+    /** Converts a seat to a Raft replica id. */
     public static ReplicaId replica(Seat seat) {
         return MemberSteps.replica(seat);
     }
@@ -181,7 +174,7 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
     }
 
     /**
-     * Passes queued inputs to the Raft replica and to its state machine until both queues are empty. A step of one may
+     * Passes queued inputs to the Raft replica and to the authority until both queues are empty. A step of one may
      * queue further input for the other.
      */
     private void exchange(long nowMs) {
@@ -339,7 +332,7 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
 
     /**
      * Proposes the next change that brings the Raft group's members closer to the wanted ones, one change at a time.
-     * The wanted members are read anew each time, because a node may have lost its disk since the last change. A
+     * The wanted members are read anew each time, because a node may have lost its volume since the last change. A
      * refused change is tried again at the next tick.
      */
     private void goOnChanging() {

@@ -5,10 +5,7 @@ import dev.kvorum.core.consensus.ConsensusTrace;
 import dev.kvorum.core.consensus.Role;
 import dev.kvorum.core.consensus.packet.ConsensusPacket;
 
-/**
- * The outputs of {@link AuthorityGroup}, a node's part of the cluster's Raft group: I/O that the server or the
- * simulator must perform, and events.
- */
+/** The effects of {@link AuthorityGroup}: I/O that the shell must perform, and events. */
 public sealed interface AuthorityGroupEffect {
 
     /**
@@ -24,8 +21,8 @@ public sealed interface AuthorityGroupEffect {
     record Compact(long throughIndex) implements AuthorityGroupEffect {}
 
     /**
-     * An output of the Raft group's state machine that the rest of the node must handle. It can be a message to send, a
-     * ring change, the result of this node's registration, the answer to a command, or a trace event.
+     * An effect of the authority that the rest of the node must handle. It can be a message to send, a ring change, the
+     * result of this node's registration, the answer to a command, or a trace event.
      */
     record Decided(AuthorityEffect effect) implements AuthorityGroupEffect {}
 
@@ -33,8 +30,8 @@ public sealed interface AuthorityGroupEffect {
     record RoleChanged(Role role, long term) implements AuthorityGroupEffect {}
 
     /**
-     * This node's copy of the Raft log is damaged or lost. The node must give its data directory a new volume id, and
-     * rejoin the group as a new replica.
+     * This node's copy of the Raft log is damaged or lost. The node must begin a new volume, and rejoin the group as a
+     * new replica.
      */
     record LogLost(String what) implements AuthorityGroupEffect {}
 

@@ -5,34 +5,25 @@ import dev.kvorum.core.authority.AuthorityMessage;
 import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import dev.kvorum.core.ring.NodeId;
 
-/**
- * The inputs that the server or the simulator passes to {@link AuthorityGroup}, a node's part of the cluster's Raft
- * group.
- */
+/** The inputs of {@link AuthorityGroup}. */
 public sealed interface AuthorityGroupInput {
 
-    /** Lets Raft and its state machine check their timers; comes about every {@link AuthorityGroup#TICK_MS} ms. */
+    /** Lets Raft and the authority check their timers; comes about every {@link AuthorityGroup#TICK_MS} ms. */
     record Tick() implements AuthorityGroupInput {}
 
     /** A Raft packet from another node arrived. */
     record PacketReceived(ConsensusPacket packet) implements AuthorityGroupInput {}
 
-    /**
-     * A message for the Raft group's state machine arrived from another node, such as a command that is forwarded to
-     * the leader.
-     */
+    /** A message for the authority arrived from another node, such as a command that is forwarded to the leader. */
     record MessageReceived(NodeId from, AuthorityMessage message) implements AuthorityGroupInput {}
 
     /** The {@link AuthorityGroupEffect.Store} with this id and all before it are durable. */
     record Stored(long opId) implements AuthorityGroupInput {}
 
-    /** A command for the cluster's Raft group was submitted at this node, usually through its admin API. */
+    /** A command for the authority was submitted at this node, usually through its admin API. */
     record Submit(AuthorityInput.Submit command) implements AuthorityGroupInput {}
 
-    /**
-     * All data replication on this node now uses the ring of this epoch. Every operation begun under an earlier ring
-     * has ended.
-     */
+    /** All lanes of this node have adopted this epoch and finished all earlier work. */
     record Settled(long epoch) implements AuthorityGroupInput {}
 
     /**
@@ -42,7 +33,7 @@ public sealed interface AuthorityGroupInput {
      */
     record Rebuilt(int shard, long epoch) implements AuthorityGroupInput {}
 
-    /** The set of nodes that the failure detector considers alive has changed. */
+    /** The set of nodes that membership considers alive has changed. */
     record MembersChanged(AuthorityInput.MembersChanged members) implements AuthorityGroupInput {}
 
     /**

@@ -7,8 +7,7 @@ import dev.kvorum.core.consensus.log.Mark;
 import java.util.List;
 
 /**
- * One atomic disk write of a node's part of the cluster's Raft group. Writes reach the disk in the order in which they
- * were requested.
+ * One atomic disk write of an {@link AuthorityGroup}. Writes reach the disk in the order in which they were requested.
  */
 public sealed interface AuthorityGroupWrite {
 
@@ -19,7 +18,7 @@ public sealed interface AuthorityGroupWrite {
         }
     }
 
-    /** Stores the applied state of the Raft state machine, together with the log position that it reflects. */
+    /** Stores the authority's applied state, together with the log position that it reflects. */
     record StateWrite(Mark mark, StoreBatch state) implements AuthorityGroupWrite {}
 
     /** A snapshot from the leader. It replaces the state and the log on this node; the log is empty after it. */

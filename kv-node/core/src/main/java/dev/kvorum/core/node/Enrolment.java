@@ -30,19 +30,19 @@ import java.util.function.Consumer;
 
 /**
  * Decides whether this process may act as a member of its cluster, and which ring it uses. The decision follows from
- * what the cluster's Raft group and other nodes report about this process.
+ * what the authority and other nodes report about this process.
  *
- * <p>If the data directory has kept its data, the process serves at once with the ring that it last adopted. If the
- * data were lost, it waits until the Raft group has registered the new, empty directory. An older ring still says that
- * this node holds all data of its shards, so reads would rely on data that are gone.
+ * <p>If the volume has kept its data, the process serves at once with the ring that it last adopted. If the data were
+ * lost, it waits until the authority has registered the new volume. An older ring still says that this node is complete
+ * in its shards, so reads would rely on data that are gone.
  */
 public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect> {
 
-    /** Whether the process found the node's data in its data directory, or starts with an empty one. */
+    /** Whether the process found the node's data on its volume, or starts on a new one. */
     public enum Volume {
-        /** The data directory still has the data that the previous process left. */
+        /** The volume still has the data that the previous process left. */
         KEPT,
-        /** The data directory started out empty: it replaces one whose data were lost. */
+        /** The volume is new: it replaces one whose data were lost. */
         ANEW
     }
 
@@ -59,8 +59,7 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
     /**
      * Creates the state of a process that has not joined its cluster yet.
      *
-     * @param generation identifies the Raft group in which this process takes part. The number grows each time an
-     *     administrator rebuilds the group after the loss of most voters
+     * @param generation the generation of the authority in which this process takes part
      */
     public Enrolment(NodeId self, VolumeId volumeId, Volume volume, long generation) {
         this.self = self;
@@ -70,8 +69,8 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
     }
 
     /**
-     * Whether this process has been shut out of the cluster's Raft group, for example because its data cannot be
-     * trusted. This is final for the process.
+     * Whether this process has been shut out of the authority, for example because its data cannot be trusted. This is
+     * final for the process.
      */
     public boolean hasEnded() {
         return ended;
@@ -128,10 +127,9 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
     }
 
     /**
-     * Called when this node is the Raft leader. After most Raft voters were lost, an administrator can restart the
-     * group from one survivor; the generation number counts these recoveries. If the replicated state still has the old
-     * number, the leader proposes the new one. Until that is committed, nodes take the state for that of the abandoned
-     * group, and ignore it.
+     * Called when this node is the Raft leader. If the replicated state still has the generation from before a recovery
+     * by force, the leader proposes the new one. Until that is committed, nodes take the state for that of the
+     * abandoned generation, and ignore it.
      */
     private void onLeads(AuthorityState durable, Consumer<? super EnrolmentEffect> out) {
         if (durable.isFounded() && durable.charter().generation() < generation) {
@@ -157,7 +155,7 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
     }
 
     /**
-     * Called when the Raft group postpones the registration of this process. If the reason is that another process runs
+     * Called when the authority postpones the registration of this process. If the reason is that another process runs
      * under this node's identity, this process stops using its data until it is registered.
      */
     private void onWaits(RefusalCode code, String reason, Consumer<? super EnrolmentEffect> out) {

@@ -4,39 +4,31 @@ import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 
-/**
- * The actions that {@link Enrolment} asks of a node after deciding whether the process may act as a member of the
- * cluster, and with which ring.
- */
+/** The effects of {@link Enrolment}. */
 public sealed interface EnrolmentEffect {
 
     /**
-     * Start to serve requests with this ring and this state of the cluster's Raft group. Emitted once, before any
-     * {@link Adopt}.
+     * Start to serve requests with this ring and this state of the authority. Emitted once, before any {@link Adopt}.
      */
     record Join(Ring ring, AuthorityState state) implements EnrolmentEffect {}
 
-    /** Switch to this ring and this state of the cluster's Raft group, in place of the former ones. */
+    /** Switch to this ring and this state of the authority, in place of the former ones. */
     record Adopt(Ring ring, AuthorityState state) implements EnrolmentEffect {}
 
     /**
-     * The server must pass this event on to the {@link NodeMachine}, which tracks whether the node may use its data.
-     * The event suspends that use, resumes it, or ends it for good.
+     * The shell must pass this event on to the {@link NodeMachine}. The event suspends the use of the node's data,
+     * resumes it, or ends it for good.
      */
     record ToNode(NodeInput input) implements EnrolmentEffect {}
 
     /**
-     * The cluster's Raft group has registered this node's data directory, so later starts need not announce it as a new
-     * one. For a directory that replaces a lost one, this is emitted only when a Raft state with the registration is on
-     * the local disk. Otherwise the next process could start from an older state, which says that the empty node holds
-     * all data of its shards.
+     * The authority has registered this node's volume, so later starts need not announce it as a new one. For a volume
+     * that replaces a lost one, this is emitted only when a state with the registration is on the local disk. Otherwise
+     * the next process could start from an older state, which says that the empty node is complete in its shards.
      */
     record Known() implements EnrolmentEffect {}
 
-    /**
-     * Propose the Raft command that records the new generation number of a Raft group that an administrator has rebuilt
-     * by force.
-     */
+    /** Propose the command that records the new generation after a recovery by force. */
     record ProposeRecovery(long generation) implements EnrolmentEffect {}
 
     /** The node's data fit the ring of the new generation, so the records of the earlier ones can be deleted. */
@@ -49,8 +41,8 @@ public sealed interface EnrolmentEffect {
     record KeepLeftovers(Leftovers leftovers, String why) implements End {}
 
     /**
-     * The process no longer takes part in the cluster's Raft group. Except after {@link Stay}, it exits once the reason
-     * is written to disk.
+     * The process no longer takes part in the authority. Except after {@link Stay}, it exits once the reason is written
+     * to disk.
      */
     sealed interface End extends EnrolmentEffect {}
 
@@ -60,13 +52,10 @@ public sealed interface EnrolmentEffect {
      */
     record Forsake(String why) implements End {}
 
-    /**
-     * An administrator has replaced this process's Raft group by a rebuilt one, which has this generation number. The
-     * process exits, and the next one joins the rebuilt group.
-     */
+    /** A recovery by force has begun this generation. The process exits, and the next one joins it. */
     record Supersede(long generation) implements End {}
 
-    /** The cluster's Raft group knows this node under another id. The process exits, and the next one uses that id. */
+    /** The authority knows this node under another id. The process exits, and the next one uses that id. */
     record Rename(NodeId id) implements End {}
 
     /**

@@ -21,7 +21,7 @@ final class MemberSteps {
 
     /**
      * The next change to the Raft group's members. First the future voters are added as learners. Then members whose
-     * node has a new disk are removed, because their Raft log is gone, and the future voters are promoted. Then
+     * node has a new volume are removed, because their Raft log is gone, and the future voters are promoted. Then
      * unwanted nodes are removed, and after them the voters that should become learners. Last, the missing learners are
      * added. A voter thus becomes a learner by leaving and joining again, because there is no change that demotes it.
      *
@@ -71,8 +71,8 @@ final class MemberSteps {
     }
 
     /**
-     * Whether the Raft replica {@code id} is obsolete because its node has a new data directory. That is so if {@code
-     * all}, the wanted Raft members, lists the same node with another directory.
+     * Whether the Raft replica {@code id} is obsolete because its node has a new volume. That is so if {@code all}, the
+     * wanted Raft members, lists the same node with another volume.
      */
     private static boolean isReplaced(ReplicaId id, SortedSet<ReplicaId> all) {
         return all.stream().anyMatch(other -> other.node().equals(id.node()) && !other.equals(id));

@@ -18,28 +18,22 @@ public sealed interface NodeInput {
      */
     record Opened(Standing found) implements NodeInput {}
 
-    /** The node belongs to a cluster, and data replication is ready for requests on all its event loops. */
+    /** The node belongs to a cluster, and the lanes on all its event loops are ready for requests. */
     record Joined() implements NodeInput {}
 
     /**
-     * One group of shards has recovered from other replicas the unsynced writes that this node may have lost in a crash
-     * of its host. Sent once for each group.
+     * One lane has merged from other replicas the unsynced writes that this node may have lost in a crash of its host.
+     * Sent once for each lane.
      */
     record LaneMerged() implements NodeInput {}
 
-    /**
-     * After a crash of its host, the node has merged in the data of other replicas, to get back any unsynced writes
-     * that it lost. The end of that merge is now recorded on the disk, so the next start need not repeat it.
-     */
+    /** The end of the merge after a crash of the host is recorded on the disk, so the next start need not repeat it. */
     record MergeKept() implements NodeInput {}
 
-    /** Whether this node, after losing its disk, still has to copy data of its shards from other replicas. */
+    /** Whether this node, after losing its volume, still has shards to rebuild. */
     record Rebuilds(boolean lacksData) implements NodeInput {}
 
-    /**
-     * The group of shards with the number {@code lane} now uses the ring of this epoch, and has ended every operation
-     * begun under an earlier ring.
-     */
+    /** The lane has adopted this epoch and finished all earlier work. */
     record LaneSettled(int lane, long epoch) implements NodeInput {}
 
     /**
@@ -63,6 +57,6 @@ public sealed interface NodeInput {
     /** The node was asked to stop: it finishes what it has begun. */
     record Draining() implements NodeInput {}
 
-    /** The node was taken out of its cluster for good. */
+    /** The node was retired. */
     record Retired() implements NodeInput {}
 }

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * once, such as a failed disk on a node that is about to stop. The most severe one counts, in whatever order they
  * arose.
  *
- * <p>Also combines the reports of the lanes, the groups into which the shards are divided. Recovery after a host crash,
- * or the switch to a new ring, is finished for the node once every lane has reported it.
+ * <p>Also combines the reports of the lanes. The merge after a host crash, or the switch to a new ring, is finished for
+ * the node once every lane has reported it.
  */
 public final class NodeMachine implements Machine<NodeInput, NodeEffect> {
 
@@ -51,8 +51,7 @@ public final class NodeMachine implements Machine<NodeInput, NodeEffect> {
     /**
      * Creates the state of a node that is starting.
      *
-     * @param lanes into how many groups the shards are divided, so that several event loops can serve them. Each group
-     *     tells this object when it has recovered its data or switched to a new ring; the node is done when all have
+     * @param lanes how many lanes report to this machine
      */
     public NodeMachine(int lanes) {
         settledEpochs = new long[lanes];
@@ -63,10 +62,7 @@ public final class NodeMachine implements Machine<NodeInput, NodeEffect> {
         return shown;
     }
 
-    /**
-     * Which operations data replication may perform on this node's data, given the node's state. Applies once the node
-     * has joined its cluster.
-     */
+    /** What the lanes may do with this node's data. Applies once the node has joined its cluster. */
     public Standing ofReplicas() {
         if (retired) {
             return Standing.DRAINING;

@@ -3,9 +3,9 @@ package dev.kvorum.core.overload;
 import dev.kvorum.core.request.ClientReply;
 
 /**
- * Tracks one client's unanswered requests for admission control ({@link Gate}). A client is an HTTP request, or a Redis
- * protocol connection with all its commands. A client that already waits for an answer is slowed down instead of
- * refused. Its replies leave in order, so a refusal could not reach it at once anyway.
+ * Tracks one client's unanswered requests for the {@link Gate}. A client is an HTTP request, or a Redis protocol
+ * connection with all its commands. A client that already waits for an answer is slowed down instead of refused. Its
+ * replies leave in order, so a refusal could not reach it at once anyway.
  */
 public final class Caller {
 

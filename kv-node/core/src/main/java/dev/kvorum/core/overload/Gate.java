@@ -73,8 +73,8 @@ public final class Gate {
     }
 
     /**
-     * The size that admission control charges for a request until it is answered: its key, its value and a fixed
-     * overhead. Load is measured in bytes because large values cost more memory and time than small ones.
+     * The size that the gate charges for a request until it is answered: its key, its value and a fixed overhead. Load
+     * is measured in bytes because large values cost more memory and time than small ones.
      */
     public static int bytesOf(byte[] key, Operation operation) {
         if (operation instanceof Operation.Put put) {

@@ -1,7 +1,7 @@
 package dev.kvorum.core.overload;
 
 /**
- * The thresholds at which an event loop's admission control ({@link Gate}) begins to shed load.
+ * The thresholds at which an event loop's {@link Gate} begins to shed load.
  *
  * @param clients an overload begins only if at least this many clients wait for answers when another one arrives
  * @param queueBytes shedding begins at once if the unanswered requests of these clients take this many bytes

@@ -12,9 +12,9 @@ import java.util.BitSet;
 import java.util.TreeMap;
 
 /**
- * Deletes this node's data of shards that have moved to other nodes, and reports each deletion to the cluster's Raft
- * group. Until that report the shard does not move again, and its replicas keep their tombstones. Otherwise the shard
- * could return to this node, and deleted values that are still stored here would come back.
+ * Deletes this node's data of shards that have moved to other nodes, and reports each deletion to the authority. Until
+ * that report the shard does not move again, and its replicas keep their tombstones. Otherwise the shard could return
+ * to this node, and deleted values that are still stored here would come back.
  */
 public final class Departures {
 
@@ -43,9 +43,9 @@ public final class Departures {
     private final Strays strays;
     private final TreeMap<Integer, Departure> departures = new TreeMap<>();
     /**
-     * The hash slots whose data this event loop has deleted since it last took a new actor id, the id that names its
-     * writes in version vectors. If one of these slots moves back to this node, the loop must take a new id again.
-     * Otherwise its next write would claim to include earlier writes that the node no longer has.
+     * The slots whose data this event loop has deleted since it last took a new actor. If one of these slots moves back
+     * to this node, the loop must take a new actor again. Otherwise its next write would claim to include earlier
+     * writes that the node no longer has.
      */
     private final BitSet forgotten = new BitSet();
 
@@ -67,8 +67,8 @@ public final class Departures {
             }
             if (forgotten.get(here.ring().firstSlot(shard)) && row.entry().isReplica(here.self)) {
                 // This node deleted the shard when it moved away, and is now made its replica again. The data that it
-                // copies from others may lack some of its own earlier writes. A new write under the old version-vector
-                // id would claim to include those, so switch to a new id.
+                // copies from others may lack some of its own earlier writes. A new write under the old actor would
+                // claim to include those, so switch to a new one.
                 here.renewActor();
                 forgotten.clear();
             }

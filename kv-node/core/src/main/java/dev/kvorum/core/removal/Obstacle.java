@@ -2,9 +2,9 @@ package dev.kvorum.core.removal;
 
 /** Why the deleted and expired keys of a shard are not removed at present. */
 public enum Obstacle {
-    /** Some node may run an older build that cannot take part in removing tombstones. */
+    /** Some node may run an older build that cannot take part in a sweep. */
     FEATURE_LEVEL,
-    /** A replica of the shard has lost its data, or is still copying them from the others. */
+    /** A replica of the shard is incomplete. */
     REPLICA_INCOMPLETE,
     /** A replica is moving to another node. */
     REPLICA_MOVING,
@@ -13,10 +13,10 @@ public enum Obstacle {
     /** The disk of a replica is full. */
     REPLICA_FULL,
     /**
-     * A replica refuses to purge tombstones up to the requested time, because its own clock has not reached that time.
-     * So it is behind by more than {@code removeAfterMs}, or has not yet learned the cluster's time after its start.
+     * A replica refuses the requested horizon, because its own clock has not reached that time. So it is behind by more
+     * than {@code removeAfterMs}, or has not yet learned the cluster's time after its start.
      */
     CLOCK_BEHIND,
-    /** A replica refused the last attempt to remove tombstones, or did not answer. */
+    /** A replica refused the last sweep, or did not answer. */
     ATTEMPT_FAILED
 }

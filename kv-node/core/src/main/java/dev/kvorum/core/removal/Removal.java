@@ -25,9 +25,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Schedules sweeps, the scans that remove a shard's deleted and expired keys from all its replicas. One instance serves
- * a subset of the shards, and sweeps one at a time. A shard is scanned only if it may have a tombstone that is old
- * enough. This node knows that from its last sweep and the writes since; after a start it scans each shard once.
+ * Schedules sweeps, the scans that remove a shard's deleted and expired keys from all its replicas. Each lane has one
+ * instance, which sweeps one shard at a time. A shard is scanned only if it may have a tombstone that is old enough.
+ * This node knows that from its last sweep and the writes since; after a start it scans each shard once.
  */
 public final class Removal {
     private static final int LOOK_EVERY_MS = 250;
@@ -193,8 +193,8 @@ public final class Removal {
     }
 
     /**
-     * Aborts the removal of tombstones from a shard whose replicas have changed. The new replicas have not confirmed
-     * that they hold those tombstones. If another node sweeps the shard from now on, what is known here gets outdated.
+     * Aborts the sweep of a shard whose replicas have changed. The new replicas have not confirmed that they hold its
+     * tombstones. If another node sweeps the shard from now on, what is known here gets outdated.
      */
     public void onEntryChanged(int shard) {
         if (sweep != null && sweep.shard == shard) {

@@ -22,9 +22,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica's part in removing a shard's tombstones that are older than a cut-off time, the horizon. The shard's
- * first replica leads all replicas through three stages ({@link Sweep}). A replica reports a stage as done only when
- * its requests in progress have ended, so that a slow read cannot restore a deleted value by read repair.
+ * One replica's part in removing a shard's tombstones that are older than the horizon. The shard's first replica leads
+ * all replicas through three stages ({@link Sweep}). A replica reports a stage as done only when its requests in
+ * progress have ended, so that a slow read cannot restore a deleted value by read repair.
  *
  * <ol>
  *   <li>Confirm: the replica reports which of the tombstones it holds durably. From now on it gives new writes
@@ -35,10 +35,7 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 public final class Steps {
-    /**
-     * Delivers this replica's answer to the replica that leads the removal of the shard's tombstones, which may be this
-     * node.
-     */
+    /** Delivers this replica's answer to the replica that leads the sweep, which may be this node. */
     interface Answers {
         void answer(NodeId leader, ReplicationMessage answer);
     }

@@ -53,8 +53,8 @@ final class Sweep {
     private long batchDeathMs = Long.MAX_VALUE;
 
     /**
-     * The work that was in progress on the shard when this removal of tombstones began. The scan waits for it to end,
-     * or it could miss a tombstone that is still being written.
+     * The work that was in progress on the shard when this sweep began. The scan waits for it to end, or it could miss
+     * a tombstone that is still being written.
      */
     private final Settling.Round earlierWork;
 

@@ -35,8 +35,8 @@ final class Answers {
     }
 
     /**
-     * Answers another replica's request for Merkle tree hashes. Unlike reads and writes, it is answered even if the
-     * sender's ring is outdated: hashes change no data, and only tell the sender which keys to fetch.
+     * Answers another replica's request for hashes. Unlike reads and writes, it is answered even if the sender's ring
+     * is outdated: hashes change no data, and only tell the sender which keys to fetch.
      */
     void onHashRequest(NodeId from, HashRequest request) {
         long id = here.nextId();

@@ -17,10 +17,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps comparing this node's shards with their other replicas, and fetches the objects that this node lacks. One
- * instance serves one subset of the shards. Each round visits the other nodes in turn: a {@link Descent} compares
- * Merkle trees to find the key ranges that differ, and a {@link Fetch} gets their objects. Nothing is sent unasked, so
- * a node that is far behind catches up at its own pace.
+ * Keeps comparing this node's shards with their other replicas, and fetches the objects that this node lacks. Each lane
+ * has one instance. Each round visits the other nodes in turn: a {@link Descent} compares hash trees to find the key
+ * ranges that differ, and a {@link Fetch} gets their objects. Nothing is sent unasked, so a node that is far behind
+ * catches up at its own pace.
  *
  * <p>After a failure the round goes on with the next node. The next round finds the remaining differences.
  */
@@ -48,8 +48,8 @@ final class AntiEntropy {
 
     /**
      * While this node urgently repairs one shard: the replicas from which it has yet to fetch that shard. Null during
-     * regular anti-entropy. A repair is urgent when hints for the shard were dropped, or before its tombstones are
-     * purged.
+     * regular anti-entropy. A repair is urgent when hints for the shard were dropped, or before a sweep removes its
+     * tombstones.
      */
     private @Nullable List<NodeId> hurried;
 
@@ -170,8 +170,8 @@ final class AntiEntropy {
     }
 
     /**
-     * Whether this node may compare Merkle trees with the peer. Both must be serving reads. Any other node is starting,
-     * stopping, barred from using its data, or already copying its shards from other replicas.
+     * Whether this node may compare hash trees with the peer. Both must be voting. Any other node is starting,
+     * stopping, fenced or merging.
      */
     private boolean mayCompare(NodeId peer) {
         return here.table().has(Feature.ANTI_ENTROPY)

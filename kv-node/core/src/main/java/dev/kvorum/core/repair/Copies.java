@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies whole shards from other replicas, page by page, and merges them into this node's data. Each shard is copied
  * from enough replicas that together they hold every acknowledged write. A replica can be copied from even if it is
- * itself recovering unsynced writes: only the data on its disk count.
+ * itself merging: only the data on its disk count.
  *
  * <p>With each request this node sends the hashes of its own objects, and gets only the other objects. So the second
  * replica sends next to nothing. After a crash the copy starts over, but objects that have already arrived are not sent
@@ -177,8 +177,7 @@ final class Copies {
 
     /**
      * Whether the shard may be copied from this replica. A shard that is moving to this node is copied only from the
-     * replica that this node replaces. That replica must not be recovering from a kernel restart, because it may then
-     * lack unsynced writes.
+     * replica that this node replaces. That replica must not be merging, because it may then lack unsynced writes.
      */
     private boolean isSource(int shard, NodeId replica) {
         NodeId only = predecessor(shard);
@@ -214,8 +213,8 @@ final class Copies {
 
     /**
      * Whether the next page of a shard copy may be requested. While clients are active, only one page is in flight.
-     * Copying that recovers unsynced writes after a kernel restart is not throttled: after a power failure of all
-     * nodes, no read succeeds until it is over.
+     * Merging after a kernel restart is not throttled: after a power failure of all nodes, no read succeeds until it is
+     * over.
      */
     private boolean mayAsk() {
         if (here.standing() == Standing.MERGING) {
@@ -285,9 +284,9 @@ final class Copies {
     }
 
     /**
-     * At the end of a shard copy, stores the time up to which the source replica may have purged tombstones. The time
-     * is written even if it is 0, because that write also syncs the disk. The source skipped objects that this node
-     * already had, and those might otherwise not be durable yet.
+     * At the end of a shard copy, stores the source replica's horizon. It is written even if it is 0, because that
+     * write also syncs the disk. The source skipped objects that this node already had, and those might otherwise not
+     * be durable yet.
      */
     private void keepHorizon(Stream stream, long horizonMs) {
         stream.unmerged++;

@@ -12,14 +12,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Compares the Merkle trees of this node and another replica. It begins with the shards that both hold, and splits each
- * range that differs, down to single leaves (hash slots). Each level costs one round trip.
+ * Compares the hash trees of this node and another replica. It begins with the shards that both hold, and splits each
+ * range that differs, down to single slots. Each level costs one round trip.
  */
 final class Descent extends Exchange {
 
     private static final int FAN_OUT = 16;
 
-    /** For each Merkle tree leaf (hash slot) that differs: this node's hash XOR the other replica's. */
+    /** For each slot that differs: this node's hash XOR the other replica's. */
     final SortedMap<Integer, Long> found = new TreeMap<>();
 
     private List<SlotRange> ranges = List.of();

@@ -7,8 +7,7 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
 /**
- * Tracks the Merkle tree leaves (hash slots) in which this node and one other replica differ, and decides when to fetch
- * their keys.
+ * Tracks the slots in which this node and one other replica differ, and decides when to fetch their keys.
  *
  * <p>Most differences are writes in flight, and are gone at the next comparison. A difference is <em>lasting</em> if
  * the XOR of the two replicas' hashes is the same twice in a row. Writes to other keys that reach both replicas do not
@@ -21,8 +20,8 @@ final class Differences {
     private static final int MOST_WAIT_MS = 600_000;
 
     /**
-     * If a Merkle tree leaf still differs this long after its keys were fetched, this node recomputes its hash from the
-     * objects. The delay lets the other replica fetch first, in case that replica is the one behind.
+     * If a slot still differs this long after its keys were fetched, this node recomputes its hash from the objects.
+     * The delay lets the other replica fetch first, in case that replica is the one behind.
      */
     static final int DOUBT_MS = 5_000;
 
@@ -61,9 +60,7 @@ final class Differences {
 
     private final TreeMap<Integer, Difference> bySlot = new TreeMap<>();
 
-    /**
-     * Records the result of a Merkle tree comparison: for each leaf that differs, the XOR of the two replicas' hashes.
-     */
+    /** Records the result of a comparison: for each slot that differs, the XOR of the two replicas' hashes. */
     void onCompared(SortedMap<Integer, Long> found, long nowMs) {
         bySlot.keySet().retainAll(found.keySet());
         found.forEach((slot, xor) ->
@@ -71,9 +68,8 @@ final class Differences {
     }
 
     /**
-     * The Merkle tree leaves (hash slots) whose keys should now be fetched from the replica with which this node
-     * compares itself. A leaf is due if it differed in the same way twice in a row, or has kept differing for its whole
-     * back-off time.
+     * The slots whose keys should now be fetched from the replica with which this node compares itself. A slot is due
+     * if it differed in the same way twice in a row, or has kept differing for its whole back-off time.
      */
     BitSet due(long nowMs) {
         BitSet due = new BitSet();
@@ -81,7 +77,7 @@ final class Differences {
         return due;
     }
 
-    /** Called when this node has fetched and merged all objects that the other replica held in this hash slot. */
+    /** Called when this node has fetched and merged all objects that the other replica held in this slot. */
     void onFetched(int slot, long nowMs) {
         Difference difference = Objects.requireNonNull(bySlot.get(slot));
         if (difference.stage != Stage.LASTING) {
@@ -92,8 +88,8 @@ final class Differences {
     }
 
     /**
-     * Reports each Merkle tree leaf that still differs some time after its keys were fetched, once per fetch. This
-     * node's hash of the leaf may be wrong, so the caller recomputes it.
+     * Reports each slot that still differs some time after its keys were fetched, once per fetch. This node's hash of
+     * the slot may be wrong, so the caller recomputes it.
      */
     void doubt(long nowMs, IntConsumer doubted) {
         bySlot.forEach((slot, difference) -> {
@@ -105,8 +101,8 @@ final class Differences {
     }
 
     /**
-     * Adds to {@code slots} the Merkle tree leaves that differed in the same way in two comparisons in a row. Returns
-     * the age of the oldest such difference in milliseconds.
+     * Adds to {@code slots} those that differed in the same way in two comparisons in a row. Returns the age of the
+     * oldest such difference in milliseconds.
      */
     long lasting(long nowMs, BitSet slots) {
         long oldestMs = 0;

@@ -5,7 +5,7 @@ import dev.kvorum.core.shard.LaneState;
 
 /**
  * One phase of anti-entropy with another replica: comparing hashes, or fetching objects. It waits for one answer at a
- * time, from that replica or from the local database.
+ * time, from that replica or from the local store.
  */
 abstract sealed class Exchange permits Descent, Fetch {
 

@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  * own objects and sends their hashes. The other replica answers with those of its objects whose hashes are not among
  * them, and this node merges them.
  *
- * <p>A page begins in a hash slot that the Merkle trees showed to differ, and may run on through further slots of the
- * shard. With few keys in each slot, that saves most round trips.
+ * <p>A page begins in a slot that the hash trees showed to differ, and may run on through further slots of the shard.
+ * With few keys in each slot, that saves most round trips.
  */
 final class Fetch extends Exchange {
 
-    /** The hash slots whose keys are still to be compared, and a callback for each slot that is finished. */
+    /** The slots whose keys are still to be compared, and a callback for each slot that is finished. */
     record Work(BitSet slots, IntConsumer done) {}
 
     private final LocalObjects objects;
@@ -66,7 +66,7 @@ final class Fetch extends Exchange {
 
     /**
      * If this node is waiting for objects of the given shard from the other replica, ignores the coming answer and asks
-     * again at the next timer tick. Called before tombstones are purged, because an answer sent earlier could bring a
+     * again at the next timer tick. Called before tombstones are removed, because an answer sent earlier could bring a
      * deleted value back.
      */
     void askAgain(int shard) {

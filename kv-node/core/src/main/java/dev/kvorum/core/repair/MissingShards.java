@@ -13,17 +13,17 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
 /**
- * Decides which shards of one replication state machine must be copied from other replicas, and reports when they have
- * been. There are three reasons to copy:
+ * Decides which shards of one lane must be copied from other replicas, and reports when they have been. There are three
+ * reasons to copy:
  *
  * <ul>
- *   <li><b>Merge.</b> After the kernel restarted, writes that were not synced may be missing. After a recovery
- *       by force, so may shards that the node had deleted. The node copies all shards of which it is a complete
- *       replica, and counts towards read quorums only after that.
- *   <li><b>Rebuild.</b> On a new, empty disk everything is missing. The node copies each of its shards and reports it
- *       to the cluster's Raft group, which then lets the replica serve reads. The copy begins only when no replica
- *       works under an earlier epoch of the shard any more. Otherwise it could miss a write whose quorum still counts
- *       an acknowledgement from the lost disk.
+ *   <li><b>Merge.</b> After the kernel restarted, writes that were not synced may be missing. After a recovery by
+ *       force, so may shards that the node had deleted. The node copies all shards of which it is a complete replica,
+ *       and votes only after that.
+ *   <li><b>Rebuild.</b> On a new volume everything is missing. The node copies each of its shards and reports it to the
+ *       authority, which then lets the replica serve reads. The copy begins only when no replica works under an earlier
+ *       epoch of the shard any more. Otherwise it could miss a write whose quorum still counts an acknowledgement from
+ *       the lost volume.
  *   <li><b>Move.</b> When a replica moves to this node, the node copies the shard from the replica that it replaces.
  * </ul>
  */
@@ -37,17 +37,16 @@ public final class MissingShards {
     private final IntPredicate hasStray;
 
     /**
-     * Shards that this node has copied in full and reported to the cluster's Raft group, each with its epoch at that
-     * time. They are not copied again while the report is processed.
+     * Shards that this node has copied in full and reported to the authority, each with its epoch at that time. They
+     * are not copied again while the report is processed.
      */
     private final TreeMap<Integer, Long> rebuilt = new TreeMap<>();
 
     private boolean merging;
 
     /**
-     * Whether the shards that this object handles have got back, from other replicas, the unsynced writes that a kernel
-     * restart may have lost. A node has one such object for each group of shards, and stays in recovery until all are
-     * done. This flag keeps a finished group from copying again meanwhile.
+     * Whether this lane has merged its shards from other replicas. The node is merging until all its lanes are done.
+     * This flag keeps a finished lane from copying again meanwhile.
      */
     private boolean merged;
 
@@ -59,8 +58,8 @@ public final class MissingShards {
     }
 
     /**
-     * Starts, continues or stops the copying of shards from other replicas. Called when the ring, the reachable nodes,
-     * or this node's permission to serve its data has changed.
+     * Starts, continues or stops the copying of shards from other replicas. Called when the ring, the live nodes or
+     * this node's standing has changed.
      */
     public void reconsider() {
         boolean mustMerge = here.standing() == Standing.MERGING && here.hasRing();
@@ -72,8 +71,8 @@ public final class MissingShards {
             merging = false;
             copies.clear();
         }
-        // Copy missing shards even while recovering unsynced writes. That recovery reads from full replicas, so two
-        // recovering nodes could otherwise each wait for ever for the other to copy a shard that it lacks.
+        // Copy missing shards even while merging. A merge reads from complete replicas, so two merging nodes could
+        // otherwise each wait for ever for the other to copy a shard that it lacks.
         if (here.coordinates() && here.hasRing()) {
             here.table().lacking().stream()
                     .filter(shard -> !hasStray.test(shard))
@@ -134,9 +133,9 @@ public final class MissingShards {
 
     /**
      * Called when the replicas of a shard have changed. Drops an unfinished copy of the shard, so that it starts again
-     * from the replicas that have all data now. If the node is recovering unsynced writes after a kernel restart, that
-     * recovery is queued again here, provided the ring still lists its replica as complete. Otherwise the node has left
-     * the shard, or {@link #reconsider} copies it as a missing one.
+     * from the replicas that are complete now. If the node is merging, the shard's merge is queued again here, provided
+     * the ring still lists its replica as complete. Otherwise the node has left the shard, or {@link #reconsider}
+     * copies it as a missing one.
      */
     void onEntryChanged(int shard) {
         if (copies.remove(shard) && merging) {

@@ -8,14 +8,12 @@ import dev.kvorum.core.shard.Throttle;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes the database recompute leaves of its Merkle tree from the stored objects, a few leaves (hash slots) at a time.
- */
+/** Makes the store recompute leaves of its hash tree from the stored objects, a few slots at a time. */
 final class Rehashes {
 
     /**
-     * About this many bytes of objects are read at a time to recompute hashes. How many hash slots that covers is
-     * estimated from the previous read.
+     * About this many bytes of objects are read at a time to recompute hashes. How many slots that covers is estimated
+     * from the previous read.
      */
     private static final int PIECE_BYTES = 1 << 20;
 

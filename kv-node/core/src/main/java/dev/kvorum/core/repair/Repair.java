@@ -20,8 +20,7 @@ import dev.kvorum.core.shard.Replica;
 import java.util.function.IntPredicate;
 
 /**
- * All repair work of one replication state machine, under one rate limit: copying whole shards, anti-entropy, and
- * recomputing the Merkle tree.
+ * All repair work of one lane, under one rate limit: copying whole shards, anti-entropy, and recomputing the hash tree.
  */
 public final class Repair implements Fetching {
 
@@ -146,7 +145,7 @@ public final class Repair implements Fetching {
     }
 
     /**
-     * Called when another replica refused the request with this id, or the local database failed it. Ids that do not
+     * Called when another replica refused the request with this id, or the local store failed it. Ids that do not
      * belong to repair are ignored.
      */
     public void onFailed(long id) {

@@ -2,9 +2,7 @@ package dev.kvorum.core.repair;
 
 import java.util.OptionalLong;
 
-/**
- * The progress of shard copies and anti-entropy, for one of a node's replication state machines or summed over several.
- */
+/** The progress of shard copies and anti-entropy, for one lane or summed over several. */
 public record RepairProgress(Copying copying, Comparing comparing) {
 
     public static final RepairProgress NONE = new RepairProgress(new Copying(0, 0, 0, 0, 0), new Comparing(0, 0, 0, 0));
@@ -44,11 +42,11 @@ public record RepairProgress(Copying copying, Comparing comparing) {
     /**
      * The state of anti-entropy.
      *
-     * @param comparisons how many Merkle tree comparisons with another node have finished
-     * @param differingSlots leaves of the tree that differed from a reachable replica in the same way twice in a row;
-     *     each has a key that differs
+     * @param comparisons how many comparisons with another node have finished
+     * @param differingSlots slots that differed from a reachable replica in the same way twice in a row; each has a key
+     *     that differs
      * @param oldestMs for how long the oldest of these differences has been the same
-     * @param uncheckedSlots leaves whose hashes are yet to be computed anew from the objects
+     * @param uncheckedSlots slots whose hashes are yet to be computed anew from the objects
      */
     public record Comparing(long comparisons, int differingSlots, long oldestMs, int uncheckedSlots) {
 

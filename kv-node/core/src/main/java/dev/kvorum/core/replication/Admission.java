@@ -65,8 +65,8 @@ final class Admission {
     }
 
     /**
-     * Lets a request wait while the nodes agree on which of them coordinates its shard's writes. The request must have
-     * had no effect yet, because it later starts from the beginning.
+     * Lets a request wait while the nodes agree on its shard's home. The request must have had no effect yet, because
+     * it later starts from the beginning.
      */
     void hold(Origin origin, ClientRequest request, long deadlineMs) {
         early.add(new Early(origin, request, deadlineMs));

@@ -25,8 +25,8 @@ import dev.kvorum.core.version.KvObject;
 import java.util.List;
 
 /**
- * Carries out the client requests for the shards of one replication state machine. Passes each answer of a replica or
- * the disk, each timer and each ring change to the read, write or forwarded request that it concerns.
+ * Carries out the client requests for the shards of one lane. Passes each answer of a replica or the disk, each timer
+ * and each ring change to the read, write or forwarded request that it concerns.
  */
 public final class Coordinator implements Settling.Requests {
 
@@ -72,9 +72,7 @@ public final class Coordinator implements Settling.Requests {
         requests.take(new Origin.Door(requestId), request);
     }
 
-    /**
-     * Tries again the requests that wait for a shard's write coordinator to be agreed, or for more reachable replicas.
-     */
+    /** Tries again the requests that wait for a shard's home to be agreed, or for more reachable replicas. */
     public void retryWaiting() {
         requests.retryWaiting();
     }
@@ -117,10 +115,9 @@ public final class Coordinator implements Settling.Requests {
     }
 
     /**
-     * Called when one more replica, {@code backer}, has promised to accept only this node as the shard's write
-     * coordinator. Resends to it the unfinished writes that depend on the present value, such as increments. Two
-     * coordinators could compute such writes from the same old value, so acknowledgements that the replica sent before
-     * its promise were ignored.
+     * Called when one more replica, {@code backer}, backs this node as the shard's home. Resends to it the unfinished
+     * dependent writes. Two homes could compute such writes from the same old value, so acknowledgements that the
+     * replica sent before it backed this node were ignored.
      */
     public void onBacked(Claim claim, NodeId backer) {
         for (ClientOperation operation : operations.inOrder()) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * reachable.
  */
 final class Fallbacks {
-    /** A node outside the replica set that was asked to keep a write as a hint for an unreachable replica. */
+    /** A fallback that was asked to keep a write as a hint for an unreachable replica. */
     static final class StandIn {
         final NodeId replica;
         final NodeId fallback;
@@ -32,8 +32,8 @@ final class Fallbacks {
     }
 
     /**
-     * For each unreachable replica, asks a node outside the replica set to keep the write as a hint. Called when the
-     * write is replicated, and again when the reachable nodes change.
+     * For each unreachable replica, asks a fallback to keep the write as a hint. Called when the write is replicated,
+     * and again when the reachable nodes change.
      */
     void send(WriteOperation lead) {
         List<StandIn> former = lead.standIns;
@@ -88,9 +88,8 @@ final class Fallbacks {
     }
 
     /**
-     * Whether hints on nodes outside the replica set may count towards W for this write (a sloppy quorum). Never true
-     * for a write that depends on the present value, such as an increment: two coordinators could each reach W with
-     * different nodes.
+     * Whether this write is sloppy, so that hints on fallbacks may count towards W. Never true for a dependent write:
+     * two homes could each reach W with different nodes.
      */
     boolean isSloppy(WriteOperation write) {
         return here.table().isSloppy(write.key())
@@ -100,17 +99,17 @@ final class Fallbacks {
     }
 
     /**
-     * The nodes that could count towards W for this write. These are the given replicas and, under a sloppy quorum, the
-     * reachable nodes that could keep hints for the unreachable replicas.
+     * The nodes that could count towards W for this write. These are the given replicas and, if the write is sloppy,
+     * the reachable fallbacks that could keep hints for the unreachable replicas.
      */
     List<NodeId> withReachable(List<NodeId> replicas, WriteOperation write) {
         return isSloppy(write) ? with(replicas, choose(write).stream()) : replicas;
     }
 
     /**
-     * The nodes that count towards W for this write. These are the given replicas, which hold the write, and under a
-     * sloppy quorum the nodes that have stored hints for the other replicas. Hints may be dropped, so they count only
-     * once a replica that serves reads holds the write.
+     * The nodes that count towards W for this write. These are the given replicas, which hold the write, and for a
+     * sloppy write the fallbacks that have stored hints for the other replicas. Hints may be dropped, so they count
+     * only once a replica that serves reads holds the write.
      */
     List<NodeId> withKept(List<NodeId> replicas, WriteOperation write) {
         boolean counts = isSloppy(write) && here.table().row(write.shard).hasVoterAmong(replicas);

@@ -16,8 +16,8 @@ final class ForwardOperation extends ClientOperation {
      * The route of a forwarded request.
      *
      * @param target the node that is asked to coordinate the request
-     * @param redirections how often a target has named another node as the shard's write coordinator
-     * @param detour whether the target may relay a write to the coordinator, instead of only naming that node
+     * @param redirections how often a target has named another node as the shard's home
+     * @param detour whether the target may relay a write to the home, instead of only naming that node
      */
     record Way(NodeId target, int redirections, Detour detour) {}
 

@@ -29,8 +29,8 @@ final class Forwards {
     private static final int MOST_REFUSALS = 3;
 
     /**
-     * How often a forwarded write follows a node's reply that another node coordinates its shard. More redirections
-     * mean that the nodes still disagree, so the write waits for the next timer tick and starts over.
+     * How often a forwarded write follows a node's reply that another node is its shard's home. More redirections mean
+     * that the nodes still disagree, so the write waits for the next timer tick and starts over.
      */
     private static final int MOST_REDIRECTIONS = 3;
 
@@ -76,8 +76,7 @@ final class Forwards {
     }
 
     /**
-     * Forwards a write to {@code guide}, a replica that relays it to the shard's write coordinator, which this node
-     * cannot reach.
+     * Forwards a write to {@code guide}, a replica that relays it to the shard's home, which this node cannot reach.
      */
     void startOver(WriteOperation write, NodeId guide) {
         here.trace(Event.FORWARDED, write.shard);
@@ -106,10 +105,10 @@ final class Forwards {
     }
 
     /**
-     * Called when the target of a forwarded write did nothing and named another node as the shard's write coordinator.
-     * This node forwards the write there. If that node is unreachable, or not yet known to have a full copy, the first
-     * target is asked to relay the write. If targets keep redirecting, or name this node, the coordinator is still
-     * changing, and the write waits.
+     * Called when the target of a forwarded write did nothing and named another node as the shard's home. This node
+     * forwards the write there. If that node is unreachable, or not yet known to be complete, the first target is asked
+     * to relay the write. If targets keep redirecting, or name this node, the home is still changing, and the write
+     * waits.
      */
     void onNotHome(NodeId from, NotHome answer) {
         if (operations.get(answer.id()) instanceof ForwardOperation forward && from.equals(forward.target)) {

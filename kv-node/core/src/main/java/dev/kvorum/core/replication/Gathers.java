@@ -180,21 +180,21 @@ final class Gathers {
     }
 
     /**
-     * Whether a reachable replica remains that was not asked yet. A new write coordinator skips replicas that have not
-     * accepted it, because they could still take writes from its predecessor after answering. While such a replica
-     * remains, a read that lacks answers waits instead of failing, and the timer for hedged requests checks again.
+     * Whether a reachable replica remains that was not asked yet. A new home skips replicas that do not back it,
+     * because they could still take writes from its predecessor after answering. While such a replica remains, a read
+     * that lacks answers waits instead of failing, and the timer for hedged requests checks again.
      */
     private boolean awaitsBackers(Gather gather) {
         return voters(gather.shard).stream().anyMatch(replica -> mayAsk(gather, replica));
     }
 
     /**
-     * Whether this node, as a new write coordinator, must not yet read the replica before a write such as an increment.
-     * A replica that has not accepted this node as the coordinator could answer the read, and afterwards acknowledge an
-     * increment of the old coordinator. This node would miss that increment.
+     * Whether this node, as a new home, must not yet read the replica before a dependent write. A replica that does not
+     * back this node could answer the read, and afterwards acknowledge an increment of the old home. This node would
+     * miss that increment.
      *
-     * <p>Always false with three replicas. This node and the replica that accepted it are two of them, so a rival
-     * coordinator can only be the third. That node's answer includes its own writes.
+     * <p>Always false with three replicas. This node and its backer are two of them, so a rival home can only be the
+     * third. That node's answer includes its own writes.
      */
     private boolean mayBackAnother(Gather gather, NodeId replica) {
         if (!(gather.owner instanceof WriteOperation write) || write.tenure == null) {
@@ -234,9 +234,8 @@ final class Gathers {
     }
 
     /**
-     * The best replica that was not asked yet. In order, prefers this node, nodes that answer probes, nodes that have
-     * not recently started or paused, and nodes in this node's zone. Among equals, takes the one with the fewest
-     * unanswered reads from this node.
+     * The best replica that was not asked yet. In order, prefers this node, nodes that answer probes, steady nodes, and
+     * nodes in this node's zone. Among equals, takes the one with the fewest unanswered reads from this node.
      */
     private @Nullable NodeId nextCandidate(Gather gather) {
         NodeId best = null;
@@ -283,9 +282,8 @@ final class Gathers {
 
     /**
      * The best other replica to which this node can forward a read that it cannot serve from its own data; null if none
-     * can serve reads. Even a slow replica is better than a coordinator that holds no replica of the shard. The purging
-     * of tombstones waits only for reads that replicas coordinate, so any other read could bring a deleted value back
-     * by read repair.
+     * can serve reads. Even a slow replica is better than a coordinator that holds no replica of the shard. A sweep
+     * waits only for reads that replicas coordinate, so any other read could bring a deleted value back by read repair.
      */
     @Nullable
     NodeId bestReplica(int shard, List<NodeId> except) {

@@ -3,9 +3,8 @@ package dev.kvorum.core.replication;
 import dev.kvorum.core.ring.Key;
 
 /**
- * The keys that a write coordinator may overwrite without first reading other replicas. It has read and written each of
- * them since the last take-over, an event after which another node may have coordinated the shard's writes. The set is
- * bounded: a forgotten key costs one extra read, never a value.
+ * The keys that a home may overwrite without first reading other replicas. It has read and written each of them since
+ * the last take-over. The set is bounded: a forgotten key costs one extra read, never a value.
  *
  * <p>Each key is kept as a 64-bit hash of bucket, key and number of the take-over, so that a new take-over invalidates
  * all entries at once. A collision would skip a needed read, but has probability 2⁻⁶⁴ for a pair of keys. Each process

@@ -36,8 +36,8 @@ final class Mutations {
     private static final Result CONDITION_FAILED = new Result.ConditionFailed();
 
     /**
-     * How far the timestamp in a client's causal context may be ahead of the cluster's clock, if the key has none that
-     * high. A write takes on that timestamp, and its tombstone would not be removed before that time.
+     * How far the timestamp in a client's context may be ahead of the cluster's clock, if the key has none that high. A
+     * write takes on that timestamp, and its tombstone would not be removed before that time.
      */
     private static final long MAX_AHEAD_MS = 3_600_000L * 3;
 
@@ -132,8 +132,8 @@ final class Mutations {
     }
 
     /**
-     * The version that a write such as an increment replaces: the client's causal context, plus the value from which
-     * the result was computed. Null if the client sent no context; the write then replaces all values.
+     * The version that a write such as an increment replaces: the client's context, plus the value from which the
+     * result was computed. Null if the client sent no context; the write then replaces all values.
      */
     private static @Nullable Version withRead(WriteOperation write, @Nullable Sibling current) {
         Version context = write.request.context();
@@ -141,8 +141,8 @@ final class Mutations {
     }
 
     /**
-     * Issues the write's id in the version vector: this node's actor id and the next counter. If a forged context from
-     * a client already includes that counter, the node switches to a new actor id.
+     * Issues the write's dot: this lane's actor and the next counter. If a forged context from a client already
+     * includes that counter, the lane switches to a new actor.
      */
     private Dot nextDot(WriteOperation write) {
         Version context = write.request.context() == null ? Version.EMPTY : write.request.context();
@@ -195,7 +195,7 @@ final class Mutations {
 
     /**
      * Why the new object is too large for a client write; null if it is not. Merges between replicas are never refused
-     * for their number of concurrent values.
+     * for their number of siblings.
      */
     private static @Nullable Failed overLimit(WriteOperation write, KvObject object) {
         if (object.siblingCount() > Limits.SIBLINGS_MOST && object.siblingCount() > write.base.siblingCount()) {

@@ -20,8 +20,8 @@ final class ReadOperation extends ClientOperation {
     KvObject merged = KvObject.ABSENT;
 
     /**
-     * Whether the client's causal context is so old that the writes in it may have been deleted, and their tombstones
-     * purged. Possibly no replica knows those writes any more, so the read does not insist on finding them.
+     * Whether the client's context is so old that the writes in it may have been deleted, and their tombstones removed.
+     * Possibly no replica knows those writes any more, so the read does not insist on finding them.
      */
     boolean isContextOld;
 

@@ -96,8 +96,8 @@ final class Reads {
         } else if (isHeld(read, nodes)) {
             answer(read, object, nodes, Repair.NONE_NEEDED);
         } else if (object.isAbsent()) {
-            // While a replica moves, its old and its new node must both hold the result, but only one was read. The key
-            // does not exist, so read repair has nothing to send: count the other node towards R too.
+            // While a replica moves, its source and its target must both hold the result, but only one was read. The
+            // key does not exist, so read repair has nothing to send: count the other node towards R too.
             nodes.add(here.entry(read.shard).replicas().getLast());
             answer(read, object, nodes, Repair.NONE_NEEDED);
         } else {
@@ -121,7 +121,7 @@ final class Reads {
 
     /**
      * Whether this node's own replica is among those that answered the read. If the replica is being moved from this
-     * node to another, an answer from the destination counts as well.
+     * node to another, an answer from the target counts as well.
      */
     private boolean hasOwnCopy(Gather gather) {
         Move move = here.table().row(gather.shard).move();

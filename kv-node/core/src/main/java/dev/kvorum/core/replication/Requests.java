@@ -12,9 +12,8 @@ import dev.kvorum.core.shard.Claim;
 import dev.kvorum.core.shard.LaneState;
 
 /**
- * Decides which node coordinates a client request, and starts or forwards it. A write goes to the one replica that
- * currently coordinates the shard's writes. A read stays on this node if it can serve the shard, and otherwise goes to
- * another replica.
+ * Decides which node coordinates a client request, and starts or forwards it. A write goes to the shard's home. A read
+ * stays on this node if it can serve the shard, and otherwise goes to another replica.
  */
 final class Requests {
 
@@ -85,9 +84,8 @@ final class Requests {
 
     /**
      * Whether a write must wait because one of the shard's replicas is moving to another node, and fewer than W
-     * replicas have accepted this node as the write coordinator. As the move proceeds, another node may become the
-     * coordinator. The remaining replicas would then never accept this node, and a write already sent could not reach
-     * W.
+     * replicas back this node. As the move proceeds, another node may become the home. The remaining replicas would
+     * then never back this node, and a write already sent could not reach W.
      */
     private boolean awaitsMove(WriteOperation write, Claim tenure) {
         Row row = here.table().row(write.shard);
@@ -103,10 +101,9 @@ final class Requests {
     }
 
     /**
-     * Whether a write that needs a majority must wait, because no majority has accepted this node as the write
-     * coordinator. The write could not be acknowledged, but would stay on this disk. When the replicas are merged
-     * later, its timestamp might beat acknowledged writes of the coordinator that the majority did accept, and so set a
-     * counter back.
+     * Whether a write that needs a majority must wait, because no majority backs this node. The write could not be
+     * acknowledged, but would stay on this disk. When the replicas are merged later, its timestamp might beat
+     * acknowledged writes of the home that the majority did back, and so set a counter back.
      */
     private boolean lacksBackers(WriteOperation write, Claim tenure) {
 
@@ -116,8 +113,8 @@ final class Requests {
     }
 
     /**
-     * Lets a write wait until the replicas have accepted this node as the shard's write coordinator. If a replica has
-     * named another coordinator that this node cannot reach, the write is relayed through that replica instead.
+     * Lets a write wait until the replicas back this node as the shard's home. If a replica has named another home that
+     * this node cannot reach, the write is relayed through that replica instead.
      */
     private void waitForHome(WriteOperation write) {
         Claim claim = here.homes.claim(write.shard);
@@ -130,8 +127,8 @@ final class Requests {
     }
 
     /**
-     * Forwards a write to {@code home}, the node that coordinates the shard's writes. If another node forwarded the
-     * write here and did not ask for a relay, that node is only told where to send it.
+     * Forwards a write to the shard's home. If another node forwarded the write here and did not ask for a relay, that
+     * node is only told where to send it.
      */
     private void goToHome(Origin origin, ClientRequest request, int shard, long deadlineMs, NodeId home) {
         if (origin instanceof Origin.Peer(NodeId node, long id, Detour detour) && detour == Detour.NONE) {

@@ -6,28 +6,28 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 
 /**
- * The two timestamps that a new write can get. Of several concurrent values, a plain read returns the one with the
- * highest timestamp.
+ * The two timestamps that a new write can get. Of several siblings, a plain read returns the one with the highest
+ * timestamp.
  *
- * <p>A write coordinator that is cut off may store increments that nobody acknowledges. If these counted as newer than
- * those of its successor, the counter would go back when the two nodes meet again. So an increment raises the value's
- * timestamp only by one. The successor's first write raises it by more than all unacknowledged increments together can,
- * and so wins whatever the clocks say.
+ * <p>A home that is cut off may store increments that nobody acknowledges. If these counted as newer than those of its
+ * successor, the counter would go back when the two nodes meet again. So an increment raises the value's timestamp only
+ * by one. The successor's first write raises it by more than all unacknowledged increments together can, and so wins
+ * whatever the clocks say.
  *
  * <p>If a wrong clock has left the key or the shard's horizon far ahead, both timestamps get a lead ({@link
  * Hlc#leadMs}). The lead orders the writes of this key, and touches neither the lane's clock nor expiry.
  *
  * @param now for a write that replaces the value: the time of the cluster's clock
  * @param derived for an increment, an append or a new expiry: the timestamp after that of the present value. If the
- *     coordinator first read other replicas, the timestamp is no earlier than the start of that read, so as to beat
- *     older writes that it missed
+ *     home first read other replicas, the timestamp is no earlier than the start of that read, so as to beat older
+ *     writes that it missed
  */
 record Stamps(long now, long derived) {
     /**
-     * The margin that a coordinator adds to the present value's timestamp to get that of a new write, if a former
-     * coordinator wrote the value. That coordinator may have stored further, unacknowledged increments, each raising
-     * the timestamp by one, and the new write must win over them. The margin exceeds the number of writes that can be
-     * in progress. Timestamps count 65,536 to the millisecond, so it adds only a quarter of a millisecond.
+     * The margin that a home adds to the present value's timestamp to get that of a new write, if a former home wrote
+     * the value. That home may have stored further, unacknowledged increments, each raising the timestamp by one, and
+     * the new write must win over them. The margin exceeds the number of writes that can be in progress. Timestamps
+     * count 65,536 to the millisecond, so it adds only a quarter of a millisecond.
      */
     private static final int LEAP = 1 << 14;
 

@@ -4,8 +4,8 @@ import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.shard.LaneState;
 
 /**
- * Decides how many other replicas a write coordinator must read before it overwrites a key, so that it does not miss a
- * value that its predecessor acknowledged.
+ * Decides how many other replicas a home must read before it overwrites a key, so that it does not miss a value that
+ * its predecessor acknowledged.
  */
 final class TakeOverReads {
 
@@ -19,12 +19,12 @@ final class TakeOverReads {
 
     /**
      * How many other replicas must be read before this write can be applied. Without that read, the write could miss a
-     * value that a previous coordinator acknowledged, and clients would see that value beside the new one. In a
+     * value that a previous home acknowledged, and clients would see that value beside the new one. In a
      * last-write-wins bucket, the missed value could even have a later timestamp and win.
      *
-     * <p>No read is needed if this node has read the key since another node could last have coordinated it. Nor is one
-     * needed for an unconditional write whose causal context says what it replaces, except in a last-write-wins bucket,
-     * or if the context's time is far ahead and only a value on another replica can justify it.
+     * <p>No read is needed if this node has read the key since the last take-over. Nor is one needed for an
+     * unconditional write whose context says what it replaces, except in a last-write-wins bucket, or if the context's
+     * time is far ahead and only a value on another replica can justify it.
      */
     int needed(WriteOperation write) {
         boolean saysWhatItOverwrites = write.request.context() != null

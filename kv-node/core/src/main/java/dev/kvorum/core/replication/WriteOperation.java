@@ -61,28 +61,28 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
 
     /**
      * A timestamp taken just before this node reads the key from other replicas; 0 if it needs no such read. An
-     * increment gets at least this timestamp, so that it wins over unacknowledged writes of an earlier coordinator that
-     * the read missed.
+     * increment gets at least this timestamp, so that it wins over unacknowledged writes of an earlier home that the
+     * read missed.
      */
     long askedHlc;
 
     /**
-     * Identifies the period for which this node has been the shard's write coordinator, as of when it accepted this
-     * write. If the node loses that role before the write is applied, the write starts over.
+     * This node's claim to be the shard's home, as of when it accepted this write. If the claim ends before the write
+     * is applied, the write starts over.
      */
     @Nullable
     Claim tenure;
 
     /**
-     * Whether {@link #base} contains all writes of the key that earlier coordinators of the shard acknowledged. If so,
-     * this node need not read other replicas before later writes of the key.
+     * Whether {@link #base} contains all writes of the key that earlier homes of the shard acknowledged. If so, this
+     * node need not read other replicas before later writes of the key.
      */
     boolean hasTakenOver;
 
     /**
-     * Whether this write goes ahead under a sloppy quorum without having seen all earlier writes of the key. A new
-     * coordinator normally reads them from other replicas first, but too few were reachable. Values that the write has
-     * not seen are not replaced, and stay as concurrent values.
+     * Whether this write goes ahead under a sloppy quorum without having seen all earlier writes of the key. A new home
+     * normally reads them from other replicas first, but too few were reachable. Values that the write has not seen are
+     * not replaced, and stay as siblings.
      */
     boolean readsTooFew;
 
@@ -116,8 +116,7 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     int open = 1;
 
     /**
-     * Whether this write, or one applied in a group with it, depends on the value that it replaced, as an increment
-     * does. If so, only replicas that accept this node as the write coordinator count towards W.
+     * Whether this write, or one applied in a group with it, is a dependent write. If so, only backers count towards W.
      */
     boolean isDependent;
 
@@ -149,9 +148,9 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     }
 
     /**
-     * Whether an acknowledgement from this replica counts towards W. For a write such as an increment, the replica must
-     * accept this node as the write coordinator. Otherwise another coordinator may have read the old value there before
-     * this write arrived, and two increments would return the same number.
+     * Whether an acknowledgement from this replica counts towards W. For a dependent write, the replica must back this
+     * node. Otherwise another home may have read the old value there before this write arrived, and two increments
+     * would return the same number.
      */
     boolean isFoundOn(NodeId replica) {
         return !isDependent || tenure == null || tenure.isBackedBy(replica);

@@ -24,10 +24,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coordinates client writes. A write waits behind earlier modifications of its key. If another node may have
- * coordinated the key meanwhile, other replicas are read first. Then the write is applied and sent to all replicas, and
- * the client is answered once W of them hold it. Writes that wait for the same key are applied as a group, but each
- * gets its own answer.
+ * Coordinates client writes. A write waits behind earlier modifications of its key. If the key was not read since the
+ * last take-over, other replicas are read first. Then the write is applied and sent to all replicas, and the client is
+ * answered once W of them hold it. Writes that wait for the same key are applied as a group, but each gets its own
+ * answer.
  */
 final class Writes {
 
@@ -132,8 +132,8 @@ final class Writes {
      */
     private void commit(WriteOperation first) {
         if (first.tenure != here.homes.tenure(first.shard)) {
-            // This node lost its role as coordinator after accepting the write, so it may have missed other writes.
-            // Nothing was stored yet, so the write starts over and goes to the current coordinator.
+            // This node stopped being the home after accepting the write, so it may have missed other writes. Nothing
+            // was stored yet, so the write starts over and goes to the present home.
             operations.remove(first.id);
             admission.hold(first.origin, first.request, first.deadlineMs);
             objects.finish(first.key());
@@ -263,9 +263,9 @@ final class Writes {
     }
 
     /**
-     * Called when this node's disk has failed to store a write that the node coordinates. A write such as an increment
-     * then fails as {@code unknown}, even if other replicas store it. This node may compute the next increment without
-     * it, so reporting success could give two clients the same number.
+     * Called when this node's disk has failed to store a write that the node coordinates. A dependent write then fails
+     * as {@code unknown}, even if other replicas store it. This node may compute the next increment without it, so
+     * reporting success could give two clients the same number.
      */
     void onSelfNotStored(WriteOperation lead) {
         for (WriteOperation write = lead; lead.isDependent && write != null; write = write.next) {

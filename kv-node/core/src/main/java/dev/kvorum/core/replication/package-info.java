@@ -7,9 +7,9 @@
  * nodes with an outdated ring.
  *
  * <p>Invariants, explained in {@code docs/internals/replication.md}: a replica acknowledges a write only after its
- * database has reported it durable ({@code Stored}). Only replicas with a full copy of the shard coordinate requests
- * and count towards read quorums. A failed local read is never reported as an absent key. Once a write has been sent or
- * handed to the database, a failure is reported as {@code unknown}, not as {@code not_applied}.
+ * store has reported it durable ({@code Stored}). Only complete replicas coordinate requests and vote. A failed local
+ * read is never reported as an absent key. Once a write has been sent or handed to the store, a failure is reported as
+ * {@code unknown}, not as {@code not_applied}.
  *
  * <p>Other packages see only {@link dev.kvorum.core.replication.Coordinator}. Imports {@code core.shard}, {@code
  * core.lane} and the value types that those use.

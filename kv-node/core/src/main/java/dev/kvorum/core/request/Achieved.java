@@ -26,9 +26,7 @@ public record Achieved(int replicas, int zones, Durability durability, long epoc
          * Read repair did not reach enough replicas before the client was answered. A later read of the key repairs it.
          */
         PENDING,
-        /**
-         * The write used a sloppy quorum: some of the counted nodes only keep it as a hint for an unreachable replica.
-         */
+        /** The write was sloppy: some of the counted nodes only keep it as a hint for an unreachable replica. */
         HINTED
     }
 }

@@ -9,9 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The result of an {@link Operation.Modify}, such as {@code INCR}, applied to the newest live value of a key. It is
- * computed twice. The coordinator computes it to write the new value, and answers with the object from before the
- * write. The node to which the client is connected computes it again from that object, to report the new number or
- * length.
+ * computed twice. The home computes it to write the new value, and answers with the object from before the write. The
+ * node to which the client is connected computes it again from that object, to report the new number or length.
  */
 public sealed interface Change {
 

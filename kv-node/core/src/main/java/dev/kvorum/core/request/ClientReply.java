@@ -16,11 +16,10 @@ public sealed interface ClientReply {
     /**
      * The answer to a write that W replicas hold.
      *
-     * @param context the causal context that the client sends with its next write, to say which values that write
-     *     replaces
+     * @param context what the client sends with its next write, to say which values that write replaces
      * @param contextHlc the timestamp to hand back with that context
-     * @param digest the ETag of the state that the write left at the coordinator
-     * @param previous the object before this write, as the coordinator had it
+     * @param digest the ETag of the state that the write left at the home
+     * @param previous the object before this write, as the home had it
      * @param nowHlcMs the time, in milliseconds since 1970, at which values in {@code previous} count as live or
      *     expired
      */
@@ -34,7 +33,7 @@ public sealed interface ClientReply {
     /**
      * The condition did not hold, or the value cannot be changed in this way (see {@link Change}). Nothing was written.
      *
-     * @param object the object that the coordinator found
+     * @param object the object that the home found
      * @param nowHlcMs the time, in milliseconds since 1970, at which its values count as live or expired
      */
     record ConditionFailed(KvObject object, long nowHlcMs, Achieved achieved) implements ClientReply {}

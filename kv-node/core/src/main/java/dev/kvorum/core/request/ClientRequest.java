@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One operation on one key, as a client asked for it.
  *
- * @param context the version vector of the writes that the client has seen of this key; null when it sent none
+ * @param context the version that the client has seen of this key; null when it sent none
  * @param contextHlc the highest timestamp that the client has seen with that context, 0 without one
  * @param timeoutMs how many milliseconds are left from now until the client gives up
  */

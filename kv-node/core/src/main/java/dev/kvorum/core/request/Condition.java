@@ -1,9 +1,9 @@
 package dev.kvorum.core.request;
 
 /**
- * What must hold for a write to be carried out. The replica that coordinates the shard's writes checks it, for one
- * write per key at a time. So of two clients that both write "if absent" only one succeeds. This is as safe as Redis
- * with failover, but not linearizable: while the coordinator changes, two nodes may each let one write through.
+ * What must hold for a write to be carried out. The home checks it, for one write per key at a time. So of two clients
+ * that both write "if absent" only one succeeds. This is as safe as Redis with failover, but not linearizable: while
+ * the home changes, two nodes may each let one write through.
  */
 public sealed interface Condition {
 

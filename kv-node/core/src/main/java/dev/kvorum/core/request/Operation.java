@@ -5,7 +5,7 @@ import dev.kvorum.core.version.Kind;
 /** What to do with one key. */
 public sealed interface Operation {
 
-    /** Reads all concurrent values of the key and their version. */
+    /** Reads all siblings of the key and their version. */
     record Read() implements Operation {}
 
     /** An operation that changes the key, if its condition holds. */
@@ -14,8 +14,8 @@ public sealed interface Operation {
     }
 
     /**
-     * Writes this value in place of those that the client has seen, according to the causal context that it sent.
-     * Without a context, it replaces all values that the write's coordinator has seen of the key.
+     * Writes this value in place of those that the client has seen, according to the context that it sent. Without a
+     * context, it replaces all values that the home has seen of the key.
      */
     @SuppressWarnings("ArrayRecordComponent") // the array is shared for speed; its identity-based equals() is unused
     record Put(Kind kind, String contentType, byte[] value, Expiry expiry, Condition condition) implements Write {}

@@ -11,18 +11,17 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The initial configuration from which a cluster is created. A node accepts one such document and never another. The
+ * The bootstrap document, from which a cluster is founded. A node accepts one such document and never another. The
  * first ring is computed from it alone. Nodes, voters and buckets may be written in any order: they are kept sorted.
  *
- * @param generation 1 at the start; grows when the Raft group that decides about the ring is rebuilt because most of
- *     its voters were lost
+ * @param generation 1 at the start; grows with each recovery by force
  * @param shards a power of two from 1 to 16,384
  * @param factor how many replicas each shard has (N), at most the number of nodes
  * @param read the cluster's default read level. Nodes do not use it, because every bucket has a read level of its own
  * @param write the cluster's default write level. Nodes do not use it, because every bucket has a write level of its
  *     own
  * @param nodes in order of zone and name
- * @param voters the first voters of that Raft group: 1, 3 or 5, in order of id
+ * @param voters the authority's first voters: 1, 3 or 5, in order of id
  * @param buckets in order of name, {@code default} among them
  */
 public record Bootstrap(

@@ -9,8 +9,8 @@ import dev.kvorum.core.wire.WireWriter;
  * @param name 1 to 63 of {@code a-z}, {@code 0-9} and {@code -}
  * @param read how many replicas a read waits for unless the request says otherwise
  * @param write how many replicas a write waits for unless the request says otherwise
- * @param sloppy whether writes use a sloppy quorum: a hint that another node stores for an unreachable replica counts
- *     as one of the required acknowledgements
+ * @param sloppy whether a hint that a fallback stores for an unreachable replica counts as one of the required
+ *     acknowledgements
  */
 public record BucketSettings(String name, Mode mode, Conflict conflict, Level read, Level write, boolean sloppy) {
     /**
@@ -32,12 +32,12 @@ public record BucketSettings(String name, Mode mode, Conflict conflict, Level re
 
     /** What happens when clients write different values to a key at the same time. */
     public enum Conflict {
-        /** All concurrent values are kept and returned until a write replaces them. */
+        /** All concurrent values are kept as siblings and returned until a write replaces them. */
         SIBLINGS,
         /**
-         * Last write wins: clients see only the value with the highest (timestamp, write id), and the next write
-         * replaces all values. The write quorum must be a majority of the replicas, so that each write gets a later
-         * timestamp than the acknowledged ones before it.
+         * Last write wins: clients see only the value with the highest (timestamp, dot), and the next write replaces
+         * all values. The write quorum must be a majority of the replicas, so that each write gets a later timestamp
+         * than the acknowledged ones before it.
          */
         LWW;
 

@@ -10,11 +10,9 @@ import java.util.EnumSet;
 public enum Feature {
     /** Replicas compare hash trees, and send only objects that differ. */
     ANTI_ENTROPY(3),
-    /**
-     * Sloppy quorums: a node outside a shard's replica set may store writes as hints for a replica that is unreachable.
-     */
+    /** Sloppy quorums: a fallback may store writes as hints for a replica that is unreachable. */
     FALLBACKS(4),
-    /** Replicas purge tombstones and expired keys from their disks. */
+    /** Replicas remove dead keys from their disks. */
     REMOVAL(4),
     /** Replicas move between nodes, and shards are split. */
     RING_CHANGES(5);

@@ -16,9 +16,9 @@ import java.util.Map;
  * weight, rounded down or up ({@link Apportionment}). No other table with these properties moves fewer replicas ({@link
  * PlacementFlow}).
  *
- * <p>The first replica of a shard normally coordinates its writes. So each replica set is then ordered such that every
- * node comes first in its fair share of shards, and as few shards as possible change their first replica. The same
- * input gives the same plan in every process, in whatever order the nodes are named.
+ * <p>The first replica of a shard is normally its home. So each replica set is then ordered such that every node comes
+ * first in its fair share of shards, and as few shards as possible change their first replica. The same input gives the
+ * same plan in every process, in whatever order the nodes are named.
  */
 public final class Placement {
 
@@ -55,8 +55,8 @@ public final class Placement {
      * Places shards on {@code nodes}, moving as few replicas as possible.
      *
      * @param factor how many replicas each shard shall have
-     * @param current for each shard the nodes that hold it now, the preferred write coordinator first. There may be any
-     *     number of them, also nodes that are not in {@code nodes} any more
+     * @param current for each shard the nodes that hold it now, the preferred home first. There may be any number of
+     *     them, also nodes that are not in {@code nodes} any more
      * @throws IllegalArgumentException when there are fewer nodes than {@code factor}, or a number of shards that is no
      *     power of two
      */
@@ -93,10 +93,9 @@ public final class Placement {
     }
 
     /**
-     * Orders each replica set: first the node chosen to coordinate the shard's writes (its home), then the replicas
-     * that stay, in their former order, then the new ones. The second replica takes over when the coordinator fails. So
-     * new replicas are sorted by how often they are already second to this coordinator, fewest first. A failed
-     * coordinator's shards then go to many nodes instead of one.
+     * Orders each replica set: first the home, then the replicas that stay, in their former order, then the new ones.
+     * The second replica takes over when the home fails. So new replicas are sorted by how often they are already
+     * second to this home, fewest first. A failed home's shards then go to many nodes instead of one.
      */
     private List<List<NodeId>> ordered(PlacementNetwork replicas, PlacementNetwork homes) {
         int[][] takeovers = new int[nodes.size()][nodes.size()];

@@ -38,9 +38,9 @@ final class PlacementFlow {
     }
 
     /**
-     * Gives every shard its nodes (its replicas, or its write coordinator), by filling {@code network} with a flow of
-     * least cost. The cost is the number of assignments that differ from the present ones. Returns a lower bound of
-     * that cost, computed independently from the dual problem: if the two are equal, the result is proven optimal.
+     * Gives every shard its nodes (its replicas, or its home), by filling {@code network} with a flow of least cost.
+     * The cost is the number of assignments that differ from the present ones. Returns a lower bound of that cost,
+     * computed independently from the dual problem: if the two are equal, the result is proven optimal.
      */
     static int fill(PlacementNetwork network) {
         PlacementFlow flow = new PlacementFlow(network);

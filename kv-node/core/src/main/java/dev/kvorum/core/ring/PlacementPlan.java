@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The table of replicas that {@link Placement} decided on, with proof that no other table needs fewer moves.
  *
- * @param table for each shard its replicas. The first one, called its home, is preferred as the write coordinator
+ * @param table for each shard its replicas. The first one is the preferred home
  * @param moves how many (shard, node) pairs of the table were not there before
  * @param lowerBound the fewest moves that any table under the same rules needs. Placement is solved as a minimum-cost
  *     flow, and this bound comes from the dual problem, not from the table

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * How many replicas each node must hold, as input for the flow network that places them. The same class also says for
- * how many shards each node must be the write coordinator.
+ * how many shards each node must be the home.
  *
  * <p>Each node has a floor, its exact share rounded down. Some nodes must hold one more, so that all replicas are given
  * out. Nodes that are equally entitled to one more form a pool, whose size says how many of them get it. The flow then
@@ -12,10 +12,7 @@ import java.util.Arrays;
  */
 final class Quotas {
 
-    /**
-     * How many nodes each shard needs: the replication factor when placing replicas, 1 when choosing write
-     * coordinators.
-     */
+    /** How many nodes each shard needs: the replication factor when placing replicas, 1 when choosing homes. */
     final int perShard;
 
     /** How many nodes of one shard may be in the same zone. */
@@ -44,8 +41,8 @@ final class Quotas {
     }
 
     /**
-     * The quotas that say for how many shards each node shall coordinate writes. Node n holds {@code loads[n]}
-     * replicas, so its fair share is {@code loads[n] / factor} shards, rounded down or up.
+     * The quotas that say for how many shards each node shall be the home. Node n holds {@code loads[n]} replicas, so
+     * its fair share is {@code loads[n] / factor} shards, rounded down or up.
      *
      * <p>These quotas can always be met. Giving each replica an equal fraction of its shard is a fractional solution,
      * and a flow problem with integer limits then also has one in integers.

@@ -59,8 +59,8 @@ public final class Ring {
     }
 
     /**
-     * The first ring of a cluster, with epoch 1. It depends only on the cluster's initial configuration, so every node
-     * computes the same one.
+     * The first ring of a cluster, with epoch 1. It depends only on the bootstrap document, so every node computes the
+     * same one.
      */
     public static Ring of(Bootstrap document) {
         PlacementPlan plan = Placement.fresh(document.shards(), document.factor(), document.nodes());
@@ -82,7 +82,7 @@ public final class Ring {
     }
 
     /**
-     * Builds a ring of any version, {@code epoch}, from its parts. Assumes that the ring's shards were never split.
+     * Builds a ring of any epoch from its parts. Assumes that the ring's shards were never split.
      *
      * @param entries the replica set of each shard, in order; none may have a later epoch than the ring
      * @throws IllegalArgumentException when the table is not consistent
@@ -156,16 +156,15 @@ public final class Ring {
     }
 
     /**
-     * The next version of this ring, in which {@code replicas} hold {@code shard}. Each shard records the ring version
-     * of its last change, so that replicas can refuse requests routed by an older replica list. For this shard, that
-     * becomes the new version.
+     * The next ring, in which {@code replicas} hold {@code shard}. Each entry records the epoch of its last change, so
+     * that replicas can refuse requests routed by an older one. This shard's entry gets the new epoch.
      */
     public Ring withReplicas(int shard, List<NodeId> replicas) {
         return withEntry(new ShardEntry(shard, epoch + 1, replicas));
     }
 
     /**
-     * The next version of this ring, in which {@code entry} replaces the former replica set of its shard.
+     * The next ring, in which {@code entry} replaces the former entry of its shard.
      *
      * @throws IllegalArgumentException unless the entry's epoch is this ring's plus one
      */

@@ -3,9 +3,8 @@ package dev.kvorum.core.ring;
 /**
  * Maps the hash slots of keys to shards. In a new cluster the shards are numbered in the order of their slots.
  *
- * <p>When P shards are split, shard s keeps the first half of its slots, and the second half becomes shard s + P. Nodes
- * assign shards to threads by shard number modulo 8, so every key stays on its thread, and nothing has to be handed
- * over inside a node.
+ * <p>When P shards are split, shard s keeps the first half of its slots, and the second half becomes shard s + P. A
+ * shard's lane is its number modulo 8, so every key stays in its lane, and nothing has to be handed over inside a node.
  *
  * @param shards a power of two
  * @param splits how often the number of shards has doubled
@@ -13,8 +12,8 @@ package dev.kvorum.core.ring;
 public record ShardLayout(int shards, int splits) {
 
     /**
-     * The fewest shards that a cluster must have to split them. Nodes assign shards to threads by shard number modulo
-     * 8; with fewer shards, the two halves of a shard could land on different threads.
+     * The fewest shards that a cluster must have to split them. A shard's lane is its number modulo 8; with fewer
+     * shards, the two halves of a shard could land in different lanes.
      */
     public static final int LEAST_TO_SPLIT = 8;
 

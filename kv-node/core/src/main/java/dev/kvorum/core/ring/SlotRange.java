@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The hash slots from {@code first} up to but not including {@code end}. The store sorts keys by slot, so the keys of
- * such a range lie together on disk.
+ * The slots from {@code first} up to but not including {@code end}. The store sorts keys by slot, so the keys of such a
+ * range lie together on disk.
  */
 public record SlotRange(int first, int end) {
 

@@ -1,6 +1,5 @@
 /**
- * Which nodes hold which data: nodes, slots, shards, the ring (the versioned table of replica sets), and the function
- * that places shards on nodes.
+ * Which nodes hold which data: nodes, slots, shards, the ring, and the function that places shards on nodes.
  *
  * <p>Slots are those of Redis Cluster (CRC16 of the key or of its hash tag), so that every Redis Cluster client
  * computes the same ones. Placement is a minimum-cost flow. Everything public here is a value or a pure function, safe

@@ -2,7 +2,7 @@ package dev.kvorum.core.shard;
 
 import dev.kvorum.core.ring.NodeId;
 
-/** What the replication code does next, once the local database reports that a submitted object is durable. */
+/** What a lane does next, once the store reports that a submitted object is durable. */
 public sealed interface AfterStore {
     /** For a client write: count the coordinator's own replica among those that hold the write. */
     record CountSelf(long operationId) implements AfterStore {}
@@ -28,7 +28,7 @@ public sealed interface AfterStore {
     record CountFetched(long fetchId) implements AfterStore {}
 
     /**
-     * This replica was asked to confirm or to purge a batch of tombstones, and has durably done so for one key. Count
+     * This replica was asked to confirm or to remove a batch of tombstones, and has durably done so for one key. Count
      * that key as done; the replica answers when the whole batch is.
      */
     record CountSwept(long stepId) implements AfterStore {}

@@ -8,18 +8,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt of this node to be a shard's home, the replica that coordinates its writes. The attempt begins when the
- * node asks the other replicas to accept it. It ends when another node takes the role, or when this node has to ask
- * again, for example after a pause.
+ * One attempt of this node to be a shard's home. The claim begins when the node asks the other replicas to back it. It
+ * ends when another node takes the role, or when this node has to ask again, for example after a pause.
  */
 public final class Claim {
 
     enum State {
-        /** The node waits until a majority of the shard's replicas accepts it as the write coordinator. */
+        /** The node waits until a majority of the shard's replicas backs it. */
         ASKING,
-        /** The node coordinates the shard's writes. */
+        /** The node is the home. */
         HOME,
-        /** The node has stopped coordinating the shard's writes. Replicas may still acknowledge those sent earlier. */
+        /** The node has stopped being the home. Replicas may still acknowledge writes that it sent earlier. */
         ENDED
     }
 
@@ -28,34 +27,30 @@ public final class Claim {
     final long sinceMs;
 
     /**
-     * This node's previous attempt to coordinate the shard's writes. Kept because acknowledgements of writes from that
-     * period may still arrive.
+     * This node's previous claim to the shard. Kept because acknowledgements of writes from that period may still
+     * arrive.
      */
     @Nullable
     Claim former;
 
     State state = State.ASKING;
 
-    /** Whether this node has told the other replicas that it no longer coordinates the shard's writes. */
+    /** Whether this node has told the other replicas that it has resigned. */
     boolean hasStopped;
 
-    /**
-     * Whether this node began to coordinate the shard's writes although it could not reach a majority of the replicas.
-     */
+    /** Whether this node became the home although it could not reach a majority of the replicas. */
     public boolean isAlone;
 
     /**
-     * The time until which this new write coordinator delays increments and other writes that depend on the present
-     * value. Before then, its predecessor may still be writing: see {@link Backing#formerStoppedMs}.
+     * The time until which this new home delays dependent writes. Before then, its predecessor may still be writing:
+     * see {@link Backing#formerStoppedMs}.
      */
     public long dependentFromMs;
 
-    /** The last reply in which a replica named another node as the shard's write coordinator; null if there is none. */
+    /** The last reply in which a replica named another node as the shard's home; null if there is none. */
     public @Nullable Guide guide;
 
-    /**
-     * A replica, {@code node}, that considers {@code home} the shard's write coordinator and can relay writes to it.
-     */
+    /** A replica, {@code node}, that has named {@code home} as the shard's home and can relay writes to it. */
     public record Guide(NodeId node, NodeId home) {}
 
     private long stageEpoch;
@@ -68,14 +63,14 @@ public final class Claim {
         this.sinceMs = sinceMs;
         this.former = former;
         if (former != null && former.former != null) {
-            // Each attempt to become write coordinator lists the replicas that accept it. Withdrawals are recorded only
-            // in this attempt and the previous one, so clear the list of the attempt before those.
+            // Each claim lists its backers. Withdrawals are recorded only in this claim and the previous one, so clear
+            // the list of the claim before those.
             former.former.backers.clear();
             former.former = null;
         }
     }
 
-    /** Whether the given replica has promised to accept this node, and no other, as the shard's write coordinator. */
+    /** Whether the given replica backs this node. */
     public boolean isBackedBy(NodeId replica) {
         return backers.contains(replica);
     }
@@ -85,7 +80,7 @@ public final class Claim {
         guide = guide != null && guide.node.equals(backer) ? null : guide;
     }
 
-    /** Called when the given replica no longer accepts this node as the shard's write coordinator. */
+    /** Called when the given replica no longer backs this node. */
     void lose(NodeId backer) {
         backers.remove(backer);
         if (former != null) {
@@ -95,7 +90,7 @@ public final class Claim {
 
     /**
      * Called when the connection to a replica has closed or reopened. The replica may have restarted and forgotten that
-     * it accepted this node as the write coordinator, so it must be asked again.
+     * it backed this node, so it must be asked again.
      */
     void forget(NodeId node) {
         lose(node);
@@ -104,8 +99,8 @@ public final class Claim {
     }
 
     /**
-     * Whether to ask the replica now to accept this node as the write coordinator. True the first time, and when the
-     * last request is {@code againMs} old; the time of the new request is then recorded.
+     * Whether to ask the replica now to back this node. True the first time, and when the last request is
+     * {@code againMs} old; the time of the new request is then recorded.
      */
     boolean asks(NodeId replica, long nowMs, int againMs) {
         Long last = askedMs.get(replica);
@@ -118,8 +113,8 @@ public final class Claim {
 
     /**
      * Adapts to the shard's current replica set. Nodes that have left are forgotten: if they return, they will not
-     * remember that they accepted this node as the write coordinator. If a replica is moving and the shard's epoch has
-     * risen, unanswered requests are repeated at once, because replicas ignore those of an older epoch.
+     * remember that they backed this node. If a replica is moving and the shard's epoch has risen, unanswered requests
+     * are repeated at once, because replicas ignore those of an older epoch.
      */
     void follow(Row row) {
         backers.retainAll(row.replicas());
@@ -130,7 +125,7 @@ public final class Claim {
         }
     }
 
-    /** The replicas that were asked to accept this node as the shard's write coordinator. */
+    /** The replicas that were asked to back this node. */
     List<NodeId> asked() {
         return List.copyOf(askedMs.keySet());
     }

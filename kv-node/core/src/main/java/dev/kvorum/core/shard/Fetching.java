@@ -1,9 +1,8 @@
 package dev.kvorum.core.shard;
 
 /**
- * The part of anti-entropy that the purging of tombstones uses. After a purge, a replica refuses unknown values older
- * than the purged tombstones, because they may be deleted ones. So it must first fetch the writes that it has missed,
- * or it would refuse those too.
+ * The part of anti-entropy that a sweep uses. After a sweep, a replica refuses unknown values older than the horizon,
+ * because they may be deleted ones. So it must first fetch the writes that it has missed, or it would refuse those too.
  */
 public interface Fetching {
     /** Starts to fetch all writes to the shard that other replicas have and this node lacks. */
@@ -13,7 +12,7 @@ public interface Fetching {
 
     /**
      * Discards the answers to anti-entropy fetches of this shard that are still in flight. They may contain deleted
-     * values whose tombstones are about to be purged.
+     * values whose tombstones are about to be removed.
      */
     void forgetAnswers(int shard);
 }

@@ -6,10 +6,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Records which replica this node considers the home, that is the write coordinator, of each shard that one replication
- * state machine serves. Also tracks the periods in which this node has that role itself.
- */
+/** Records which replica this node considers the home of each shard of one lane. Also tracks this node's own claims. */
 public final class Homes {
 
     private final NodeId self;
@@ -32,9 +29,9 @@ public final class Homes {
             takeOvers = Arrays.copyOf(takeOvers, shards);
             claims = Arrays.copyOf(claims, shards);
             for (int shard = former; former > 0 && shard < shards; shard++) {
-                // A shard made by a split inherits its parent's count of coordinator changes. A key that this node read
-                // from other replicas at the current count is overwritten without another read. Counting from 0 again
-                // would make reads from long ago look current.
+                // A shard made by a split inherits its parent's count of take-overs. A key that this node read from
+                // other replicas at the current count is overwritten without another read. Counting from 0 again would
+                // make reads from long ago look current.
                 takeOvers[shard] = takeOvers[shard % former];
                 claims[shard] = claims[shard % former];
             }
@@ -58,8 +55,8 @@ public final class Homes {
     }
 
     /**
-     * Whether, since the last call, the write coordinator of a shard has changed, or this node must ask the replicas to
-     * accept it in that role again.
+     * Whether, since the last call, the home of a shard has changed, or this node must ask the replicas to back it
+     * again.
      */
     boolean haveMoved() {
         boolean any = moved;
@@ -68,9 +65,9 @@ public final class Homes {
     }
 
     /**
-     * A counter that rises whenever another node may have coordinated writes of the shard. If this node last read a key
-     * from other replicas at a lower count, it must read the key again before overwriting it ({@code
-     * KeysReadSinceTakeOver}).
+     * The shard's count of take-overs, which rises whenever another node may have been its home. If this node last read
+     * a key from other replicas at a lower count, it must read the key again before overwriting it
+     * ({@code KeysReadSinceTakeOver}).
      */
     public long takeOver(int shard) {
         return takeOvers[shard];
@@ -78,7 +75,7 @@ public final class Homes {
 
     /**
      * Makes this node read each key of the shard from other replicas again before overwriting it. Called when another
-     * node may have coordinated writes meanwhile.
+     * node may have been the home meanwhile.
      */
     void takeOverAgain(int shard) {
         takeOvers[shard]++;
@@ -91,8 +88,8 @@ public final class Homes {
     }
 
     /**
-     * This node's latest attempt to be the shard's write coordinator, even if it has ended. Null if there was none, or
-     * if the shard does not exist.
+     * This node's latest claim to be the shard's home, even if it has ended. Null if there was none, or if the shard
+     * does not exist.
      */
     public @Nullable Claim claim(int shard) {
         return shard >= 0 && shard < claims.length ? claims[shard] : null;
@@ -103,9 +100,8 @@ public final class Homes {
     }
 
     /**
-     * Identifies this node's current period as the shard's write coordinator; null while it does not have that role. A
-     * write that was accepted in one period must not be applied in the next, because another coordinator may have
-     * written in between.
+     * The claim under which this node is the shard's home; null while it is not. A write that was accepted under one
+     * claim must not be applied under the next, because another home may have written in between.
      */
     public @Nullable Claim tenure(int shard) {
         Claim claim = claims[shard];
@@ -118,8 +114,8 @@ public final class Homes {
     }
 
     /**
-     * Makes this node stop coordinating the shard's writes. If it is still the preferred replica for that role, it then
-     * asks the other replicas to accept it again.
+     * Makes this node stop being the shard's home. If it is still the preferred replica, it then asks the others to
+     * back it again.
      */
     void endTenure(int shard) {
         Claim claim = claims[shard];

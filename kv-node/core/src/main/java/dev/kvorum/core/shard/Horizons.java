@@ -17,7 +17,7 @@ import java.util.List;
  * Keeps each shard's horizon: the time before which deleted and expired keys may have been removed. Without its
  * tombstone, a replica cannot tell a deleted value from one that it has missed. So it refuses an unknown value from
  * before the horizon, which may come from a late message or hint. A value that it has just fetched from another replica
- * is safe: tombstones are purged only after all replicas have dropped the deleted values. A horizon only rises, and is
+ * is safe: tombstones are removed only after all replicas have dropped the deleted values. A horizon only rises, and is
  * on the disk before anything is removed.
  */
 public final class Horizons {
@@ -32,7 +32,7 @@ public final class Horizons {
 
     /**
      * The lowest timestamp that a new write of the shard may get. Replicas may refuse an older value, because they
-     * cannot tell it from a deleted one whose tombstone was purged.
+     * cannot tell it from a deleted one whose tombstone was removed.
      */
     public long leastHlc(int shard) {
         return shard < announcedMs.length ? Hlc.next(announcedMs[shard], -1) : 0;
@@ -59,7 +59,7 @@ public final class Horizons {
 
     /**
      * Makes new writes of the shard get timestamps after {@code horizonMs}. Tombstones up to that time are about to be
-     * purged, and replicas will then refuse unknown values that are older.
+     * removed, and replicas will then refuse unknown values that are older.
      */
     public void announce(int shard, long horizonMs) {
         if (shard >= announcedMs.length) {
@@ -69,10 +69,7 @@ public final class Horizons {
         announcedMs[shard] = Math.max(announcedMs[shard], horizonMs);
     }
 
-    /**
-     * Raises, in memory, the time before which the shard's tombstones may have been purged. Returns the record that the
-     * caller must write to the disk.
-     */
+    /** Raises the shard's horizon in memory. Returns the note that the caller must write to the disk. */
     public Note raise(int shard, long horizonMs) {
         announce(shard, horizonMs);
         known.set(shard);
@@ -83,8 +80,8 @@ public final class Horizons {
     }
 
     /**
-     * After a split, gives each new shard its parent's cut-off time for purged tombstones. Returns the records that the
-     * caller must write to the disk.
+     * After a split, gives each new shard its parent's horizon. Returns the notes that the caller must write to the
+     * disk.
      */
     List<Note> inherit(ShardLayout layout, Lane lane) {
         List<Note> notes = new ArrayList<>(0);
@@ -98,7 +95,7 @@ public final class Horizons {
         return notes;
     }
 
-    /** At startup, loads from a record on the disk the time before which a shard's tombstones may have been purged. */
+    /** Loads a horizon from its note at the start of the process. */
     public void restore(Note note) {
         raise(new WireReader(note.name(), 1, Short.BYTES).getShort(), new WireReader(note.content()).getLong());
     }

@@ -27,8 +27,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that all parts of one replication state machine share: the time, the ring, the reachable nodes, and whether
- * this node may serve its data. Also collects their output, and issues timestamps and ids for requests and writes.
+ * The state that all parts of one lane share: the time, the ring, the live nodes and the node's standing. Also collects
+ * their effects, and issues timestamps and ids for requests and writes.
  */
 public final class LaneState implements ShardOutlook {
 
@@ -83,9 +83,9 @@ public final class LaneState implements ShardOutlook {
     }
 
     /**
-     * Called when this node paused or was suspected of being dead, so another node may have coordinated its shards'
-     * writes. This node must be accepted as coordinator again, and reread keys before overwriting them. It also
-     * restarts its warm-up, in which other replicas are preferred as coordinators, because the pause may recur.
+     * Called when this node paused or was suspected of being dead, so another node may have been the home of its
+     * shards. This node must be backed again, and reread keys before overwriting them. It also restarts its warm-up,
+     * because the pause may recur.
      */
     public void fall() {
         homes.takeOverAllAgain();
@@ -157,9 +157,9 @@ public final class LaneState implements ShardOutlook {
     }
 
     /**
-     * Switches to a new actor id, the id under which this node numbers its writes in version vectors. Needed after a
-     * failed disk write: a vector entry covers all lower numbers, so the next write under the old id would falsely mark
-     * the lost one as seen. Also needed when a client's forged version vector includes numbers that were never issued.
+     * Switches to a new actor. Needed after a failed disk write: a vector entry covers all lower numbers, so the next
+     * write under the old actor would falsely mark the lost one as seen. Also needed when a client's forged context
+     * includes numbers that were never issued.
      */
     public void renewActor() {
         actor = random.nextLong();
@@ -178,8 +178,7 @@ public final class LaneState implements ShardOutlook {
 
     /**
      * A new id for a request to another node or the disk. Ids start at a random number, so that answers to an earlier
-     * process are not mistaken for current ones. Each id also encodes which of the node's replication state machines
-     * gets the answer ({@link Lane#of}).
+     * process are not mistaken for current ones. Each id also encodes which lane gets the answer ({@link Lane#of}).
      */
     public long nextId() {
         lastId = lane.next(lastId);
@@ -208,7 +207,7 @@ public final class LaneState implements ShardOutlook {
         return table().row(shard).entry();
     }
 
-    /** Whether this node has a full copy of the shard, which it needs to coordinate, answer reads or be copied from. */
+    /** Whether this node is a complete replica of the shard, which it must be to coordinate, vote or be copied from. */
     public boolean isComplete(int shard) {
         return table().isOwn(shard);
     }
@@ -268,7 +267,7 @@ public final class LaneState implements ShardOutlook {
         findHomes();
     }
 
-    /** Switches to a new ring and bucket settings, and works out each shard's write coordinator again. */
+    /** Switches to a new ring and bucket settings, and works out each shard's home again. */
     public void becomeTable(Table next) {
         Table former = table;
         table = next;
@@ -322,7 +321,7 @@ public final class LaneState implements ShardOutlook {
         return votes(standing);
     }
 
-    /** Whether the answers of a node in the given state count towards a read quorum. */
+    /** Whether a node with this standing votes. */
     public boolean votes(Standing of) {
         return of == Standing.VOTING;
     }
@@ -356,9 +355,8 @@ public final class LaneState implements ShardOutlook {
     }
 
     /**
-     * The shard's write coordinator: the first reachable replica with a full copy, in the order in which the ring lists
-     * them. Replicas whose process has recently started or stalled, or whose disk is full, are chosen only if there is
-     * no other. Null if there is none at all.
+     * The shard's home: the first complete replica that is live, in the order in which the ring lists them. Replicas
+     * that are warming up, or whose disk is full, are chosen only if there is no other. Null if there is none at all.
      */
     @Override
     public @Nullable NodeId home(int shard) {

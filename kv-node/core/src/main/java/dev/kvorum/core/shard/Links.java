@@ -13,11 +13,11 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Keeps track of which other nodes can take requests. Such a node is alive according to the membership protocol, has an
- * open connection, answers probes, and reports that it may serve its data.
+ * Keeps track of which other nodes are live. Such a node is alive according to membership, has an open connection,
+ * answers probes, and reports that it may serve its data.
  *
- * <p>The membership protocol takes seconds to suspect a node. This class notices a closed connection at once, and an
- * unanswered probe after {@link #SILENT_MS}. The only consequence is that requests go to other nodes.
+ * <p>Membership takes seconds to suspect a node. This class notices a closed connection at once, and an unanswered
+ * probe after {@link #SILENT_MS}. The only consequence is that requests go to other nodes.
  */
 public final class Links {
 
@@ -128,7 +128,7 @@ public final class Links {
 
     /**
      * Tells every peer at once when this node has finished its warm-up, or has to warm up again after a pause. Peers
-     * choose write coordinators by that, so it goes out before any message that the current input causes.
+     * choose homes by that, so it goes out before any message that the current input causes.
      */
     public void tellPace() {
         if (here.pace() != toldPace) {
@@ -139,7 +139,7 @@ public final class Links {
 
     /**
      * Sends a probe to every connected peer now. The probe also tells the peer whether this node may serve reads and
-     * writes, and whether it has finished its warm-up.
+     * writes, and whether it is steady.
      */
     public void probeAll() {
         for (var entry : peers.entrySet()) {

@@ -9,8 +9,8 @@ import java.util.TreeSet;
  * The other nodes that this node currently considers reachable. Used to choose coordinators, never to decide which
  * nodes own a shard.
  *
- * @param live nodes that can take writes and coordinate. The membership protocol does not suspect them, their
- *     connection is open, they answer probes within 500 ms, and they report that they can serve
+ * @param live nodes that can take writes and coordinate. Membership does not suspect them, their connection is open,
+ *     they answer probes within 500 ms, and they report that they can serve
  * @param steady live nodes that have not recently started, paused or had a full disk; they are preferred as homes
  * @param voting live nodes whose answers count towards a read quorum
  * @param open connected nodes that can serve, including those that leave probes unanswered. They are asked when the

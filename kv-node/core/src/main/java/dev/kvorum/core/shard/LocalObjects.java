@@ -17,8 +17,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives one replication state machine access to this node's current objects. Looks first at objects that are still
- * being written to the disk, then at the database.
+ * Gives one lane access to this node's current objects. Looks first at objects that are still being written to the
+ * disk, then at the store.
  *
  * <p>Modifications of a key run one at a time, in the order in which they arrive. While two objects of a key are being
  * written, the next client write waits until the older one is stored or {@link #release} is called. Writes that come
@@ -36,8 +36,8 @@ public final class LocalObjects {
     public sealed interface Modification extends Turn permits ClientWrite, Merge, Sweeper {}
 
     /**
-     * Confirms that the tombstone of a deleted or expired key is durable, or purges it. Does nothing if the key's
-     * object no longer has this digest.
+     * Confirms that the tombstone of a dead key is durable, or removes it. Does nothing if the key's object no longer
+     * has this digest.
      */
     public record Sweeper(Key key, long digest, long stepId) implements Modification {}
 
@@ -196,8 +196,8 @@ public final class LocalObjects {
     }
 
     /**
-     * Starts every modification that has reached the front of its key's queue. Called after each input to the
-     * replication state machine. Uses a loop instead of recursion, so that a long queue cannot overflow the stack.
+     * Starts every modification that has reached the front of its key's queue. Called after each input to the lane.
+     * Uses a loop instead of recursion, so that a long queue cannot overflow the stack.
      */
     public void runReady() {
         for (Turn next = ready.poll(); next != null; next = ready.poll()) {
@@ -229,8 +229,8 @@ public final class LocalObjects {
 
     /**
      * Queues a marker behind the pending modifications of each key in the shards that {@code round} watches. Once all
-     * markers are reached, those modifications have run. That is how a ring change or a purge of tombstones learns that
-     * earlier writes are over.
+     * markers are reached, those modifications have run. That is how a ring change or a sweep learns that earlier
+     * writes are over.
      */
     void mark(Settling.Round round) {
         turns.forEach((key, queue) -> {
@@ -361,8 +361,8 @@ public final class LocalObjects {
     }
 
     /**
-     * Passes an object that was loaded from the database to the read that asked for it. If a write of the key began
-     * meanwhile, the database may have returned data that are not synced yet. The read then waits until that write is
+     * Passes an object that was loaded from the store to the read that asked for it. If a write of the key began
+     * meanwhile, the store may have returned data that are not synced yet. The read then waits until that write is
      * durable, and gets its object instead.
      */
     private void showLoaded(Look look, KvObject object) {

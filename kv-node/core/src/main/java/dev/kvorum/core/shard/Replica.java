@@ -76,7 +76,7 @@ public final class Replica {
 
     /**
      * Handles a write that another node delivers by hinted handoff. A replica that is still copying the shard refuses
-     * it. That replica may not know yet which tombstones were purged, and could bring a deleted value back.
+     * it. That replica may not know the horizon yet, and could bring a deleted value back.
      */
     public void onHandOver(NodeId from, WriteReplica write) {
         if (shows(from, write.id(), here.shardOf(write.key()))) {
@@ -227,8 +227,8 @@ public final class Replica {
     // ---- checks of epoch and completeness
 
     /**
-     * Whether this node may answer a read, repair or copy request of the node {@code asker}: it must be serving and
-     * have a full copy of the shard. If not, this method sends {@code asker} a refusal of its request {@code id}.
+     * Whether this node may answer a read, repair or copy request of the node {@code asker}: it must be serving and be
+     * a complete replica of the shard. If not, this method sends {@code asker} a refusal of its request {@code id}.
      * Callers check again after reading from the disk, because either condition may have changed meanwhile.
      */
     public boolean shows(NodeId asker, long id, int shard) {

@@ -7,8 +7,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Finds out when all requests and disk writes that this node began before a ring change have ended. The cluster's Raft
- * group waits for that report ({@link ReplicationEffect.Settled}) to know that no replica still acts on the old ring.
+ * Finds out when all requests and disk writes that this node began before a ring change have ended. The authority waits
+ * for that report ({@link ReplicationEffect.Settled}) to know that no replica still acts on the old ring.
  *
  * <p>Requests and disk operations get rising ids, so those from before the change have lower ones. A write from another
  * replica has no id while it waits behind other writes of its key. So a marker ({@link Milestone}) is queued behind it,
@@ -33,7 +33,7 @@ public final class Settling {
 
     /**
      * Tracks the requests and disk writes that were in progress on some shards at a given moment, until all have ended.
-     * Only then does this node report a ring change as finished, or go on with purging tombstones.
+     * Only then does this node report a ring change as finished, or go on with a sweep.
      */
     public static final class Round {
         final long epoch;
@@ -72,8 +72,7 @@ public final class Settling {
     /** The client requests that this node is working on. */
     public interface Requests {
         /**
-         * Whether a client request that began before a ring change, or before a step of purging tombstones, is still in
-         * progress.
+         * Whether a client request that began before a ring change, or before a step of a sweep, is still in progress.
          *
          * @param round says which shards to consider
          * @param lastId requests with a higher id began later, and are ignored
@@ -96,7 +95,7 @@ public final class Settling {
 
     /**
      * Called when a new ring has changed these shards. Starts to wait for the requests and disk writes in progress on
-     * them. When those have ended, the node tells the cluster's Raft group that it no longer acts on the old ring.
+     * them. When those have ended, the node tells the authority that it no longer acts on the old ring.
      */
     public void begin(List<Integer> changed) {
         Round round = new Round(here.ring().epoch(), changed, here.nextId());
@@ -106,9 +105,8 @@ public final class Settling {
     }
 
     /**
-     * Reports each ring change for which the requests and disk writes begun under the previous ring have ended. The
-     * cluster's Raft group waits for these reports to know that no replica still acts on the old ring. Called at each
-     * timer tick; cheap when there is nothing to wait for.
+     * Reports each ring change for which the requests and disk writes begun under the previous ring have ended. Called
+     * at each timer tick; cheap when there is nothing to wait for.
      */
     public void look() {
         for (Round round = rounds.peek(); round != null && isOver(round); round = rounds.peek()) {
@@ -118,8 +116,8 @@ public final class Settling {
     }
 
     /**
-     * Starts a wait for the requests and disk writes now in progress on this shard. The purging of tombstones needs it,
-     * so that a slow read repair cannot restore a deleted value. The caller polls {@link #isOver} with the result.
+     * Starts a wait for the requests and disk writes now in progress on this shard. A sweep needs it, so that a slow
+     * read repair cannot restore a deleted value. The caller polls {@link #isOver} with the result.
      */
     public Round watch(int shard) {
         Round round = new Round(here.ring().epoch(), List.of(shard), here.nextId());

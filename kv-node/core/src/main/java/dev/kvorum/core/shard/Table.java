@@ -17,9 +17,8 @@ import java.util.Map;
 import java.util.SortedSet;
 
 /**
- * The ring, the state of each shard's replicas and the bucket settings, indexed for look-ups by shard and key. Tells,
- * for example, whether this node may coordinate a shard, and how many replicas must be read. Built anew whenever any of
- * these inputs changes.
+ * The ring, the rows and the bucket settings, indexed for look-ups by shard and key. Tells, for example, whether this
+ * node may coordinate a shard, and how many replicas must be read. Built anew whenever any of these inputs changes.
  */
 public final class Table {
 
@@ -74,7 +73,7 @@ public final class Table {
         return features.contains(feature);
     }
 
-    /** The nodes outside the shard's replica set that may keep hinted writes for the given replica, best first. */
+    /** The fallbacks that may keep hints for the given replica, best first. */
     public List<NodeId> fallbacks(int shard, NodeId replica) {
         return has(Feature.FALLBACKS)
                 ? fallbacks.computeIfAbsent(new Place(shard, replica), first -> ring.fallbacksFor(shard, replica))
@@ -90,7 +89,7 @@ public final class Table {
         return shard >= 0 && shard < rows.size();
     }
 
-    /** Whether this node is a replica of the shard and has a full copy of its data. */
+    /** Whether this node is a complete replica of the shard. */
     boolean isOwn(int shard) {
         return own[shard];
     }
@@ -122,8 +121,8 @@ public final class Table {
     }
 
     /**
-     * How many replicas a shard's new write coordinator must read, itself included, to see all acknowledged writes of
-     * the key: N−W+1.
+     * How many replicas a shard's new home must read, itself included, to see all acknowledged writes of the key:
+     * N−W+1.
      */
     public int takeOverReads(Key key, int shard) {
         return row(shard)
@@ -167,7 +166,7 @@ public final class Table {
 
     // ---- what changed
 
-    /** The shards that are new since the former table, or whose epoch, replicas or state of replicas differ from it. */
+    /** The shards that are new since the former table, or whose row differs from it. */
     public List<Integer> changedSince(Table former) {
         List<Integer> changed = new ArrayList<>();
         for (int shard = 0; shard < ring.shards(); shard++) {

@@ -1,9 +1,9 @@
 package dev.kvorum.core.shard;
 
 /**
- * Limits the rate of background repair in one replication state machine, to its share of the node's bytes per second.
- * While clients are active, repair also pauses after each page of objects for longer than the page took. A page takes
- * longer when a disk, a processor or the network is busy, so repair slows down whichever of them is the bottleneck.
+ * Limits the rate of background repair in one lane, to its share of the node's bytes per second. While clients are
+ * active, repair also pauses after each page of objects for longer than the page took. A page takes longer when a disk,
+ * a processor or the network is busy, so repair slows down whichever of them is the bottleneck.
  */
 public final class Throttle {
 

@@ -1,12 +1,12 @@
 package dev.kvorum.core.shard;
 
 /**
- * Decides whether this node has run without pauses for long enough to be preferred as a write coordinator. Pauses show
- * as gaps between the inputs of the replication state machine, which normally gets a timer tick at least every 10 ms.
+ * Decides whether this node is steady: it has run without pauses for long enough to be preferred as a home. Pauses show
+ * as gaps between the inputs of the lane, which normally gets a timer tick at least every 10 ms.
  *
  * <p>A process that has just started still compiles its code and fills its caches, and on a busy computer it can pause
- * for longer than other nodes wait. As a coordinator it would let one write after the other end as {@code unknown}, and
- * a retry would meet the next pause. So other replicas are preferred until it has run for a while without pauses. If it
+ * for longer than other nodes wait. As a home it would let one write after the other end as {@code unknown}, and a
+ * retry would meet the next pause. So other replicas are preferred until it has run for a while without pauses. If it
  * pauses again soon, the next warm-up takes twice as long, up to a limit. Similar ideas: slow start in load balancers;
  * the damping of flapping routes (RFC 2439).
  */
@@ -17,20 +17,17 @@ public final class WarmUp {
 
     /**
      * After the process has stalled for this long, for example in garbage collection, another node may have replaced it
-     * as a write coordinator. It then gives up that role until the replicas accept it again. A little less than the
-     * time that peers wait for the answer to a health probe.
+     * as a home. It then gives up that role until the replicas back it again. A little less than the time that peers
+     * wait for the answer to a health probe.
      */
     public static final int FALL_MS = Links.SILENT_MS - 100;
 
-    /**
-     * A node that has just started or stalled is preferred as a write coordinator only after running smoothly for a
-     * while. Another stall of this length, such as a garbage collection, restarts that wait.
-     */
+    /** A stall of this length during the warm-up, such as a garbage collection, restarts the warm-up. */
     static final int HITCH_MS = 200;
 
     /**
-     * Each long stall of the process doubles the time for which other replicas are preferred as write coordinators. A
-     * stall at least this long after the previous one resets that time instead.
+     * Each long stall of the process doubles the length of the warm-up. A stall at least this long after the previous
+     * one resets that length instead.
      */
     static final int FORGIVEN_AFTER_MS = 60_000;
 
@@ -41,10 +38,10 @@ public final class WarmUp {
     private long steadyFromMs;
 
     /**
-     * Measures the gap since the previous input to the replication state machine. Called before each input is handled.
+     * Measures the gap since the previous input to the lane. Called before each input is handled.
      *
-     * @return whether this process stalled for so long that another node may have replaced it as a write coordinator.
-     *     The caller must then give up that role, and restart the warm-up with {@link #fall}
+     * @return whether this process stalled for so long that another node may have replaced it as a home. The caller
+     *     must then give up that role, and restart the warm-up with {@link #fall}
      */
     boolean step(long nowMs) {
         long gapMs = nowMs - lastStepMs;
@@ -60,10 +57,7 @@ public final class WarmUp {
         return gapMs >= FALL_MS;
     }
 
-    /**
-     * Starts the warm-up: the period that this process must run without stalling before it is preferred as a write
-     * coordinator. Time that it has already run does not count.
-     */
+    /** Starts the warm-up. Time that the process has already run does not count. */
     void begin(long nowMs) {
         begun = true;
         lastFallMs = nowMs;
@@ -72,8 +66,7 @@ public final class WarmUp {
 
     /**
      * Called after a long stall, or when other nodes suspected this one of being dead. That may recur, so the warm-up
-     * restarts: a period in which other replicas are preferred as write coordinators. If the previous warm-up began
-     * less than a minute ago, the new one takes twice as long, up to a limit.
+     * restarts. If the previous warm-up began less than a minute ago, the new one takes twice as long, up to a limit.
      */
     void fall(long nowMs) {
         boolean again = nowMs - lastFallMs < FORGIVEN_AFTER_MS;

@@ -1,8 +1,7 @@
 /**
- * The parts that the data protocols within one replication state machine share. They give access to the stored objects
- * and the ring, order the modifications of each key, track reachable nodes, and choose each shard's write coordinator.
- * The packages {@code replication}, {@code handoff}, {@code repair} and {@code removal} are built on them and do not
- * know each other.
+ * The parts that the protocols of one lane share. They give access to the stored objects and the ring, order the
+ * modifications of each key, track live nodes, and choose each shard's home. The packages {@code replication},
+ * {@code handoff}, {@code repair}, {@code removal} and {@code rebalance} are built on them and do not know each other.
  */
 @NullMarked
 package dev.kvorum.core.shard;

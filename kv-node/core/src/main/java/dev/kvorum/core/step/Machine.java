@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 /**
  * A protocol as a state machine, without a thread, clock, socket, disk or randomness of its own. All events arrive
  * through {@link #step}. The state machine performs no I/O itself: it emits effects, values such as "send this packet"
- * that the caller carries out.
+ * that the shell carries out.
  *
  * @param <I> the sealed type of the inputs
  * @param <E> the sealed type of the effects

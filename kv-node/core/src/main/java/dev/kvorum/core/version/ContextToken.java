@@ -15,14 +15,14 @@ import java.util.zip.CRC32C;
  * writes to all keys in one sequence. Used with another key, it would mark values as seen that its client never read,
  * and a write would delete them.
  *
- * @param version the ids of the writes that the client has seen
+ * @param version the dots of the writes that the client has seen
  * @param hlc the highest timestamp that the client has seen, see {@link Hlc}; 0 for none
  */
 public record ContextToken(Version version, long hlc) {
 
     /**
      * The token of a client that has not read the key. A write with it replaces nothing: the new value is kept beside
-     * the existing ones, as concurrent with them.
+     * the existing ones, as their sibling.
      */
     public static final ContextToken EMPTY = new ContextToken(Version.EMPTY, 0);
 
@@ -32,8 +32,8 @@ public record ContextToken(Version version, long hlc) {
 
     /**
      * Encodes this token as text for the client. If the text would exceed {@link Limits#CONTEXT_MOST_CHARACTERS}, the
-     * ids of the oldest writes are left out. The client's next write may then keep values that it could have replaced,
-     * but never deletes one that the client has not seen.
+     * oldest dots are left out. The client's next write may then keep values that it could have replaced, but never
+     * deletes one that the client has not seen.
      */
     public String encode(String bucket, byte[] key) {
         int scope = scope(bucket, key);

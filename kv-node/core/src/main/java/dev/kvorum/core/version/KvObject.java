@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that a replica stores for one key: its concurrent values (siblings) and a version. The version is the set
- * of all writes that the replica has seen for the key, including those replaced since. Siblings are sorted by their
- * dot, the id of the write that made them. Replicas exchange whole objects, and {@link #merge} combines two of them,
- * with the same result in any order and however often.
+ * of all writes that the replica has seen for the key, including those replaced since. Siblings are sorted by dot.
+ * Replicas exchange whole objects, and {@link #merge} combines two of them, with the same result in any order and
+ * however often.
  *
  * <p>Immutable and safe to share between threads. Operations return {@code this} when nothing changes.
  */
@@ -22,17 +22,17 @@ public final class KvObject {
     private volatile byte @Nullable [] encoded;
 
     /**
-     * Creates an object from the concurrent values of a key and its version.
+     * Creates an object from the siblings of a key and its version.
      *
-     * @param siblings sorted by write id; the array is not copied, so the caller must not change it
-     * @param version must contain the write id of each sibling
+     * @param siblings sorted by dot; the array is not copied, so the caller must not change it
+     * @param version must contain the dot of each sibling
      */
     KvObject(Sibling[] siblings, Version version) {
         this.siblings = siblings;
         this.version = version;
     }
 
-    /** All concurrent values of the key, sorted by write id, tombstones and expired values included. */
+    /** All siblings of the key, sorted by dot, tombstones and expired values included. */
     public List<Sibling> siblings() {
         return List.of(siblings);
     }
@@ -50,16 +50,16 @@ public final class KvObject {
         return siblings.length == 0 && version.isEmpty();
     }
 
-    /** The concurrent values that are neither tombstones nor expired at this time; only these are shown to clients. */
+    /** The siblings that are neither tombstones nor expired at this time; only these are shown to clients. */
     public List<Sibling> live(long nowMs) {
         return Arrays.stream(siblings).filter(sibling -> sibling.isLive(nowMs)).toList();
     }
 
     /**
-     * The value for clients that cannot handle concurrent values: the latest write by timestamp, then by write id. Null
-     * if that write was a deletion or has expired, even if an older concurrent value exists. Otherwise a deleted key
-     * could reappear: one coordinator stores a write and dies before replicating it, the next deletes the key, and then
-     * the first returns with its value.
+     * The value for clients that cannot handle siblings: the latest write by timestamp, then by dot. Null if that write
+     * was a deletion or has expired, even if an older sibling exists. Otherwise a deleted key could reappear: one home
+     * stores a write and dies before replicating it, the next deletes the key, and then the first returns with its
+     * value.
      */
     public @Nullable Sibling newest(long nowMs) {
         Sibling newest = latest();
@@ -67,8 +67,8 @@ public final class KvObject {
     }
 
     /**
-     * The latest of the concurrent values by timestamp, then by write id, even if it is a tombstone or has expired.
-     * Null if there are none.
+     * The latest of the siblings by timestamp, then by dot, even if it is a tombstone or has expired. Null if there are
+     * none.
      */
     public @Nullable Sibling latest() {
         return siblings.length == 0 ? null : latest(siblings[0], siblings);
@@ -115,10 +115,10 @@ public final class KvObject {
     }
 
     /**
-     * Whether {@code dot} may be used as the id of a new write to this key. It may not if the object or the client's
-     * context already contains that sequence number, or a higher one, of the same writer. Then some client has sent a
-     * forged context that names writes not made yet. Replicas would take the new write for one that was replaced long
-     * ago, so the node must switch to a new writer id.
+     * Whether {@code dot} may be used for a new write to this key. It may not if the object or the client's context
+     * already contains that sequence number, or a higher one, of the same actor. Then some client has sent a forged
+     * context that names writes not made yet. Replicas would take the new write for one that was replaced long ago, so
+     * the node must switch to a new actor.
      */
     public boolean canIssue(Dot dot, Version context) {
         return version.highest(dot.actor()) < dot.sequence() && context.highest(dot.actor()) < dot.sequence();
@@ -128,8 +128,8 @@ public final class KvObject {
      * Applies a client's write: removes the values that the client has seen, keeps the others, and adds the new one.
      *
      * @param context the writes to this key that the client has seen
-     * @param fresh the new value, under a write id that this node issued after it had read this object; see {@link
-     *     #canIssue}
+     * @param fresh the new value, under a dot that this node issued after it had read this object; see
+     *     {@link #canIssue}
      */
     public KvObject write(Version context, Sibling fresh) {
         KvObject written = new KvObject(new Sibling[] {fresh}, context.withDot(fresh.dot()));
@@ -139,7 +139,7 @@ public final class KvObject {
     /**
      * Applies a write that replaces all values of this object, whether or not the client has seen them.
      *
-     * @param fresh the new value, under a write id that this node issued after it had read this object
+     * @param fresh the new value, under a dot that this node issued after it had read this object
      */
     public KvObject overwriteAll(Sibling fresh) {
         return new KvObject(new Sibling[] {fresh}, version.advance(fresh.dot()));
@@ -160,9 +160,9 @@ public final class KvObject {
     }
 
     /**
-     * The set of writes to report as seen to a client that has read the values {@code shown}. It is the object's whole
-     * version if the client was shown every value that is neither deleted nor expired. If not, it contains only the
-     * writes shown, so that the client's next write cannot replace a value that it has not seen.
+     * The context for a client that has read the values {@code shown}. It is the object's whole version if the client
+     * was shown every value that is neither deleted nor expired. If not, it contains only the writes shown, so that the
+     * client's next write cannot replace a value that it has not seen.
      */
     public Version contextOf(List<Sibling> shown, long nowMs) {
         Version dots = Version.EMPTY;
@@ -178,9 +178,9 @@ public final class KvObject {
     }
 
     /**
-     * The set of writes to report as seen to the client whose write produced this object. If no concurrent value
-     * remains, it is the object's whole version. Otherwise it is the set that the client sent plus its new write, so
-     * that its next write cannot replace a value that it has not seen.
+     * The context for the client whose write produced this object. If no other sibling remains, it is the object's
+     * whole version. Otherwise it is the context that the client sent plus its new dot, so that its next write cannot
+     * replace a value that it has not seen.
      */
     public Version contextAfterWrite(Version sent, Dot written) {
         boolean alone = siblings.length == 1 && siblings[0].dot().equals(written);
@@ -225,8 +225,8 @@ public final class KvObject {
     }
 
     /**
-     * The values that survive a merge with the other object, sorted by write id. If both objects have a value, this
-     * object's instance is used.
+     * The values that survive a merge with the other object, sorted by dot. If both objects have a value, this object's
+     * instance is used.
      */
     private Sibling[] keptOfBoth(KvObject other) {
         Sibling[] kept = new Sibling[siblings.length + other.siblings.length];

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * The binary form of a {@link KvObject}: format number (1 byte), version, number of concurrent values, each value,
- * CRC32C of all before (4 bytes).
+ * The binary form of a {@link KvObject}: format number (1 byte), version, number of siblings, each sibling, CRC32C of
+ * all before (4 bytes).
  *
- * <p>Each value is written as: writer id (8 bytes), sequence, kind (1 byte), content type, expiry, timestamp (8 bytes),
+ * <p>Each sibling is written as: actor (8 bytes), sequence, kind (1 byte), content type, expiry, timestamp (8 bytes),
  * request id, content. A common content type is written as its index in {@link #USUAL_TYPES}, any other as 0 and its
  * text. Numbers for which no size is given are variable-length.
  */
@@ -109,8 +109,8 @@ final class KvObjectCodec {
     }
 
     /**
-     * Checks what a merge relies on: the values are sorted by write id, and the object's version contains each of these
-     * ids. A value whose id is missing from the version would come back after every write that replaced it.
+     * Checks what a merge relies on: the siblings are sorted by dot, and the object's version covers each of these
+     * dots. A sibling whose dot is missing from the version would come back after every write that replaced it.
      */
     private static void checkPlace(Sibling[] siblings, int i, Version version) {
         Dot dot = siblings[i].dot();

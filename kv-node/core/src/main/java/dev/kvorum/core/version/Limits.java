@@ -17,20 +17,20 @@ public final class Limits {
     public static final int ENTRY_MOST_BYTES = 10_240;
 
     /**
-     * The limit on the encoded size of a key's concurrent values and their version, in bytes. Merging replicas can
-     * exceed it; such a key then accepts only writes that do not make it grow.
+     * The limit on the encoded size of a key's siblings and their version, in bytes. Merging replicas can exceed it;
+     * such a key then accepts only writes that do not make it grow.
      */
     public static final int OBJECT_MOST_BYTES = 512 * 1_024;
 
     /**
-     * This many concurrent values of a key suggest that a client writes without reading the key first, so that its
-     * writes replace nothing.
+     * This many siblings of a key suggest that a client writes without reading the key first, so that its writes
+     * replace nothing.
      */
     public static final int SIBLINGS_WARN = 8;
 
     /**
-     * The most concurrent values of a key. A client's write that would leave more is refused; the client must read the
-     * key first, so that its write replaces them.
+     * The most siblings of a key. A client's write that would leave more is refused; the client must read the key
+     * first, so that its write replaces them.
      */
     public static final int SIBLINGS_MOST = 32;
 
@@ -40,9 +40,7 @@ public final class Limits {
     /** The longest request id, in bytes. */
     public static final int REQUEST_ID_MOST_BYTES = 64;
 
-    /**
-     * The longest context token, the text with which a client says which writes to a key it has seen, in characters.
-     */
+    /** The longest context token, in characters. */
     public static final int CONTEXT_MOST_CHARACTERS = 4_096;
 
     private Limits() {}

@@ -8,10 +8,10 @@ import java.util.Arrays;
  *
  * <p>Equal by content. The arrays are not copied, in or out: nobody may modify them.
  *
- * @param dot the unique id of the write that made this value
+ * @param dot of the write that made this value
  * @param contentType as the client gave it; at most {@link Limits#CONTENT_TYPE_MOST_CHARACTERS}
  * @param expiresAtMs wall-clock milliseconds since 1970 from which on this counts as a tombstone; 0 for never
- * @param hlc the coordinator's timestamp, see {@link Hlc}
+ * @param hlc the home's timestamp, see {@link Hlc}
  * @param requestId reserved for an id by which a repeated request is recognised; empty so far. At most {@link
  *     Limits#REQUEST_ID_MOST_BYTES}; not part of the {@link KvObject#digest}
  * @param value empty in a tombstone
@@ -42,9 +42,7 @@ public record Sibling(
         return kind != Kind.TOMBSTONE && (expiresAtMs == 0 || nowHlcMs < expiresAtMs);
     }
 
-    /**
-     * Whether this value is later than the other one by (timestamp, write id), which is how last-write-wins decides.
-     */
+    /** Whether this value is later than the other one by (timestamp, dot), which is how last-write-wins decides. */
     public boolean isNewerThan(Sibling other) {
         return hlc != other.hlc ? hlc > other.hlc : dot.compareTo(other.dot) > 0;
     }

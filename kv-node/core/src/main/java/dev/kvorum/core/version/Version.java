@@ -27,15 +27,15 @@ public final class Version {
     public static final Version EMPTY = new Version(new long[0], new long[0]);
 
     /**
-     * The version vector as flattened pairs (writer id, n), sorted by unsigned writer id, with n ≥ 1. A pair stands for
-     * all writes of that writer to this key up to sequence number n.
+     * The version vector as flattened pairs (actor, n), sorted by unsigned actor, with n ≥ 1. A pair stands for all
+     * writes of that actor to this key up to sequence number n.
      */
     final long[] vector;
 
     /**
-     * The individual writes that this version contains beyond its vector, as flattened pairs (writer id, sequence),
-     * sorted like {@link Dot}. Each sequence is at least 2 above the writer's vector entry; otherwise it would be part
-     * of the vector.
+     * The single dots that this version covers beyond its vector, as flattened pairs (actor, sequence), sorted like
+     * {@link Dot}. Each sequence is at least 2 above the actor's vector entry; otherwise it would be part of the
+     * vector.
      */
     final long[] dots;
 
@@ -48,12 +48,12 @@ public final class Version {
         return vector.length == 0 && dots.length == 0;
     }
 
-    /** The number of writers that have an entry in the version vector. */
+    /** The number of actors that have an entry in the version vector. */
     public int vectorSize() {
         return vector.length / 2;
     }
 
-    /** The number of writes that are listed individually, because the version vector does not include them. */
+    /** The number of single dots, which the vector does not cover. */
     public int dotCount() {
         return dots.length / 2;
     }
@@ -62,14 +62,14 @@ public final class Version {
         return covers(dot.actor(), dot.sequence());
     }
 
-    /** Whether this version contains every write that {@code other} contains. */
+    /** Whether this version covers every dot that {@code other} covers. */
     public boolean covers(Version other) {
         return coversVector(other.vector) && coversDots(other.dots);
     }
 
     /**
-     * The highest sequence number of the writer {@code actor} that this version contains, in its vector or as an
-     * individual write; 0 when there is none.
+     * The highest sequence number of {@code actor} that this version covers, in its vector or as a single dot; 0 when
+     * there is none.
      */
     public long highest(long actor) {
         int last = VersionForm.firstNotBelow(dots, actor, Long.MAX_VALUE);
@@ -80,9 +80,9 @@ public final class Version {
     }
 
     /**
-     * The union of the writes in both versions. Individually listed writes stay individual, unless the merged vector
-     * includes them or reaches them without a gap. Vector entries are taken as they are, even from a client's context:
-     * the client got them from a stored version of this key, so they hold for every replica.
+     * The union of the dots of both versions. Single dots stay single, unless the merged vector covers them or reaches
+     * them without a gap. Vector entries are taken as they are, even from a client's context: the client got them from
+     * a stored version of this key, so they hold for every replica.
      */
     public Version merge(Version other) {
         if (covers(other)) {
@@ -96,8 +96,8 @@ public final class Version {
     }
 
     /**
-     * This version plus a new write and all earlier writes of the same writer to this key. Only that writer may call
-     * this, on the version of the object that it has just read. That object already reflects all the writer's earlier
+     * This version plus a new write and all earlier writes of the same actor to this key. Only that actor may call
+     * this, on the version of the object that it has just read. That object already reflects all the actor's earlier
      * writes; any other caller could mark an unseen write as replaced.
      */
     public Version advance(Dot ownDot) {
@@ -106,7 +106,7 @@ public final class Version {
         return VersionForm.canonical(VersionForm.unionOfVectors(vector, one), dots);
     }
 
-    /** This version plus the one given write. Earlier writes of the same writer are not added. */
+    /** This version plus the one given dot. Earlier dots of the same actor are not added. */
     public Version withDot(Dot dot) {
         return covers(dot) ? this : merge(VersionForm.ofDot(dot));
     }
@@ -140,9 +140,9 @@ public final class Version {
     }
 
     /**
-     * Whether this version contains all writes in the other version's vector; both vectors are sorted. Comparing the
-     * vectors is enough: an entry stands for a gapless run of sequence numbers from 1, and such a run is never kept as
-     * individual writes.
+     * Whether this version covers all of the other version's vector; both vectors are sorted. Comparing the vectors is
+     * enough: an entry stands for a gapless run of sequence numbers from 1, and such a run is never kept as single
+     * dots.
      */
     private boolean coversVector(long[] other) {
         int here = 0;
@@ -158,8 +158,8 @@ public final class Version {
     }
 
     /**
-     * Whether this version contains all writes that the other version lists individually. Goes through the sorted
-     * arrays only once, because a client may send a version with thousands of them.
+     * Whether this version covers all single dots of the other version. Goes through the sorted arrays only once,
+     * because a client may send a version with thousands of them.
      */
     private boolean coversDots(long[] other) {
         int entry = 0;
@@ -194,8 +194,8 @@ public final class Version {
     }
 
     /**
-     * The version as text. {@code [a1→7 b2→3 +b2:9]} means the writes of writer a1 up to 7, those of b2 up to 3, and
-     * the individual write 9 of b2.
+     * The version as text. {@code [a1→7 b2→3 +b2:9]} means the writes of actor a1 up to 7, those of b2 up to 3, and the
+     * single dot 9 of b2.
      */
     @Override
     public String toString() {

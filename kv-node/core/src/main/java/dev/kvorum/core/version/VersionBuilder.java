@@ -3,9 +3,8 @@ package dev.kvorum.core.version;
 import java.util.Arrays;
 
 /**
- * Builds a {@link Version} in canonical form. The caller adds writer ids in unsigned order, and each writer's sequence
- * numbers in ascending order. Numbers that follow the writer's version vector entry without a gap are folded into that
- * entry.
+ * Builds a {@link Version} in canonical form. The caller adds actors in unsigned order, and each actor's sequence
+ * numbers in ascending order. Numbers that follow the actor's vector entry without a gap are folded into that entry.
  */
 final class VersionBuilder {
 
@@ -21,13 +20,13 @@ final class VersionBuilder {
         dots = dotsCapacity == 0 ? Version.EMPTY.dots : new long[dotsCapacity];
     }
 
-    /** Starts the next writer, whose version vector entry is {@code upTo}; 0 if it has none. */
+    /** Starts the next actor, whose vector entry is {@code upTo}; 0 if it has none. */
     void begin(long nextActor, long upTo) {
         actor = nextActor;
         claimed = upTo;
     }
 
-    /** Adds one write of the writer that was last passed to {@link #begin}. */
+    /** Adds one dot of the actor that was last passed to {@link #begin}. */
     void add(long sequence) {
         if (sequence == claimed + 1) {
             claimed = sequence;

@@ -7,11 +7,11 @@ import java.util.Arrays;
 
 /**
  * Operations on the sorted arrays inside a {@link Version}, and its binary form. A version is a version vector plus
- * individually listed writes, both kept as pairs of writer id and sequence number.
+ * single dots, both kept as pairs of actor and sequence number.
  *
- * <p>The binary form begins with the number of writers. For each writer, in unsigned order, follow its id (8 bytes),
- * its vector entry (0 when it has none), and the number of its individual writes. Each of these is then written as the
- * difference to the sequence number before it. All numbers but the writer id are variable-length.
+ * <p>The binary form begins with the number of actors. For each actor, in unsigned order, follow its id (8 bytes), its
+ * vector entry (0 when it has none), and the number of its single dots. Each of these is then written as the difference
+ * to the sequence number before it. All numbers but the actor are variable-length.
  */
 final class VersionForm {
 
@@ -25,9 +25,8 @@ final class VersionForm {
     }
 
     /**
-     * Builds a version from a sorted version vector and sorted individual writes. Writes that the vector includes, or
-     * reaches without a gap, are folded into it, so that equal sets have equal arrays. The result may share both
-     * arrays.
+     * Builds a version from a sorted version vector and sorted single dots. Dots that the vector covers, or reaches
+     * without a gap, are folded into it, so that equal sets have equal arrays. The result may share both arrays.
      */
     static Version canonical(long[] vector, long[] dots) {
         if (dots.length == 0) {
@@ -50,7 +49,7 @@ final class VersionForm {
         return builder.version();
     }
 
-    /** The entries of both version vectors, sorted by writer id. If a writer is in both, the larger entry counts. */
+    /** The entries of both version vectors, sorted by actor. If an actor is in both, the larger entry counts. */
     static long[] unionOfVectors(long[] left, long[] right) {
         return left.length == 0 ? right : right.length == 0 ? left : union(left, right, true);
     }

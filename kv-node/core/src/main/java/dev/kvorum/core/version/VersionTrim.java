@@ -6,17 +6,17 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Shortens the set of writes that a client is reported to have seen, when its token would grow too long. Leaving writes
- * out never loses a value: at worst the client's next write keeps a concurrent value that it could have replaced.
+ * Shortens a context when its token would grow too long. Leaving dots out never loses a value: at worst the client's
+ * next write keeps a sibling that it could have replaced.
  */
 final class VersionTrim {
 
     private VersionTrim() {}
 
     /**
-     * The version without {@code count} of its items. Individually listed writes are dropped first, beginning with
-     * those that have the most newer ones by the same writer. So each writer's newest write, such as the client's own
-     * last one, stays longest. Version vector entries are dropped next, those with the lowest sequence numbers first.
+     * The version without {@code count} of its items. Single dots are dropped first, beginning with those that have the
+     * most newer ones by the same actor. So each actor's newest write, such as the client's own last one, stays
+     * longest. Version vector entries are dropped next, those with the lowest sequence numbers first.
      */
     static Version withoutOldest(Version version, int count) {
         int droppedDots = Math.min(count, version.dotCount());

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulates several nodes that run the replicated state machine for the cluster's metadata, under random faults. Each
- * seed is one run; {@code -Dauthority.seed=S} replays one.
+ * Simulates several nodes that run the authority, under random faults. Each seed is one run; {@code -Dauthority.seed=S}
+ * replays one.
  */
 class AuthoritySimTest {
 

@@ -44,8 +44,8 @@ class FeatureLevelsTest {
     }
 
     /**
-     * An upgraded cluster waits an hour before it raises its protocol version, so that the upgrade can be rolled back.
-     * A new cluster has no earlier build to roll back to, so it raises the version at once.
+     * An upgraded cluster waits an hour before it raises its feature level, so that the upgrade can be rolled back. A
+     * new cluster has no earlier build to roll back to, so it raises the level at once.
      */
     @Test
     void aNewClusterDoesNotWait() {

@@ -41,9 +41,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates several nodes that run the state machine for the cluster's metadata: its nodes, shards and buckets. Nodes
- * crash or lose their disks, messages get lost, and the leader changes. A fault-free log replaces Raft, so that the
- * state machine is tested by itself.
+ * Simulates several nodes that run the authority. Nodes crash or lose their volumes, messages get lost, and the leader
+ * changes. A fault-free log replaces Raft, so that the authority is tested by itself.
  */
 final class Group {
 

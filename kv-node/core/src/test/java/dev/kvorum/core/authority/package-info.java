@@ -1,6 +1,6 @@
 /**
- * Tests of the Raft state machine that holds the cluster's nodes, shards and buckets. They cover single commands,
- * invariants over random logs, and several simulated nodes that share a fault-free log.
+ * Tests of the authority. They cover single commands, invariants over random logs, and several simulated nodes that
+ * share a fault-free log.
  */
 @NullMarked
 package dev.kvorum.core.authority;

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Drives the gossip membership state machine of one node. The test plays all other nodes, and inspects the packets and
- * events that the state machine puts out.
+ * Drives the membership machine of one node. The test plays all other nodes, and inspects the packets and events that
+ * the machine puts out.
  */
 public final class Conversation {
 

@@ -27,7 +27,7 @@ import java.util.SplittableRandom;
 public record RandomPackets(SplittableRandom random, List<NodeId> nodes) {
 
     /**
-     * A random packet that mentions only these nodes. With few nodes, its gossip is often about its own sender or
+     * A random packet that mentions only these nodes. With few nodes, its rumours are often about its own sender or
      * receiver.
      */
     static MembershipPacket between(SplittableRandom random, String clusterId, List<NodeId> nodes) {

@@ -39,7 +39,7 @@ import java.util.stream.Collectors;
  * hear 2@1 ping 7 | suspect 0@1 by 3, alive 4@2
  *               node 2, in incarnation 1, sends ping 7 with the gossip after the bar
  * leave         node 0 leaves the cluster
- * score 40      node 0's health score changes to 40
+ * score 40      node 0's score changes to 40
  *   ...         indented: an output of node 0
  * </pre>
  */
@@ -131,7 +131,7 @@ final class Transcript {
         return rumours;
     }
 
-    /** Parses a gossip item such as {@code suspect 3@1 by 2}: node 2 suspects node 3 in its incarnation 1. */
+    /** Parses a rumour such as {@code suspect 3@1 by 2}: node 2 suspects node 3 in its incarnation 1. */
     private static Rumour rumour(String text) {
         String[] words = text.split("[ @]", -1);
         MemberState state = MemberState.valueOf(words[0].toUpperCase(Locale.ROOT));

@@ -10,10 +10,7 @@ import dev.kvorum.core.ring.BucketSettings;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests Raft together with the state machine on top of it, which holds the cluster's metadata. Several nodes run on
- * virtual time and a reliable network.
- */
+/** Tests Raft together with the authority on top of it. Several nodes run on virtual time and a reliable network. */
 class AuthorityGroupTest {
 
     @Test

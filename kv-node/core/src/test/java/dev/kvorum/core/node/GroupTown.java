@@ -44,10 +44,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Simulated nodes that run the authority (the cluster's Raft group). Messages and disk writes complete after one
- * millisecond.
- */
+/** Simulated nodes that run the authority. Messages and disk writes complete after one millisecond. */
 final class GroupTown {
 
     private static final int MOST_MS = 120_000;
@@ -153,8 +150,8 @@ final class GroupTown {
     }
 
     /**
-     * Whether the cluster has converged. All nodes are registered and have the leader's state, and no change of a shard
-     * awaits confirmation. Raft's voters are the nodes that the state machine has chosen.
+     * Whether the cluster has converged. All nodes are registered and have the leader's state, and all barriers are
+     * passed. Raft's voters are the nodes that the authority has chosen.
      */
     boolean isAtRest() {
         if (leader() < 0) {

@@ -41,8 +41,8 @@ class NodeMachineTest {
     }
 
     /**
-     * A node that lost its disk serves what it can while it copies its data back. It must not report itself ready yet,
-     * or a rolling restart could stop another replica meanwhile.
+     * A node that lost its volume serves what it can during its rebuild. It must not report itself ready yet, or a
+     * rolling restart could stop another replica meanwhile.
      */
     @Test
     void whoLostItsVolumeIsNotReadyBeforeItHasTheDataAgain() {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests admission control in front of a fake cluster that answers ten requests per millisecond, in order. */
+/** Tests the gate in front of a fake cluster that answers ten requests per millisecond, in order. */
 class GateTest {
 
     private static final int BYTES = Gate.REQUEST_BYTES;

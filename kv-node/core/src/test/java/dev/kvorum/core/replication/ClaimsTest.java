@@ -26,16 +26,16 @@ import dev.kvorum.core.version.Version;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how the job of coordinating a shard's writes passes from one node to another. The code calls the coordinator
- * the shard's home. Node 0 is under test, and the test plays the other replicas.
+ * Tests how the role of a shard's home passes from one node to another. Node 0 is under test, and the test plays the
+ * other replicas.
  */
 class ClaimsTest {
 
     private final OneOfThree node = new OneOfThree();
 
     /**
-     * Tells node 0 that it was paused. Another node may have become the shard's write coordinator meanwhile, so node 0
-     * must ask the other replicas to accept it again. They do not answer until the test makes them.
+     * Tells node 0 that it was paused. Another node may have become the shard's home meanwhile, so node 0 must ask the
+     * other replicas to back it again. They do not answer until the test makes them.
      */
     private void becomeHomeAnew() {
         node.yielding = false;
@@ -48,8 +48,8 @@ class ClaimsTest {
     }
 
     /**
-     * Makes node 0 regard node 1 as the shard's write coordinator. Node 0 is told that it was paused, and a node that
-     * has just paused leaves that job to one that runs without pauses.
+     * Makes node 0 regard node 1 as the shard's home. Node 0 is told that it was paused, and a node that has just
+     * paused leaves that role to a steady one.
      */
     private void leaveTheHomeToNode1() {
         node.peers = Pace.STEADY;
@@ -67,8 +67,8 @@ class ClaimsTest {
     }
 
     /**
-     * Increments the test's counter key once. A new write coordinator must first read a key from the other replicas, so
-     * the test's own increments then need no such read.
+     * Increments the test's counter key once. A new home must first read a key from the other replicas, so the test's
+     * own increments then need no such read.
      */
     private void beginCounting() {
         increment();

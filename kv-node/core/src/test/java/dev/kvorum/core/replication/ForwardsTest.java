@@ -87,7 +87,7 @@ class ForwardsTest {
 
     /**
      * Submits a write to node 0, which forwards it to node 1, and returns the request's id. Node 0 has only just
-     * started, so it leaves the coordination of the shard's writes to node 1, which has been running for longer.
+     * started, so it leaves the role of the home to node 1, which is steady.
      */
     private long forwardedWrite() {
         home = OneOfThree.justStarted();

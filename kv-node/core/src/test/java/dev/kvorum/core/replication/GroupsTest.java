@@ -30,8 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how queued writes of one key are batched into one disk write. Also tests writes that depend on the key's
- * present value, such as increments.
+ * Tests how queued writes of one key are batched into one disk write. Also tests dependent writes, such as increments.
  */
 class GroupsTest {
 
@@ -42,7 +41,7 @@ class GroupsTest {
     /**
      * Leaves two disk writes of the key unfinished, the most that a node runs at once. The test's writes then queue up,
      * and are batched when one of the two finishes. Before that, the node reads the key from the other replicas, as a
-     * new write coordinator must do once.
+     * new home must do once.
      */
     @BeforeEach
     void keepStoresWaiting() {

@@ -35,9 +35,9 @@ class LastWriteWinsTest {
     }
 
     /**
-     * In a last-write-wins bucket, a node that has just become the write coordinator must read the key from other
-     * replicas before writing. That holds even if the client sends the version that it has seen. Otherwise the node
-     * could miss a value with a later timestamp, which would win over the new write.
+     * In a last-write-wins bucket, a node that has just become the home must read the key from other replicas before
+     * writing. That holds even if the client sends a context. Otherwise the node could miss a value with a later
+     * timestamp, which would win over the new write.
      */
     @Test
     void aContextDoesNotSpareANewHomeTheRead() {

@@ -58,9 +58,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the replication state machine of node 0 on a fake disk. Node 0 coordinates the writes of the only shard, whose
- * other replicas are nodes 1 and 2. Those two answer liveness probes by themselves; the test supplies their answers to
- * reads and writes.
+ * Runs a lane of node 0 on a fake disk. Node 0 is the home of the only shard, whose other replicas are nodes 1 and 2.
+ * Those two answer probes by themselves; the test supplies their answers to reads and writes.
  */
 final class OneOfThree {
 
@@ -70,23 +69,23 @@ final class OneOfThree {
     final TreeSet<NodeId> deaf = new TreeSet<>();
 
     /**
-     * Whether the peers report that they are warmed up, or that they have just started or stalled. Warmed-up nodes are
-     * preferred as write coordinators. If there is none, the first replica, node 0, coordinates.
+     * Whether the peers report that they are steady, or that they are warming up. Steady nodes are preferred as homes.
+     * If there is none, the first replica, node 0, is the home.
      */
     Pace peers = Pace.WARMING_UP;
 
-    /** Whether the peers accept node 0 as the shard's write coordinator as soon as it asks. */
+    /** Whether the peers back node 0 as the shard's home as soon as it asks. */
     boolean yielding = true;
 
     /** How far the peers' wall clocks are ahead of node 0's. */
     long peersAheadMs;
 
-    /** The version of the shard's replica configuration, which the peers put into their answers. */
+    /** The shard's epoch, which the peers put into their answers. */
     long epoch = 1;
 
     List<BucketSettings> buckets = List.of(bucket("default", 2));
 
-    /** The shards whose replica configuration has changed, while some node may still be working under the old one. */
+    /** The shards whose entry has changed, while some node may still be working under the old one. */
     final TreeSet<Integer> unsettled = new TreeSet<>();
 
     final EnumSet<Feature> features = EnumSet.noneOf(Feature.class);
@@ -165,11 +164,11 @@ final class OneOfThree {
     // ---- the replicas of the only shard
 
     /**
-     * Tells node 0 of a new configuration of the shard. The peers use the same one from now on.
+     * Tells node 0 of a new row of the shard. The peers use the same one from now on.
      *
-     * @param at the epoch, or version number, of the configuration
+     * @param at the row's epoch
      * @param loss whether acknowledged writes of the shard may have been lost
-     * @param incomplete the numbers of the replicas that have yet to copy the shard's data
+     * @param incomplete the numbers of the incomplete replicas
      */
     void become(long at, Loss loss, Integer... incomplete) {
         epoch = at;
@@ -185,7 +184,7 @@ final class OneOfThree {
         return machine.hints().size();
     }
 
-    /** Replaces node 2 with node 3 in the shard's replica set, in a new configuration with the epoch {@code at}. */
+    /** Replaces node 2 with node 3 in the shard's replica set, under the epoch {@code at}. */
     void replaceLast(long at) {
         epoch = at;
         Ring ring = ring(at, 0, 1, 3);
@@ -194,10 +193,7 @@ final class OneOfThree {
         step(new ReplicationInput.RingChanged(ring, buckets, List.of(row), unsettled, features));
     }
 
-    /**
-     * Adds nodes 3 and 4 to the shard's replica set and raises W to 3, in a new configuration with the epoch {@code
-     * at}.
-     */
+    /** Adds nodes 3 and 4 to the shard's replica set and raises W to 3, under the epoch {@code at}. */
     void growToFive(long at) {
         epoch = at;
         Ring ring = ring(at, 0, 1, 2, 3, 4);
@@ -296,12 +292,12 @@ final class OneOfThree {
         }
     }
 
-    /** The last message in which node 0 asked a replica to accept it as the shard's write coordinator. */
+    /** The last message in which node 0 asked a replica to back it. */
     Yield claim() {
         return Objects.requireNonNull(claim);
     }
 
-    /** Delivers a probe in which the peer says whether it runs without pauses, or has just started or paused. */
+    /** Delivers a probe in which the peer says whether it is steady or warming up. */
     void saysPace(int peer, Pace pace) {
         step(new Received(id(peer), new Probe(1, Standing.VOTING, pace, nowMs)));
     }
@@ -351,8 +347,8 @@ final class OneOfThree {
     }
 
     /**
-     * Writes the key once and completes that write. A new write coordinator reads a key from the other replicas before
-     * it first overwrites it, so the test's own writes then need no such read.
+     * Writes the key once and completes that write. A new home reads a key from the other replicas before it first
+     * overwrites it, so the test's own writes then need no such read.
      */
     void runUntilIdle() {
         put("first", null);
@@ -389,8 +385,8 @@ final class OneOfThree {
     }
 
     /**
-     * The epochs for which node 0 has reported that all its work under older shard configurations is finished. Covers
-     * the time since the test last cleared {@code effects}.
+     * The epochs for which node 0 has reported that it has settled. Covers the time since the test last cleared
+     * {@code effects}.
      */
     List<Long> settled() {
         return effects.stream()

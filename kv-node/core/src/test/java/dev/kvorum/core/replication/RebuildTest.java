@@ -14,7 +14,7 @@ import dev.kvorum.core.ring.change.Loss;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests how a node with a new, empty disk copies the data of its shards from the other replicas. */
+/** Tests how a node on a new volume rebuilds its shards from the other replicas. */
 class RebuildTest {
 
     private final OneOfThree node = new OneOfThree();

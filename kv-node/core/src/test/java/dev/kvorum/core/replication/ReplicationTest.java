@@ -45,7 +45,7 @@ class ReplicationTest {
         return KvObject.ABSENT.overwriteAll(Sibling.tombstone(new Dot(actor, sequence), 5, new byte[0]));
     }
 
-    // ---- when a home (write coordinator) reads before it overwrites
+    // ---- when a home reads before it overwrites
 
     @Test
     void homeThatTookOverReadsAnotherReplicaBeforeItOverwrites() {
@@ -170,8 +170,8 @@ class ReplicationTest {
     // ---- when a key counts as present
 
     /**
-     * An object with two concurrent versions: a value and a newer tombstone. That happens when one write coordinator
-     * stores a value only on its own disk, and the next coordinator acknowledges a deletion of the key.
+     * An object with two siblings: a value and a newer tombstone. That happens when one home stores a value only on its
+     * own disk, and the next home acknowledges a deletion of the key.
      */
     private static KvObject deletedBesideAnOlderValue() {
         byte[] none = new byte[0];
@@ -231,8 +231,8 @@ class ReplicationTest {
         fresh.answerReads(KvObject.ABSENT);
         assertThat(fresh.replyTo(get)).isInstanceOf(ClientReply.Value.class);
 
-        // A new coordinator reads a key from its peers before overwriting it. The put does so twice: the second peer
-        // connected during the first read, and while cut off it may have acted as coordinator itself.
+        // A new home reads a key from its peers before overwriting it. The put does so twice: the second peer connected
+        // during the first read, and while cut off it may have acted as the home itself.
         fresh.answerReads(KvObject.ABSENT);
         fresh.acknowledgeWrites();
         assertThat(fresh.replyTo(put)).isInstanceOf(ClientReply.Written.class);

@@ -41,8 +41,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests reads and writes of a shard in three unusual states. Some replicas have yet to copy the shard's data, or
- * acknowledged writes may have been lost, or the replica set changes during a request.
+ * Tests reads and writes of a shard in three unusual states. Some replicas are incomplete, or acknowledged writes may
+ * have been lost, or the replica set changes during a request.
  */
 class RowsTest {
 

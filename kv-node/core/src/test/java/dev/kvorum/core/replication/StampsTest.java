@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests which value of a counter wins after two nodes have coordinated its writes, one after the other. The former
- * coordinator's unacknowledged increments must get older timestamps than the increments of the next one.
+ * Tests which value of a counter wins after two nodes have been its home, one after the other. The former home's
+ * unacknowledged increments must get older timestamps than the increments of the next one.
  */
 class StampsTest {
     @Test

@@ -26,9 +26,9 @@ class TakeOverReadsTest {
     private final OneOfThree home = new OneOfThree();
 
     /**
-     * With W = 1 a write may be on any single replica, so a new write coordinator must read all three before it
-     * overwrites a key. Here its own replica does not count, because it may have lost unsynced writes. The answers of
-     * the two others must then be enough.
+     * With W = 1 a write may be on any single replica, so a new home must read all three before it overwrites a key.
+     * Here its own replica does not count, because it may have lost unsynced writes. The answers of the two others must
+     * then be enough.
      */
     @Test
     void homeThatStillMergesReadsBothOthersWhereOneReplicaMayHoldAWrite() {
@@ -43,9 +43,8 @@ class TakeOverReadsTest {
     }
 
     /**
-     * Before a put-if-absent, the new write coordinator must read from nodes 3 and 4, which have accepted it in that
-     * role. Nodes 1 and 2 have not, so they could answer "absent" and then acknowledge the former coordinator's write
-     * of the same key.
+     * Before a put-if-absent, the new home must read from nodes 3 and 4, which back it. Nodes 1 and 2 do not, so they
+     * could answer "absent" and then acknowledge the former home's write of the same key.
      */
     @Test
     void newHomeOfFiveReplicasReadsOnlyItsBackersBeforeItGivesALock() {

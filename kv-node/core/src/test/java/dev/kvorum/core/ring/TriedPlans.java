@@ -50,9 +50,9 @@ final class TriedPlans {
     }
 
     /**
-     * The fewest shards that must get another write coordinator if coordination is to be spread evenly over the
-     * replicas in {@code table}. Evenly means that each node coordinates 1/N of the shards that it holds, rounded up or
-     * down, where N is the replication factor.
+     * The fewest shards that must get another home if homes are to be spread evenly over the replicas in {@code table}.
+     * Evenly means that each node is the home of 1/N of the shards that it holds, rounded up or down, where N is the
+     * replication factor.
      */
     int fewestHomeMoves(List<List<NodeId>> table) {
         Map<List<Integer>, Integer> outcomes = new HashMap<>();

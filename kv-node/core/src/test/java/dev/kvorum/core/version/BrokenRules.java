@@ -9,7 +9,7 @@ final class BrokenRules {
 
     private BrokenRules() {}
 
-    /** The deliberate bugs that show only in a sequence of reads, writes and crashes, not in a single merge. */
+    /** The planted bugs that show only in a sequence of reads, writes and crashes, not in a single merge. */
     static List<HistoryRules> all() {
         return Stream.of(inContexts(), inWrites(), inMergesAndRestarts())
                 .flatMap(List::stream)
@@ -91,7 +91,7 @@ final class BrokenRules {
 
     /**
      * Turns a dotted version vector into a plain one. Each dot, which named a single write, then also covers all
-     * earlier writes of the same writer.
+     * earlier writes of the same actor.
      */
     static Version flat(Version version) {
         Version flat = version;

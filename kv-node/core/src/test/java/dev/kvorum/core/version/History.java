@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Plays a short random history of reads and writes of one key on a few replicas. Messages are lost, delayed or
- * duplicated. A replica that crashes loses its unsynced writes, and numbers its later writes under a new writer id.
+ * duplicated. A replica that crashes loses its unsynced writes, and numbers its later writes under a new actor.
  *
  * <p>Independently of the version vectors under test, {@code kills} records for each write which earlier writes its
  * client had seen, and so meant to replace. A durable write may disappear only if a surviving write has replaced it,

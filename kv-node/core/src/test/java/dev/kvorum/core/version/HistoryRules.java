@@ -4,25 +4,22 @@ import java.util.List;
 
 /**
  * How a replica in a simulated {@link History} writes, merges and restarts. This class uses the production logic.
- * Subclasses override a method with a deliberate bug, which the tests must catch.
+ * Subclasses override a method with a planted bug, which the tests must catch.
  */
 class HistoryRules {
 
-    /**
-     * How a replica numbers its writes after a crash. Each write is named by the writer's id (its actor) and a sequence
-     * number.
-     */
+    /** How a replica numbers its writes after a crash. */
     enum Restart {
         NEW_ACTOR,
         /**
-         * A deliberate bug: after a crash, the replica keeps its writer id, and numbers new writes from the highest
-         * sequence number on its disk. So it may reuse the number of a write that the crash lost.
+         * A planted bug: after a crash, the replica keeps its actor, and numbers new writes from the highest sequence
+         * number on its disk. So it may reuse the number of a write that the crash lost.
          */
         ACTOR_AS_ON_DISK,
         /**
-         * A deliberate bug: after a crash, the replica keeps its writer id, and numbers new writes above every sequence
-         * number that it ever used. Their versions then claim to include the writes that the crash lost, which other
-         * replicas may still hold.
+         * A planted bug: after a crash, the replica keeps its actor, and numbers new writes above every sequence number
+         * that it ever used. Their versions then claim to include the writes that the crash lost, which other replicas
+         * may still hold.
          */
         ACTOR_ABOVE_A_CEILING
     }

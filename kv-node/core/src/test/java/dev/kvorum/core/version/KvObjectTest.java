@@ -42,9 +42,8 @@ class KvObjectTest {
     }
 
     /**
-     * Shows why the version that a client gets back must be able to name one write without that writer's earlier ones.
-     * With a plain version vector, a client would overwrite another client's value that it never saw, even with one
-     * replica and no failure.
+     * Shows why a context must be able to name one write without that actor's earlier ones. With a plain version
+     * vector, a client would overwrite another client's value that it never saw, even with one replica and no failure.
      */
     @Test
     void plainVectorLosesAcknowledgedWrites() {

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 
 /**
- * Builds versions and objects from only 24 possible writes, so that random samples often overlap. There are 3 writers
+ * Builds versions and objects from only 24 possible writes, so that random samples often overlap. There are 3 actors
  * with 8 sequence numbers each. A set of writes is thus a mask of 24 bits, and tests compare the real operations with
  * bit operations on such masks.
  */
@@ -75,7 +75,7 @@ final class Samples {
     }
 
     /**
-     * A random set of writes, one bit for each. The set is sparse, dense, or holds each writer's first writes without a
+     * A random set of writes, one bit for each. The set is sparse, dense, or holds each actor's first writes without a
      * gap. All three shapes are needed, because a version encodes writes after a gap differently.
      */
     static int mask(SplittableRandom random) {

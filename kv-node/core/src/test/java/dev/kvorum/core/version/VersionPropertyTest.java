@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that versions behave as sets of write ids. Each operation on random versions is compared with the same set
+ * Checks that versions behave as sets of dots. Each operation on random versions is compared with the same set
  * operation on bit masks.
  */
 class VersionPropertyTest {

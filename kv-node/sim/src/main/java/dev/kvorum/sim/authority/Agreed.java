@@ -4,17 +4,14 @@ import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.state.AuthorityState;
 
-/** A command that the cluster's Raft group has committed, its answer, and the replicated state before and after it. */
+/** A command that the authority has committed, its answer, and the state before and after it. */
 record Agreed(long index, AuthorityState before, Submission entry, Answer answer, AuthorityState after) {
 
     boolean isRefused() {
         return answer instanceof Answer.Refused;
     }
 
-    /**
-     * Whether two states of the cluster's Raft group are equal, apart from the answers that they keep for retried
-     * commands.
-     */
+    /** Whether two states of the authority are equal, apart from the answers that they keep for retried commands. */
     static boolean isSame(AuthorityState one, AuthorityState other) {
         return one.epoch() == other.epoch()
                 && one.weakestWrite() == other.weakestWrite()

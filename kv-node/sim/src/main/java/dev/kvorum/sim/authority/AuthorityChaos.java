@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Injects faults into the simulated nodes of the cluster's Raft group at random times, until {@link #stop}. The seed
- * decides which kinds of faults a run has.
+ * Injects faults into the simulated nodes of the authority at random times, until {@link #stop}. The seed decides which
+ * kinds of faults a run has.
  */
 final class AuthorityChaos {
 
@@ -111,10 +111,7 @@ final class AuthorityChaos {
         }
     }
 
-    /**
-     * Replaces the node's disk by an empty one. Sometimes the new disk is emptied as well, before the cluster's Raft
-     * group has registered it.
-     */
+    /** Gives the node a new volume. Sometimes that is emptied as well, before the authority has registered it. */
     private void wipe(AuthorityNode node) {
         lose(node, () -> empty(node));
         if (dice.chance(400)) {
@@ -154,10 +151,10 @@ final class AuthorityChaos {
     }
 
     /**
-     * Takes a backup of the node's disk, or restores an earlier backup. A backup is restored only if the cluster can
-     * tell that it is outdated. The cluster can if another node remembers more synced writes of this disk than the
-     * backup has. For a node that is not a Raft voter, it also can if the Raft group has registered later process
-     * starts on the disk.
+     * Takes a backup of the node's volume, or restores an earlier backup. A backup is restored only if the cluster can
+     * tell that it is outdated. The cluster can if another node remembers a higher commit number of this volume than
+     * the backup has. For a node that is not a voter, it also can if the authority has registered later starts of the
+     * volume.
      */
     private void copyOrRestore(AuthorityNode node) {
         Volume copy = takeCopy(node);
@@ -172,15 +169,15 @@ final class AuthorityChaos {
         } else if (isSeen) {
             lose(node, () -> {
                 node.replace(copy);
-                node.start(); // start while peers that saw later writes of this disk are up, or the restore goes unseen
+                node.start(); // start while peers that saw its later writes are up, or the restore goes unseen
             });
         }
     }
 
     /**
-     * Rolls a node's disk back to an earlier copy, to test that the cluster's Raft group notices. At each start, a node
-     * registers two counters of its disk with the group: process starts and synced writes. The copy is given the
-     * present count of starts, so the group can recognise it only by its lower count of writes.
+     * Rolls a node's volume back to an earlier copy, to test that the authority notices. At each start, a node
+     * registers its volume's count of starts and commit number. The copy is given the present count of starts, so the
+     * authority can recognise it only by its lower commit number.
      */
     private void rollBack() {
         List<AuthorityNode> others = new ArrayList<>(world.nodes());
@@ -208,10 +205,10 @@ final class AuthorityChaos {
     }
 
     /**
-     * Replaces the node's disk by an old copy, and makes all other nodes forget what they have seen of the disk. Then
-     * only the count of starts or writes that the cluster's Raft group has registered can show that the copy is old.
-     * The process is not killed before it tries to register, because each restart raises the copy's count of starts and
-     * could hide its age.
+     * Replaces the node's volume by an old copy, and makes all other nodes forget what they have seen of the volume.
+     * Then only the count of starts or the commit number that the authority has registered can show that the copy is
+     * old. The process is not killed before it tries to register, because each restart raises the copy's count of
+     * starts and could hide its age.
      */
     private void replaceUnseen(AuthorityNode node, Volume copy) {
         unjudged.put(node.address(), copy);
@@ -229,7 +226,7 @@ final class AuthorityChaos {
     }
 
     /**
-     * Puts a node's former disk back, after the cluster has given that disk up as lost and the node has got another
+     * Puts a node's former volume back, after the cluster has given that volume up as lost and the node has got another
      * one.
      */
     private void restoreFormer(AuthorityNode node) {
@@ -244,8 +241,8 @@ final class AuthorityChaos {
     }
 
     /**
-     * Stops the node, and lets a simulated administrator declare its disk lost. After the cluster's Raft group has
-     * accepted that, the node comes back with the same disk.
+     * Stops the node, and lets a simulated administrator declare its volume lost. After the authority has accepted
+     * that, the node comes back on the same volume.
      */
     private void giveUp(AuthorityNode node) {
         if (strangers.areAfter(node)) {
@@ -282,8 +279,8 @@ final class AuthorityChaos {
     }
 
     /**
-     * Stops all nodes and empties the disks of a majority of the Raft voters. Returns a voter that kept its disk, from
-     * which an administrator can rebuild the Raft group.
+     * Stops all nodes and empties the volumes of a majority of the Raft voters. Returns a voter that kept its volume,
+     * from which an administrator can recover the authority by force.
      */
     AuthorityNode loseMajority() {
         List<NodeId> voters = world.checker().latest().voters();

@@ -13,10 +13,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the Raft group that manages the cluster's nodes, shards and buckets. When the first node applies a committed
- * command, {@link StateLaws} and {@link VolumeLaws} check the result, and every other node must get the same result.
- * Clients must get the answers that follow from the log, in real-time order. A node may only use a state that is
- * durable on its own disk.
+ * Checks the authority. When the first node applies a committed command, {@link StateLaws} and {@link VolumeLaws} check
+ * the result, and every other node must get the same result. Clients must get the answers that follow from the log, in
+ * real-time order. A node may only use a state that is durable on its own disk.
  */
 final class AuthorityChecker {
 
@@ -46,8 +45,8 @@ final class AuthorityChecker {
     }
 
     /**
-     * How many committed commands were of a kind whose answer the Raft state machine keeps, so that a retry gets the
-     * same answer.
+     * How many committed commands were of a kind whose answer the authority keeps, so that a retry gets the same
+     * answer.
      */
     int remembered() {
         return remembered;
@@ -57,7 +56,7 @@ final class AuthorityChecker {
         return volumes.isGivenUp(volume);
     }
 
-    /** The newest state of the cluster's Raft group that any node has applied. */
+    /** The newest state of the authority that any node has applied. */
     AuthorityState latest() {
         return agreed.isEmpty()
                 ? AuthorityState.EMPTY
@@ -105,8 +104,8 @@ final class AuthorityChecker {
     }
 
     /**
-     * Called when a node begins to route reads and writes by a newer state of the cluster's Raft group. Checks that
-     * this state is on the node's disk, on which the log was applied up to {@code durableIndex}.
+     * Called when a node begins to route reads and writes by a newer state of the authority. Checks that this state is
+     * on the node's disk, on which the log was applied up to {@code durableIndex}.
      */
     void onRing(String node, AuthorityState adopted, long durableIndex) {
         if (durableIndex == 0 || !stateAt(durableIndex).isFounded()) {
@@ -122,9 +121,8 @@ final class AuthorityChecker {
     }
 
     /**
-     * Checks a node's report that it uses the new replica sets of some shards, and has finished all work under the old
-     * ones. {@code settledEpoch} is the newest epoch for which that is really true, so the report must not name a
-     * higher one.
+     * Checks a node's report that it has passed the barriers of some shards. {@code settledEpoch} is the newest epoch
+     * for which that is really true, so the report must not name a higher one.
      */
     void onReport(String node, Command.BarrierPassed report, long settledEpoch) {
         report.shards()
@@ -144,7 +142,7 @@ final class AuthorityChecker {
 
     /**
      * Checks an answer to a client, and returns whether it is the first answer to this command. A retry must get the
-     * same answer as the first attempt, as long as the Raft state machine still keeps that answer.
+     * same answer as the first attempt, as long as the authority still keeps that answer.
      */
     boolean onAnswered(long ticket, long index, Answer answer) {
         if (index == 0 && answer instanceof Answer.Refused refused && refused.code() == RefusalCode.NODE_VOTES) {

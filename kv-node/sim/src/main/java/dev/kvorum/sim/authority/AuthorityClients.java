@@ -15,9 +15,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates the Kubernetes operators and administrators that send commands to the cluster's Raft group. Half of the
- * commands are given to a node, which forwards them to the leader. A client sends the other half itself, to one node
- * after another under the same command id, until a node answers.
+ * Simulates the operators and administrators that send commands to the authority. Half of the commands are given to a
+ * node, which forwards them to the leader. A client sends the other half itself, to one node after another under the
+ * same command id, until a node answers.
  */
 final class AuthorityClients {
 
@@ -82,7 +82,7 @@ final class AuthorityClients {
         }
     }
 
-    /** Sends this node an administrator's command that declares a disk lost for good. */
+    /** Sends this node an administrator's command that declares a volume lost for good. */
     void sayLost(AuthorityNode node, Volume volume) {
         submit(node, new Command.DeclareLost(volume.node, volume.id, Cause.PERSON));
     }
@@ -116,8 +116,8 @@ final class AuthorityClients {
     }
 
     /**
-     * Sends so many commands that the Raft state machine drops the answers that it keeps for the first ones. Then
-     * retries those first commands, which must not take effect twice.
+     * Sends so many commands that the authority drops the answers that it keeps for the first ones. Then retries those
+     * first commands, which must not take effect twice.
      */
     void flood() {
         List<Errand> first = new ArrayList<>();
@@ -143,8 +143,8 @@ final class AuthorityClients {
     }
 
     /**
-     * An administrative command for the cluster's Raft group, such as declaring a bucket. A simulated client sends it
-     * to one node after another, until a node answers or the tries are used up.
+     * An administrative command for the authority, such as declaring a bucket. A simulated client sends it to one node
+     * after another, until a node answers or the tries are used up.
      */
     private final class Errand {
 

@@ -28,7 +28,7 @@ import dev.kvorum.sim.engine.Life;
 import dev.kvorum.sim.engine.Victim;
 import org.jspecify.annotations.Nullable;
 
-/** A simulated node: its address, its disk, and the process that runs its replica of the cluster's Raft group. */
+/** A simulated node: its address, its disk, and the process that runs its part of the authority. */
 final class AuthorityNode implements Victim {
 
     private final AuthorityWorld world;
@@ -74,7 +74,7 @@ final class AuthorityNode implements Victim {
         return group != null && registered;
     }
 
-    /** This node's replica of the cluster's Raft group; null while the process is down. */
+    /** This node's part of the authority; null while the process is down. */
     @Nullable
     AuthorityGroup group() {
         return group;
@@ -183,7 +183,7 @@ final class AuthorityNode implements Victim {
 
     // ---- volumes
 
-    /** Cuts the node's power and gives it another disk. The caller starts the node again. */
+    /** Cuts the node's power and gives it another volume. The caller starts the node again. */
     void replace(Volume other) {
         losePower();
         volume = other;
@@ -360,9 +360,8 @@ final class AuthorityNode implements Victim {
     }
 
     /**
-     * Checks that a node with a replaced disk serves only under a cluster state in which the new disk is registered,
-     * also after restarts. An older state would say that the node holds all data of its shards, although these data are
-     * gone.
+     * Checks that a node on a new volume serves only under a state in which that volume is registered, also after
+     * restarts. An older state would say that the node is complete in its shards, although their data are gone.
      */
     private void onServes(AuthorityState state) {
         AuthorityChecker.law(

@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Simulates the Raft group that manages a cluster, for one seed: injects faults, then checks that the group recovers.
- */
+/** Simulates the authority for one seed: injects faults, then checks that it recovers. */
 public final class AuthorityRun implements Course {
 
     private static final long LIMIT_US = 120_000_000;

@@ -10,15 +10,15 @@ import dev.kvorum.sim.engine.NetworkSettings;
 import java.util.EnumSet;
 
 /**
- * The settings of one simulation of the Raft group that manages a cluster, drawn from the seed.
+ * The settings of one simulation of the authority, drawn from the seed.
  *
  * @param nodes number of nodes that the cluster starts with
  * @param syncMostUs longest time that a healthy disk takes to sync
  * @param clients number of clients that send commands
  * @param strikeMostMs longest time between two faults
  * @param unsafeMs how long faults are injected
- * @param recoveries 1 if at the end a majority of the voters is lost for good, and an administrator rebuilds the group
- *     from a voter that is left; else 0
+ * @param recoveries 1 if at the end a majority of the voters is lost for good, and an administrator recovers the
+ *     authority by force from a voter that is left; else 0
  */
 record AuthoritySettings(
         int nodes,

@@ -153,9 +153,9 @@ final class AuthorityWorld {
     }
 
     /**
-     * The highest count of synced writes that the node with this disk has told any node that runs now. Each Raft packet
-     * is delivered with the count of its sender's disk. The count only grows, so a disk that shows a lower one is an
-     * outdated copy.
+     * The highest commit number that the node with this volume has told any node that runs now. Each Raft packet is
+     * delivered with the commit number of its sender. The number only grows, so a volume that shows a lower one is an
+     * old copy.
      */
     long highestSeenOf(Volume volume) {
         long highest = 0;

@@ -10,8 +10,8 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.sim.engine.Dice;
 
 /**
- * A process at an address of its own that asks the cluster's Raft group to register it as a node, although it does not
- * belong to the cluster. The run fails if the group accepts it.
+ * A process at an address of its own that asks the authority to register it as a node, although it does not belong to
+ * the cluster. The run fails if the authority accepts it.
  */
 final class Impostor {
 

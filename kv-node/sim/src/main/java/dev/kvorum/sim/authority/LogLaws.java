@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the Raft log of the group that manages the cluster. Each term has at most one leader, logs match, and all
- * nodes commit the same entries. Votes and acknowledgements are durable when they are sent.
+ * Checks the authority's Raft log. Each term has at most one leader, logs match, and all nodes commit the same entries.
+ * Votes and acknowledgements are durable when they are sent.
  */
 final class LogLaws {
 
@@ -39,8 +39,8 @@ final class LogLaws {
     private final TreeMap<Integer, TreeMap<Long, Long>> reached = new TreeMap<>();
 
     /**
-     * Called when an administrator has rebuilt the Raft group from one surviving node. Forgets the known leaders,
-     * because the new group may reuse terms of the old one.
+     * Called after a recovery by force. Forgets the known leaders, because the new generation may reuse terms of the
+     * old one.
      */
     void onRecovery() {
         leaders.clear();

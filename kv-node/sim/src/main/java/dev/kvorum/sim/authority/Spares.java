@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides whether the simulation may destroy a node's disk. It may not if the Raft group would lose its majority of
+ * Decides whether the simulation may destroy a node's volume. It may not if the Raft group would lose its majority of
  * voters, in any configuration that may still be in use.
  */
 final class Spares {

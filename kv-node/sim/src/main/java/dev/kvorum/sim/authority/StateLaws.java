@@ -19,15 +19,15 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Checks what each committed command does to the state of the cluster's Raft group. Refused and retried commands change
- * nothing, and epochs never go back. Of several Kubernetes operators, only the one that opened its session last may
- * make changes. Forced recoveries and changes of nodes are checked too.
+ * Checks what each committed command does to the authority's state. Refused and retried commands change nothing, and
+ * epochs never go back. Of several operators, only the one that opened its session last may make changes. Recoveries by
+ * force and changes of nodes are checked too.
  */
 final class StateLaws {
 
     /**
-     * The least amount by which the shards' epochs must rise when the cluster's Raft group is rebuilt from one
-     * survivor. The lost majority may already have used the next epochs, and no epoch may be used twice.
+     * The least amount by which the shards' epochs must rise in a recovery by force. The lost majority may already have
+     * used the next epochs, and no epoch may be used twice.
      */
     private static final long LEAST_JUMP = 1_000;
 

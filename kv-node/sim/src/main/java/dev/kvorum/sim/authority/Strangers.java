@@ -10,8 +10,8 @@ import dev.kvorum.sim.engine.Dice;
 import java.util.TreeSet;
 
 /**
- * Starts processes that the cluster's Raft group must refuse to register. They use the id of an existing node, run on a
- * copy of a node's disk, or belong to another cluster.
+ * Starts processes that the authority must refuse to register. They use the id of an existing node, run on a copy of a
+ * node's volume, or belong to another cluster.
  */
 final class Strangers {
 
@@ -27,14 +27,14 @@ final class Strangers {
     }
 
     /**
-     * Whether an impostor with an empty disk has used this node's id in this run. If so, the simulation must not
-     * declare the node's disk lost, because the cluster would then rightly accept the impostor as the node.
+     * Whether an impostor on a new volume has used this node's id in this run. If so, the simulation must not declare
+     * the node's volume lost, because the cluster would then rightly accept the impostor as the node.
      */
     boolean areAfter(AuthorityNode node) {
         return claimed.contains(node.address());
     }
 
-    /** Starts a process with an empty disk, at another address, that tries to register under the id of this node. */
+    /** Starts a process on a new volume, at another address, that tries to register under the id of this node. */
     void steal(AuthorityNode node) {
         NodeEntry known = world.checker().latest().node(AuthorityWorld.idOf(node.address()));
         if (known != null && known.isCurrent() && known.registered() != null && !node.isAway()) {
@@ -45,8 +45,8 @@ final class Strangers {
     }
 
     /**
-     * Starts a second process at another address, on a copy of the node's disk. The clone asks to be registered with
-     * the same count of process starts that the original node has already registered.
+     * Starts a second process at another address, on a copy of the node's volume. The clone asks to be registered with
+     * the same count of starts that the original node has already registered.
      */
     void startClone(AuthorityNode node) {
         NodeEntry known = world.checker().latest().node(node.volume().node);

@@ -35,10 +35,10 @@ final class Volume {
     final VolumeId id;
     final VolumeId seat;
 
-    /** Whether this disk replaces a lost one, and the cluster has not registered it yet. */
+    /** Whether this volume replaces a lost one, and the cluster has not registered it yet. */
     boolean anew;
 
-    /** Whether this disk replaces an earlier disk of the node. Stays true after the cluster has registered the disk. */
+    /** Whether this volume replaces an earlier one of the node. Stays true after the cluster has registered it. */
     boolean replaces;
 
     long boot;
@@ -50,8 +50,8 @@ final class Volume {
     final TreeMap<Long, Entry> log = new TreeMap<>();
 
     /**
-     * For the disk of each other node, by the disk's id, the highest count of synced writes that this node has seen. A
-     * node that starts from an old copy of its disk shows a lower count, and is recognised by that.
+     * For each other node's volume, by its id, the highest commit number that this node has seen. A node that starts
+     * from an old copy shows a lower one, and is recognised by that.
      */
     final TreeMap<String, Long> seen = new TreeMap<>();
 
@@ -63,14 +63,14 @@ final class Volume {
     }
 
     /**
-     * The first disk of one of the nodes that the cluster starts with. Its Raft configuration lists all initial voters,
-     * or is empty if this node is not one of them.
+     * The first volume of one of the nodes that the cluster starts with. Its Raft configuration lists all initial
+     * voters, or is empty if this node is not one of them.
      */
     static Volume founder(NodeId node, VolumeId id, Configuration founding) {
         return new Volume(node, id, Seat.FOUNDING, founding);
     }
 
-    /** An empty disk for a node that lost its former one. */
+    /** A new volume for a node that lost its former one. */
     static Volume anew(NodeId node, VolumeId id) {
         Volume empty = new Volume(node, id, id, Configuration.NONE);
         empty.anew = true;
@@ -79,8 +79,9 @@ final class Volume {
     }
 
     /**
-     * A copy of this empty disk with another node id, since the id is stored on the disk. A node whose disk was emptied
-     * starts with a fresh id. The cluster then tells the node its former id, and the node restarts with that one.
+     * A copy of this empty volume with another node id, since the id is stored on the volume. A node whose volume was
+     * emptied starts with a fresh id. The cluster then tells the node its former id, and the node restarts with that
+     * one.
      */
     Volume of(NodeId known) {
         Volume same = new Volume(known, id, seat, Configuration.NONE);
@@ -92,16 +93,16 @@ final class Volume {
     }
 
     /**
-     * Creates the state machine that decides whether a process on this disk may act as a member of the cluster.
+     * Creates the enrolment of a process on this volume.
      *
-     * @param latest the newest state of the cluster's Raft group, which tells how often the group was rebuilt by force
+     * @param latest the newest state of the authority, which tells the generation
      */
     Enrolment enrolment(AuthorityState latest) {
         long generation = latest.isFounded() ? latest.charter().generation() : 1;
         return new Enrolment(node, id, anew ? Enrolment.Volume.ANEW : Enrolment.Volume.KEPT, generation);
     }
 
-    /** Whether this disk is registered in the given state of the cluster, as its node's present or former disk. */
+    /** Whether this volume is registered in the given state of the cluster, as its node's present or former one. */
     boolean isKnownTo(AuthorityState state) {
         NodeEntry entry = state.nodes().get(node);
         return entry != null && (entry.isOn(id) || entry.former().contains(id));
@@ -121,9 +122,7 @@ final class Volume {
         return copy;
     }
 
-    /**
-     * The description of the node and of this disk with which a starting process registers at the cluster's Raft group.
-     */
+    /** The description of the node and of this volume with which a starting process registers with the authority. */
     Arrival arrival(RingNode place, long session) {
         RingNode self = new RingNode(node, place.name(), place.zone(), place.weight(), place.host(), place.ports());
         Start start = new Start(AuthorityWorld.CLUSTER, 1, self, new VolumeStart(id, boot, session, syncedCommit), 1);
@@ -170,8 +169,7 @@ final class Volume {
     }
 
     /**
-     * Makes this node the only voter of a new Raft group, with the state on this disk. An administrator does this after
-     * most voters were lost for good.
+     * Makes this node the only voter of a new Raft group, with the state on this volume, as a recovery by force does.
      */
     void recover() {
         hardState = new HardState(hardState.term() + 1, null);

@@ -26,9 +26,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks how the cluster's Raft group deals with lost and replaced disks. It checks which processes may register, which
- * replicas are marked as lacking data, and when a shard is marked as possibly having lost writes. The checker keeps its
- * own records, because the group's state may drop facts that the checks need.
+ * Checks how the authority deals with lost and replaced volumes. It checks which processes may register, which replicas
+ * are incomplete, and when a shard is marked with a possible loss. The checker keeps its own records, because the
+ * authority's state may drop facts that the checks need.
  */
 final class VolumeLaws {
 
@@ -125,7 +125,7 @@ final class VolumeLaws {
         };
     }
 
-    // ---- barriers: a changed shard waits until its replicas have finished their work under the old epoch
+    // ---- barriers
 
     private static void checkBarriers(Agreed agreed) {
         AuthorityState after = agreed.after();
@@ -192,12 +192,12 @@ final class VolumeLaws {
     }
 
     /**
-     * Handles a node's report that it has copied a shard whose data it lacked. The checker takes the node off its own
-     * list of replicas that lack data, which it later compares with the cluster's list.
+     * Handles a node's report that it has rebuilt a shard. The checker takes the node off its own list of incomplete
+     * replicas, which it later compares with the cluster's list.
      *
      * <p>The report is ignored if the shard's replicas have changed since the copy, which raises the shard's epoch. It
      * is also ignored while a replica may still serve requests from before the last change, or while an administrator
-     * has yet to accept a possible data loss.
+     * has yet to accept a possible loss.
      */
     private void complete(AuthorityState before, NodeId node, ShardEpoch copied) {
         Set<NodeId> without = incomplete.getOrDefault(copied.shard(), new TreeSet<>());
@@ -212,8 +212,8 @@ final class VolumeLaws {
     }
 
     /**
-     * Whether enough replicas of the shard have kept their data that each acknowledged write is still on one of them.
-     * Of N replicas that takes N−W+1, where W is the lowest write quorum in use before the others lost their disks.
+     * Whether enough replicas of the shard are complete that each acknowledged write is still on one of them. Of N
+     * replicas that takes N−W+1, where W is the lowest write quorum in use before the others lost their volumes.
      * Lowering W afterwards affects only later writes, which the remaining replicas have.
      */
     private boolean isEnough(ShardState shard, Set<NodeId> without) {
@@ -223,7 +223,7 @@ final class VolumeLaws {
 
     /**
      * Whether the committed command in {@code agreed} makes the cluster write off the node's data, by declaring its
-     * disk lost or registering a new one.
+     * volume lost or registering a new one.
      */
     private boolean isGone(Agreed agreed, NodeId node) {
         NodeEntry was = agreed.before().node(node);

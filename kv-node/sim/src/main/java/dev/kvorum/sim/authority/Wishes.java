@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Draws random commands for the cluster's Raft group, as Kubernetes operators and administrators would send them. Some
- * are invalid or outdated on purpose.
+ * Draws random commands for the authority, as operators and administrators would send them. Some are invalid or
+ * outdated on purpose.
  */
 final class Wishes {
 
@@ -74,7 +74,7 @@ final class Wishes {
 
     /**
      * Draws a command by which an administrator accepts that a shard may have lost writes. It names the shard's present
-     * epoch or an earlier one. The cluster's Raft group must refuse an outdated command.
+     * epoch or an earlier one. The authority must refuse an outdated command.
      */
     private Command acceptLoss(AuthorityState known) {
         List<ShardState> candidates = new ArrayList<>(known.shards());
@@ -99,8 +99,8 @@ final class Wishes {
     }
 
     /**
-     * Draws a report that a replica which lacked data has finished copying its shard. It names the shard's present
-     * epoch or an earlier one. The cluster's Raft group must ignore an outdated report.
+     * Draws a report that a replica has rebuilt its shard. It names the shard's present epoch or an earlier one. The
+     * authority must ignore an outdated report.
      */
     private Command rebuilt(AuthorityState known) {
         List<ShardState> candidates = new ArrayList<>(known.shards());
@@ -119,8 +119,8 @@ final class Wishes {
     }
 
     /**
-     * Draws a report that a replica has switched to the present epoch of its shard. Such reports carry the id of the
-     * sender's disk, and this one names a former or unknown disk. The cluster's Raft group must ignore it.
+     * Draws a report that a replica has passed the barrier of its shard's present epoch. Such reports carry the
+     * sender's volume id, and this one names a former or unknown volume. The authority must ignore it.
      */
     private Command reportOfAnother(AuthorityState known) {
         ShardState shard = dice.pick(known.shards());

@@ -19,9 +19,9 @@ public record Attempt(long number, ClientRequest request, long startedUs) {
     }
 
     /**
-     * Whether the outcome of this write depends on the key's present value at the node that coordinates it. That is
-     * true of most writes. It is false only for an unconditional write that names the version to replace, and neither
-     * keeps the old expiry nor only changes the expiry.
+     * Whether the outcome of this write depends on the key's present value at the home. That is true of most writes. It
+     * is false only for an unconditional write that has a context, and neither keeps the old expiry nor only changes
+     * the expiry.
      */
     boolean goesByState() {
         boolean keepsExpiry = request.operation() instanceof Operation.Put put && put.expiry() instanceof Expiry.Keep;

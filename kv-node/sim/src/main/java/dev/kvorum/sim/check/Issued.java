@@ -9,9 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A write as its coordinator first stored it: the value, its dot (write id), and what the write was meant to replace.
- */
+/** A write as its coordinator first stored it: the value, its dot, and what the write was meant to replace. */
 final class Issued {
 
     final Sibling sibling;
@@ -52,10 +50,7 @@ final class Issued {
         return removed.with(claim).covers(before);
     }
 
-    /**
-     * Whether the write replaces every value that its coordinator has seen. It does if the client sent no context, the
-     * version that says which values to replace.
-     */
+    /** Whether the write replaces every value that its coordinator has seen. It does if the client sent no context. */
     boolean replacesAll() {
         return attempt == null
                 ? Values.isCount(sibling.value())
@@ -81,8 +76,8 @@ final class Issued {
     }
 
     /**
-     * Whether this write was entitled to replace the value with the given write id (dot). It was if the version that
-     * its client sent includes the value. If the client sent no version, the coordinator must have seen the value.
+     * Whether this write was entitled to replace the value with the given dot. It was if its client's context covers
+     * the value. If the client sent no context, the coordinator must have seen the value.
      */
     boolean kills(Dot dot) {
         if (dot.equals(sibling.dot())) {

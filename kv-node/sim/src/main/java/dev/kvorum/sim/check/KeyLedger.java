@@ -17,8 +17,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that the checker knows about one key: the requests of clients, the writes with their dots (write ids), and
- * the guarantees that clients were given.
+ * Everything that the checker knows about one key: the requests of clients, the writes with their dots, and the
+ * guarantees that clients were given.
  */
 final class KeyLedger {
 
@@ -45,9 +45,9 @@ final class KeyLedger {
     }
 
     /**
-     * The writes that a client saw acknowledged or got from a read, by write id. The store must keep each until a write
-     * that has seen it replaces it. Every answer to a client says how many replicas hold the write; the map keeps the
-     * answer with the highest count.
+     * The writes that a client saw acknowledged or got from a read, by dot. The store must keep each until a write that
+     * has seen it replaces it. Every answer to a client says how many replicas hold the write; the map keeps the answer
+     * with the highest count.
      */
     SortedMap<Dot, Promise> owed() {
         return owed;
@@ -98,7 +98,7 @@ final class KeyLedger {
         return issued.get(dot);
     }
 
-    /** The write id (dot) under which the value of this request was first stored; null if no node has stored it. */
+    /** The dot under which the value of this request was first stored; null if no node has stored it. */
     @Nullable
     Dot dotOf(Attempt put) {
         return dotsOfValues.get(put.number());
@@ -162,8 +162,8 @@ final class KeyLedger {
     }
 
     /**
-     * Checks that the values which the object has at the same time come from concurrent writes. If one of these writes
-     * had seen another, it should have replaced that one.
+     * Checks that the object's siblings come from concurrent writes. If one of these writes had seen another, it should
+     * have replaced that one.
      */
     private void requireConcurrent(KvObject object) {
         if (object.siblingCount() < 2) {
@@ -234,9 +234,9 @@ final class KeyLedger {
     }
 
     /**
-     * Records that the value of the client request with this number was stored under the write id {@code dot}, and
-     * returns that request. Returns null if the value was stored before under another id. Then this write must come
-     * from a different request, one that changed the value's expiry.
+     * Records that the value of the client request with this number was stored under the given dot, and returns that
+     * request. Returns null if the value was stored before under another dot. Then this write must come from a
+     * different request, one that changed the value's expiry.
      */
     private @Nullable Attempt firstWith(long number, Dot dot) {
         Attempt attempt = attempts.get(number);
@@ -251,7 +251,7 @@ final class KeyLedger {
     }
 
     /**
-     * The ids of all writes that do not count as lost if this is the key's final object. These are the object's own
+     * The dots of all writes that do not count as lost if this is the key's final object. These are the object's own
      * values, the removed tombstones, and every write that those replaced, directly or through other writes.
      */
     Set<Dot> accountedFor(KvObject object) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * removed, and that no deleted or overwritten value comes back afterwards.
  */
 final class Removed {
-    /** The write ids of the removed tombstones and expired values. These may legally come back and be removed again. */
+    /** The dots of the removed tombstones and expired values. These may legally come back and be removed again. */
     final TreeSet<Dot> dots = new TreeSet<>();
 
     private Version version = Version.EMPTY;
@@ -37,10 +37,10 @@ final class Removed {
     }
 
     /**
-     * Fails if a node stores a deleted value again after the key's tombstone was purged. An expired value may come
+     * Fails if a node stores a deleted value again after the key's tombstone was removed. An expired value may come
      * back, because no read returns it.
      *
-     * @param horizonMs nodes may purge keys that were deleted or expired before this time; a value that expired before
+     * @param horizonMs nodes may remove keys that were deleted or expired before this time; a value that expired before
      *     it counts as expired here
      */
     void requireStillGone(KvObject stored, LongSupplier horizonMs) {
@@ -66,9 +66,9 @@ final class Removed {
 
     /**
      * The writes that a read reflects when it returns this object, for the check that reads miss no acknowledged write.
-     * Besides the object's version, these include the versions of the key's purged tombstones: a read rightly finds no
+     * Besides the object's version, these include the versions of the key's removed tombstones: a read rightly finds no
      * trace of those writes. A tombstone is left out if the object still has a value that it deleted, because the read
-     * then came before the purge.
+     * then came before the removal.
      */
     Version shownBy(KvObject object) {
         return steps.reversed().stream()

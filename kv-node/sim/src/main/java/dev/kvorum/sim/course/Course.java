@@ -7,10 +7,7 @@ import dev.kvorum.sim.engine.Schedule;
 import dev.kvorum.sim.engine.Trail;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One simulated run of one seed. It simulates a cluster with client data, a bare Raft group, or the Raft group that
- * manages a cluster.
- */
+/** One simulated run of one seed. It simulates a cluster with client data, a bare Raft group, or the authority. */
 public interface Course {
 
     /** Runs until the end or the first violation. Returns a description of the violation, or null if there was none. */

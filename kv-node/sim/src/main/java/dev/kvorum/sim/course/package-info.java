@@ -1,6 +1,6 @@
 /**
  * Code that all kinds of simulation share: it injects faults that can hit any process, waits for the recovery, and
- * describes failures. Imports {@code world} and {@code check}.
+ * describes failures. Imports {@code core.step}, {@code sim.engine} and {@code sim.check}.
  */
 @NullMarked
 package dev.kvorum.sim.course;

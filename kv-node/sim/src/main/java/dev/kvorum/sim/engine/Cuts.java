@@ -38,7 +38,7 @@ public final class Cuts {
 
     /**
      * Cuts one node off for up to four seconds. Half of the time it still reaches one other node. That node relays
-     * membership gossip, so the failure detector suspects no node.
+     * gossip, so membership suspects no node.
      */
     public void isolate(int node) {
         boolean[] side = new boolean[nodes];

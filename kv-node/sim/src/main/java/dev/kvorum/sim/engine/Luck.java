@@ -7,8 +7,7 @@ import java.util.SplittableRandom;
  * so an additional draw in one part changes nothing in the others.
  *
  * @param settings for the cluster, the load and the kinds of faults
- * @param nodes for what nodes draw themselves, such as their ids as writers and the order of probes, and for start-up
- *     times
+ * @param nodes for what nodes draw themselves, such as their actors and the order of probes, and for start-up times
  * @param network for delays and losses
  * @param disks for the duration of syncs, and which unsynced writes survive
  * @param chaos for which fault hits which node, and when

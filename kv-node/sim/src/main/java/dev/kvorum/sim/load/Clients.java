@@ -33,7 +33,7 @@ public final class Clients {
 
     /**
      * In how many of a thousand cases a client sends several requests for one key at once, so that writes queue at the
-     * node that coordinates the key.
+     * home.
      */
     private static final int BURSTS_PER_MILLE = 80;
 
@@ -46,7 +46,7 @@ public final class Clients {
     private static final long WARMED_UP_US = 3_000_000;
 
     /**
-     * One simulated client. It sends a request, waits for the answer, and remembers the key's version for its next
+     * One simulated client. It sends a request, waits for the answer, and remembers the key's context for its next
      * request.
      */
     private final class Client {

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The admission control ({@link Gate}) of one simulated node, which refuses client requests under overload. This class
- * also checks it: it counts the waiting requests itself, and compares each admission and refusal with that count.
+ * The {@link Gate} of one simulated node, which refuses client requests under overload. This class also checks it: it
+ * counts the waiting requests itself, and compares each admission and refusal with that count.
  */
 final class Door {
 
@@ -33,8 +33,8 @@ final class Door {
     }
 
     /**
-     * Chooses the limits of admission control for a run. Some runs get limits so low that a burst of requests overloads
-     * a node. Runs in which requests must succeed never do, nor runs in which refusals could hide a planted bug.
+     * Chooses the gate's limits for a run. Some runs get limits so low that a burst of requests overloads a node. Runs
+     * in which requests must succeed never do, nor runs in which refusals could hide a planted bug.
      */
     static GateConfig configOf(long seed, LoadSettings load, WorldSettings.Flaws flaws) {
         boolean narrow = flaws.equals(WorldSettings.Flaws.NONE)
@@ -50,8 +50,8 @@ final class Door {
     }
 
     /**
-     * Passes a client's request through the node's admission control. Returns null if the request is refused. Otherwise
-     * returns a callback that must be given the answer, so that the request no longer counts as waiting.
+     * Passes a client's request through the node's gate. Returns null if the request is refused. Otherwise returns a
+     * callback that must be given the answer, so that the request no longer counts as waiting.
      */
     @Nullable
     Consumer<ClientReply> enter(ClientRequest request) {

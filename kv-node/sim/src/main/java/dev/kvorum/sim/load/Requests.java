@@ -60,7 +60,7 @@ final class Requests {
      * Draws the next request of a client for this key.
      *
      * @param number the unique number of the request, from which the value of a put is made
-     * @param session the version of the key that the client saw last; null if it has seen none or does not send it
+     * @param session what the client saw last of the key; null if it has seen none or does not send it
      */
     ClientRequest next(Key key, long number, @Nullable Session session) {
         if (key.equals(counter)) {
@@ -123,8 +123,8 @@ final class Requests {
     }
 
     /**
-     * Draws the version that a client sends if it remembers nothing of the key: an empty one, or null for none. A write
-     * with an empty version replaces no value. A write without a version replaces the present value.
+     * Draws the context that a client sends if it remembers nothing of the key: an empty one, or null for none. A write
+     * with an empty context replaces no value. A write without a context replaces the present value.
      */
     private @Nullable Version emptyOrNone() {
         return dice.chance(100) ? Version.EMPTY : null;

@@ -30,10 +30,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster's Raft group as the exhaustive search of a shard move sees it. It holds the group's state, computed by
- * the production rules, and the list of updates that the group has published to the nodes. There is one shard on nodes
- * 0, 1 and 2, whose last replica moves to node 3. Equal instances are the same object, so that states of the search
- * compare quickly.
+ * The authority as the exhaustive search of a shard move sees it. It holds the state, computed by the production rules,
+ * and the list of updates that the authority has published to the nodes. There is one shard on nodes 0, 1 and 2, whose
+ * last replica moves to node 3. Equal instances are the same object, so that states of the search compare quickly.
  */
 final class Decisions {
 
@@ -44,9 +43,9 @@ final class Decisions {
             .toList();
 
     /**
-     * One version of the moving shard's replica set, as the cluster's Raft group sends it to the nodes.
+     * One row of the moving shard, as the authority sends it to the nodes.
      *
-     * @param isSettled whether all replicas have finished the requests that they began before the set last changed
+     * @param isSettled whether all replicas have passed the barrier of its epoch
      */
     record View(Row row, boolean isSettled) {}
 
@@ -146,9 +145,8 @@ final class Decisions {
     }
 
     /**
-     * A copy of this state without the oldest version of the shard's replica set that the Raft group has sent to the
-     * nodes. The model checker drops a version once all nodes have a newer one, so that states which differ only in the
-     * past are equal.
+     * A copy of this state without the oldest row that the authority has sent to the nodes. The model checker drops a
+     * row once all nodes have a newer one, so that states which differ only in the past are equal.
      */
     Decisions trimmed() {
         if (trimmed == null) {

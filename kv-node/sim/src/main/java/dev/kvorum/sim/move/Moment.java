@@ -11,10 +11,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One state in the exhaustive search of a shard move: the cluster's Raft group, four nodes, and one write with R = W =
- * 2. The production classes {@code Rules} and {@link Row} decide when the move advances and which nodes form a quorum.
- * The nodes are a simple model: each knows some version of the shard's replica set, holds the write or not, and talks
- * only to nodes at the same epoch. Sets of nodes are bit masks.
+ * One state in the exhaustive search of a shard move: the authority, four nodes, and one write with R = W = 2. The
+ * production classes {@code Rules} and {@link Row} decide when the move advances and which nodes form a quorum. The
+ * nodes are a simple model: each knows some row of the shard, holds the write or not, and talks only to nodes at the
+ * same epoch. Sets of nodes are bit masks.
  */
 final class Moment {
 
@@ -106,8 +106,8 @@ final class Moment {
     }
 
     /**
-     * All states that can follow this one when the move is cancelled or a node loses its disk. The coordinator of an
-     * unfinished write keeps its disk: that write would never be acknowledged, so there would be nothing to check.
+     * All states that can follow this one when the move is cancelled or a node loses its volume. The coordinator of an
+     * unfinished write keeps its volume: that write would never be acknowledged, so there would be nothing to check.
      */
     List<Moment> surprises() {
         List<Moment> next = new ArrayList<>();
@@ -216,8 +216,8 @@ final class Moment {
     }
 
     /**
-     * Whether the shard's move has ended correctly in this state of the model checker. All replicas must have their
-     * data. A write quorum of them must hold the model's single client write, and no other node may keep it.
+     * Whether the shard's move has ended correctly in this state of the model checker. All replicas must be complete. A
+     * write quorum of them must hold the model's single client write, and no other node may keep it.
      */
     boolean isGoodEnd() {
         Row row = decisions.shard().row();

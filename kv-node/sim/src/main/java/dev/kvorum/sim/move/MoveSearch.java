@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 public record MoveSearch(long states, long steps, @Nullable String violation) {
 
     /**
-     * Explores every order of the steps of one replica's move. At any moment a node may lose its disk, up to {@code
-     * losses} times, and the move may be cancelled, up to {@code cancels} times. Both limits are 0 or 1.
+     * Explores every order of the steps of one replica's move. At any moment a node may lose its volume, up to
+     * {@code losses} times, and the move may be cancelled, up to {@code cancels} times. Both limits are 0 or 1.
      */
     public static MoveSearch run(int losses, int cancels) {
         ArrayDeque<Moment> open = new ArrayDeque<>(List.of(new Moment(losses, cancels)));

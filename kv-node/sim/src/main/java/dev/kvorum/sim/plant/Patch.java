@@ -7,8 +7,8 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * A deliberate bug for mutation testing, written as a change to the sources of module {@code core}. The bug {@code
- * loop.NAME} is the file {@code bugs/loop/NAME.patch}; {@code docs/internals/simulator.md} describes the format.
+ * A planted bug for mutation testing, written as a change to the sources of module {@code core}. The bug
+ * {@code loop.NAME} is the file {@code bugs/loop/NAME.patch}; {@code docs/internals/testing.md} describes the format.
  */
 public record Patch(String name, String text) {
 

@@ -44,9 +44,9 @@ public enum Fault {
     WIPE,
     /** The clock of a node jumps. */
     CLOCK_JUMP,
-    /** The order of a shard's replicas changes. The first one coordinates the writes, so another node does this now. */
+    /** The order of a shard's replicas changes, so that another one comes first and becomes the home. */
     NEW_ENTRY,
-    /** A node loses its disk and comes back with an empty one. Sometimes the old disk is declared lost before that. */
+    /** A node loses its volume and comes back on a new one. Sometimes the old volume is declared lost before that. */
     NEW_VOLUME,
     /** A new bucket is declared. */
     NEW_BUCKET,
@@ -65,7 +65,7 @@ public enum Fault {
     NEW_RING,
     /** Not a fault: the number of shards doubles. */
     SPLIT_SHARDS,
-    /** A process is paused just long enough to be replaced as a write coordinator, but for at most a second. */
+    /** A process is paused just long enough to be replaced as a home, but for at most a second. */
     BRIEF_PAUSE,
     /** One node is cut off from the others for a few seconds. Half of the time its connections break, too. */
     ISOLATION,

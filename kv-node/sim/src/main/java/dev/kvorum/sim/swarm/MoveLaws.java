@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Checks each change of the cluster's state while shards move or split. A shard that is split off inherits its parent's
- * record of which replicas have all data. The source of a move may delete the shard only after the target has all data
+ * record of which replicas are complete. The source of a move may delete the shard only after the target is complete
  * and no replica reads from the source any more.
  */
 final class MoveLaws {
@@ -31,8 +31,8 @@ final class MoveLaws {
     }
 
     /**
-     * Checks a move at the moment when its source node is told to delete the shard. The target node must have all data,
-     * and no replica may still read from the source.
+     * Checks a move at the moment when its source is told to delete the shard. The target must be complete, and no
+     * replica may still read from the source.
      */
     private static void requireSwitched(Row row, Move move, List<Node> nodes) {
         if (!row.isComplete(move.target())) {

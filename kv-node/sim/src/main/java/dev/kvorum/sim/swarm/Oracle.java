@@ -4,8 +4,7 @@ import dev.kvorum.sim.world.Decided;
 import dev.kvorum.sim.world.Node;
 
 /**
- * Replaces the cluster's Raft group in simulations with client data. It decides which nodes hold which shard, and tells
- * the nodes.
+ * Replaces the authority in simulations with client data. It decides which nodes hold which shard, and tells the nodes.
  */
 interface Oracle {
 
@@ -17,22 +16,18 @@ interface Oracle {
     void strike(Fault fault, Node node);
 
     /**
-     * Called when fault injection ends. Does what administrators and the cluster's Raft group would do so that the
-     * cluster can recover, such as registering the new disks of nodes and accepting data losses.
+     * Called when fault injection ends. Does what administrators and the authority would do so that the cluster can
+     * recover, such as registering the new volumes of nodes and accepting data losses.
      */
     void finish();
 
     /**
-     * Sends the newest placement of shards to all nodes except the given one, which has to learn of it from the
-     * messages of the others. An implementation tells that node directly too if the node might never get such a
-     * message.
+     * Sends the newest ring to all nodes except the given one, which has to learn of it from the messages of the
+     * others. An implementation tells that node directly too if the node might never get such a message.
      */
     void tellAllBut(Node one);
 
-    /**
-     * Called when a node reports that it uses the shard placement of this epoch, and has finished all work that it
-     * began under earlier epochs.
-     */
+    /** Called when a node reports that it has settled in this epoch. */
     void onSettled(Node node, long epoch);
 
     /**
@@ -47,12 +42,9 @@ interface Oracle {
      */
     long excusedUntilUs(int shard);
 
-    /** The virtual time at which a node's disk was last replaced by an empty one; 0 if that never happened. */
+    /** The virtual time at which a node's volume was last replaced by an empty one; 0 if that never happened. */
     long volumeLostUs();
 
-    /**
-     * Whether every replica has reported that it uses its shard's newest replica set, and has finished all work that it
-     * began under earlier ones.
-     */
+    /** Whether every replica has reported that it has settled in its shard's newest epoch. */
     boolean isSettled();
 }

@@ -11,8 +11,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Simulates simple changes to the placement of shards. A shard keeps its replicas, but their order changes, and with it
- * the node that coordinates the writes. Nodes hear of a change at different times, some only from other nodes.
+ * Simulates simple changes to the ring. A shard keeps its replicas, but their order changes, and with it the home.
+ * Nodes hear of a change at different times, some only from other nodes.
  */
 final class RingOracle implements Oracle {
 

@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The objects that can be read from a simulated disk, and the Merkle tree over them that anti-entropy compares. */
+/** The objects that can be read from a simulated disk, and the hash tree over them that anti-entropy compares. */
 public final class Contents {
 
     final TreeMap<Key, byte[]> objects = new TreeMap<>(Key.STORE_ORDER);
     private HashTree tree = new HashTree();
 
     /**
-     * Whether a write to this disk has ever failed. Updates of the Merkle tree are not checked after that, because a
+     * Whether a write to this disk has ever failed. Updates of the hash tree are not checked after that, because a
      * later write may compute its update from an object that was never stored.
      */
     private boolean hasGaps;
@@ -30,7 +30,7 @@ public final class Contents {
     }
 
     /**
-     * How many writes came with an update of the Merkle tree that did not match the old and new object. Counting stops
+     * How many writes came with an update of the hash tree that did not match the old and new object. Counting stops
      * for all keys once a write to this disk has failed. A later update may then rightly be based on an object that was
      * never stored.
      */
@@ -38,7 +38,7 @@ public final class Contents {
         return wrongChanges;
     }
 
-    /** Corrupts the Merkle tree's leaf for this hash slot, to test that anti-entropy corrects it. */
+    /** Corrupts the hash tree's leaf for this slot, to test that anti-entropy corrects it. */
     public void spoil(int slot) {
         tree.apply(slot, 1);
     }
@@ -69,7 +69,7 @@ public final class Contents {
     }
 
     /**
-     * Recomputes the Merkle tree's leaves for these hash slots from the stored objects. Returns the total size of these
+     * Recomputes the hash tree's leaves for these slots from the stored objects. Returns the total size of these
      * objects in bytes.
      */
     long rehash(SlotRange slots) {

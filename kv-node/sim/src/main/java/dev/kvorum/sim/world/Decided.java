@@ -11,18 +11,17 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The configuration that nodes get from the cluster's Raft group for reads and writes: the placement of shards, the
- * buckets, and which replicas lack data.
+ * What the lanes get from the authority: the ring, the buckets and the rows.
  *
- * @param number grows with each decision of the group, also if the placement and its epoch stay the same
- * @param rows for each shard, by number, its replicas and which of them have all data
+ * @param number grows with each decision of the authority, also if the ring and its epoch stay the same
+ * @param rows by shard number
  * @param unsettled shards whose replica set has changed, and where some replica may still be finishing writes under the
  *     old set. A copy of such a shard could miss those writes
  */
 public record Decided(
         long number, Ring ring, List<BucketSettings> buckets, List<Row> rows, SortedSet<Integer> unsettled) {
 
-    /** A cluster configuration with this placement of shards and these buckets, in which no replica lacks data. */
+    /** A decision with this ring and these buckets, in which all replicas are complete. */
     public static Decided whole(long number, Ring ring, List<BucketSettings> buckets) {
         return new Decided(
                 number, ring, buckets, ring.entries().stream().map(Row::whole).toList(), new TreeSet<>());
@@ -32,7 +31,7 @@ public record Decided(
         return new ReplicationInput.RingChanged(ring, buckets, rows, unsettled, healing.features());
     }
 
-    /** The replicas of the shard that are complete, which means that they lack no data. */
+    /** The complete replicas of the shard. */
     public List<NodeId> complete(int shard) {
         return rows.get(shard).complete();
     }
@@ -69,8 +68,8 @@ public record Decided(
     }
 
     /**
-     * Whether some bucket has a lower write quorum W than in the former configuration, so that new acknowledged writes
-     * may be on fewer replicas.
+     * Whether some bucket has a lower write quorum W than in the former decision, so that new acknowledged writes may
+     * be on fewer replicas.
      */
     boolean hasWeakerWrites(Decided former) {
         for (int bucket = 0; bucket < former.buckets.size(); bucket++) {

@@ -14,10 +14,7 @@ import dev.kvorum.core.node.data.MemberWatch;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the membership protocol of one simulated node, which finds out which nodes are alive. Its packets travel as
- * datagrams or streams.
- */
+/** Runs the membership machine of one simulated node. Its packets travel as datagrams or streams. */
 final class Gossiper {
 
     private final Node node;

@@ -14,8 +14,8 @@ import java.util.EnumSet;
 public record Healing(EnumSet<Feature> features, RepairLimits limits, boolean sloppy) {
     /**
      * The least repair that a cluster can have: the coordinator of a write keeps hints for absent replicas. No other
-     * node keeps hints, and there is no anti-entropy and no purging of tombstones. A cluster runs like this after an
-     * upgrade from an old build, until these features are switched on.
+     * node keeps hints, and there is no anti-entropy and no sweep. A cluster runs like this after an upgrade from an
+     * old build, until these features are switched on.
      */
     public static final Healing LEAST = new Healing(EnumSet.noneOf(Feature.class), RepairLimits.STANDARD, false);
 

@@ -25,9 +25,9 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * One event loop of a simulated node. It passes inputs to the replication state machines of its {@link LaneLoop}, and
- * sends the messages and does the disk reads and writes that they ask for. All messages to the same node that result
- * from one input leave as one frame.
+ * One event loop of a simulated node. It passes inputs to the lanes of its {@link LaneLoop}, and sends the messages and
+ * does the disk reads and writes that they ask for. All messages to the same node that result from one input leave as
+ * one frame.
  */
 public final class Loop implements Disk.Committed, LaneLoop.Shell {
 
@@ -60,7 +60,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         this.known = node.decided();
     }
 
-    /** The replication state machines that run on this event loop. */
+    /** The lanes that run on this event loop. */
     public List<Replication> machines() {
         return data.machines();
     }
@@ -142,9 +142,9 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     }
 
     /**
-     * Records that another node may have been the write coordinator (home) of this event loop's shards until now, for
-     * example while this node was paused. From now on, the run fails if this node overwrites a key without replacing
-     * the values acknowledged so far. So the node has to read them from other replicas first.
+     * Records that another node may have been the home of this event loop's shards until now, for example while this
+     * node was paused. From now on, the run fails if this node overwrites a key without replacing the values
+     * acknowledged so far. So the node has to read them from other replicas first.
      */
     void becomeHomeAnew() {
         Arrays.fill(homeSinceUs, world.schedule().nowUs());

@@ -14,10 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * The small records on a simulated disk: writes kept for absent replicas (hints), and cut-off times of tombstone
- * removal (horizons).
- */
+/** The notes on a simulated disk, such as hints and horizons. */
 final class Notes {
     private final Node node;
     private final Disk disk;

@@ -1,8 +1,8 @@
 package dev.kvorum.sim.world;
 
 /**
- * The placement of shards and settings of buckets that one node uses: the newest ones that have reached it from the
- * cluster's Raft group. They survive a restart, but not the loss of the node's disk.
+ * The ring and buckets that one node uses: the newest ones that have reached it from the authority. They survive a
+ * restart, but not the loss of the node's volume.
  */
 public final class Rows {
 
@@ -26,10 +26,7 @@ public final class Rows {
         }
     }
 
-    /**
-     * Called when a placement of shards, with the settings of buckets, reaches this node from the cluster's Raft group.
-     * The node ignores it if it has a newer one.
-     */
+    /** Called when a decision of the authority reaches this node. The node ignores it if it has a newer one. */
     public void adopt(Decided newer) {
         if (node.isServing()) {
             node.run(node.life(), () -> take(newer));
@@ -46,9 +43,8 @@ public final class Rows {
     }
 
     /**
-     * Called when the node starts on a new, empty disk, with the cluster configuration in which that disk is
-     * registered. An older configuration would say that the node holds all data of its shards, although these data are
-     * gone.
+     * Called when the node starts on a new volume, with the decision in which that volume is registered. An older one
+     * would say that the node is complete in its shards, although their data are gone.
      */
     void begin(Decided registered) {
         if (!node.has(ShellFlaw.NEW_VOLUME_UNDER_OLD_ROWS)) {

@@ -15,25 +15,22 @@ public interface Witness {
      * Called with each new state of a key that a node hands to its disk. If the node applies several writes and stores
      * only the last result, this is called for the results in between too.
      *
-     * @param homeSinceUs the virtual time since which no other node can have coordinated the shard's writes. The node
-     *     had to catch up on older writes then, so a checker requires its plain overwrites to replace all values
-     *     acknowledged before that time
+     * @param homeSinceUs the virtual time since which no other node can have been the shard's home. The node had to
+     *     catch up on older writes then, so a checker requires its plain overwrites to replace all values acknowledged
+     *     before that time
      */
     void onStore(Node node, Key key, KvObject object, long homeSinceUs);
 
-    /** Called when a replication state machine removes a key, which had this object. */
+    /** Called when a lane removes a key, which had this object. */
     void onRemove(Node node, Key key, KvObject object);
 
     /** Called around each step of a lane that is not sure of the cluster's time, with the time that it goes by. */
     void onUnsure(long clusterMs, long runsForMs);
 
-    /** Called when a replication state machine answers a request. */
+    /** Called when a lane answers a request. */
     void onReply(Node node, ClientReply reply);
 
-    /**
-     * Called when a node reports that it uses the shard placement of this epoch, and has finished all work that it
-     * began under earlier epochs.
-     */
+    /** Called when a node reports that it has settled in this epoch. */
     void onSettled(Node node, long epoch);
 
     /**
@@ -42,9 +39,9 @@ public interface Witness {
      */
     void onRebuilt(Node node, int shard, long epoch);
 
-    /** Called when a message has reached a replication state machine, before the machine handles the message. */
+    /** Called when a message has reached a lane, before the lane handles the message. */
     void onReceived(Node node, int from, ReplicationMessage message);
 
-    /** Called when a replication state machine sends a message. */
+    /** Called when a lane sends a message. */
     void onSent(Node node, int to, ReplicationMessage message);
 }

@@ -9,11 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param factor number of replicas of each shard (N)
  * @param read number of replicas that a read waits for (R)
  * @param write number of replicas that a write waits for (W)
- * @param lanes number of groups into which the shards are divided; every node runs one replication state machine for
- *     each group
+ * @param lanes number of lanes
  * @param mostLoops each node has between one and this many event loops
- * @param rememberedKeys size of a coordinator's cache of keys that it may overwrite without first reading other
- *     replicas; small, so that keys are evicted
+ * @param rememberedKeys size of a home's cache of keys that it may overwrite without first reading other replicas;
+ *     small, so that keys are evicted
  */
 public record WorldSettings(
         int nodes,
@@ -53,8 +52,7 @@ public record WorldSettings(
     }
 
     /**
-     * Describes the deliberate bug of a run that tests the checkers, so that the run can choose settings which expose
-     * it.
+     * Describes the planted bug of a run that tests the checkers, so that the run can choose settings which expose it.
      *
      * @param shell the bug to switch on in the simulated disks and restarts; null if the bug is elsewhere
      */

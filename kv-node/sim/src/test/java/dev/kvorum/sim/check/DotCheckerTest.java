@@ -57,7 +57,7 @@ class DotCheckerTest {
         return new Attempt(number, new ClientRequest(KEY, new Operation.Add(1), levels, null, 0, 1_000), 0);
     }
 
-    /** The counter value that this increment stores, under the write id made of {@code actor} and {@code sequence}. */
+    /** The counter value that this increment stores, under the dot made of {@code actor} and {@code sequence}. */
     private static Sibling count(Attempt attempt, String count, long actor, long sequence) {
         byte[] digits = count.getBytes(StandardCharsets.UTF_8);
         return new Sibling(new Dot(actor, sequence), Kind.BYTES, "", 0, 100 + attempt.number(), new byte[0], digits);
@@ -101,7 +101,7 @@ class DotCheckerTest {
         return KvObject.ABSENT.overwriteAll(sibling);
     }
 
-    /** Tells the checker of a first write by writer A, which is acknowledged at 10 µs. Returns the stored object. */
+    /** Tells the checker of a first write by actor A, which is acknowledged at 10 µs. Returns the stored object. */
     private KvObject first() {
         KvObject object = alone(value(1, A, 1));
         written(put(1, null, 0), object, object.version(), 10);

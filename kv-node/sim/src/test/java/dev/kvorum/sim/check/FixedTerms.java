@@ -4,8 +4,8 @@ import dev.kvorum.core.ring.Key;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Describes a simple cluster to the {@link DotChecker} under test. The write quorum W is always 2, no disk is replaced,
- * and no administrator accepts a data loss.
+ * Describes a simple cluster to the {@link DotChecker} under test. The write quorum W is always 2, no volume is
+ * replaced, and no administrator accepts a data loss.
  *
  * @param lost for a virtual time, how many nodes have lost unsynced writes since then, as in a power failure
  */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Generates a correct history of one key on three replicas (R = W = 2), and feeds it to a checker. Clients write with
- * and without the version that they last saw, two write coordinators alternate, and some writes are never answered.
+ * and without a context, two homes alternate, and some writes are never answered.
  */
 final class Story {
 

@@ -9,15 +9,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks that the randomized tests of module {@code core} find deliberately planted bugs. It runs these tests, which
- * the build has compiled before this module, on patched copies of the code.
+ * Checks that the randomized tests of module {@code core} find planted bugs. It runs these tests, which the build has
+ * compiled before this module, on patched copies of the code.
  */
 @Tag("patched")
 class CoreChecksTest {
 
     /**
-     * The planted bugs in the code with which a node stores, answers and reports the decisions of the cluster's Raft
-     * group. {@code AuthoritySimTest} must find these. The other bugs of that group are in the rules for applying a
+     * The planted bugs in the code with which a node stores, answers and reports the authority's decisions.
+     * {@code AuthoritySimTest} must find these. The other bugs of the authority are in the rules for applying a
      * command, and {@code RulesPropertyTest} must find those.
      */
     private static final List<String> OF_THE_MACHINE = List.of(

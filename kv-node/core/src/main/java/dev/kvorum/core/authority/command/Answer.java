@@ -7,12 +7,12 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.List;
 
 /**
- * The result of a {@link Command}, which the cluster's Raft group returns to the sender. If the command must not run
- * twice, its result is stored, and each retry gets the same one.
+ * The result of a {@link Command}, which its sender gets. If the command must not run twice, its result is stored, and
+ * each retry gets the same one.
  */
 public sealed interface Answer {
 
-    /** The command was carried out, or there was nothing to do. {@code epoch} is the version of the ring afterwards. */
+    /** The command was carried out, or there was nothing to do. {@code epoch} is the ring's epoch afterwards. */
     record Done(long epoch) implements Answer {}
 
     /**
@@ -20,21 +20,21 @@ public sealed interface Answer {
      *
      * @param node its id from now on. It differs from the id in the request if the node had lost its id and was
      *     recognised by its name
-     * @param state {@code ACTIVE}, or {@code PENDING} if it came back with an empty disk and must still copy its shards
+     * @param state {@code ACTIVE}, or {@code PENDING} if it came back on a new volume and must still rebuild its shards
      */
     record Registered(NodeId node, VolumeId volume, NodeState state, long epoch) implements Answer {}
 
     /**
-     * The Kubernetes operator may change the cluster with commands that carry this number, until another operator
-     * instance opens a session and gets a higher one.
+     * The operator may change the cluster with commands that carry this session number, until another operator opens a
+     * session and gets a higher one.
      */
     record SessionOpened(long number) implements Answer {}
 
     /**
-     * A person has accepted that the shard may have lost acknowledged writes. It serves requests again, from the
-     * replicas that still have their data.
+     * A person has accepted that the shard may have lost acknowledged writes. It serves requests again, from its
+     * complete replicas.
      *
-     * @param without the replicas that lack data; writes that only they had acknowledged are given up
+     * @param without the incomplete replicas; writes that only they had acknowledged are given up
      */
     record LossAccepted(int shard, List<NodeId> without) implements Answer {
         public LossAccepted {

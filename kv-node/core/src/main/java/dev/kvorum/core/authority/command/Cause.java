@@ -1,7 +1,7 @@
 package dev.kvorum.core.authority.command;
 
 /**
- * Why a node's disk was declared lost. A timeout is never a reason, because a node that cannot be reached may still
+ * Why a node's volume was declared lost. A timeout is never a reason, because a node that cannot be reached may still
  * have its data. Stored by ordinal, so constants may only be appended.
  */
 public enum Cause {

@@ -4,9 +4,9 @@ import java.util.Arrays;
 
 /** A number that applies to the whole cluster. Stored by ordinal, so constants may only be appended. */
 public enum ClusterSetting {
-    /** How many shards one node may be sending or receiving at the same time during a rebalance. */
+    /** How many shards one node may be sending or receiving at the same time during a ring change. */
     MAX_CONCURRENT_MOVES_PER_NODE("maxConcurrentMovesPerNode", 2, 1, 64),
-    /** How many bytes per second a node may send or receive to move shards during a rebalance. */
+    /** How many bytes per second a node may send or receive to move shards during a ring change. */
     BYTES_PER_SECOND_PER_NODE("bytesPerSecondPerNode", 50L << 20, 64L << 10, 100L << 30);
 
     private final String word;

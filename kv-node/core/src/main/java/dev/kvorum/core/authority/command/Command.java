@@ -7,11 +7,11 @@ import dev.kvorum.core.ring.change.RingTarget;
 import java.util.List;
 
 /**
- * A request to change the state that the cluster's Raft group replicates. {@code Rules} says what each one does.
+ * A request to change the authority's state. {@code Rules} says what each one does.
  *
  * <p>A sender that gets no answer tries again, so a command can be in the log twice. If it would do harm to carry it
  * out twice, the answer to the first copy is stored under the command's id ({@link #isRemembered()}). The other
- * commands name the state that they expect, such as a shard's version or the former voters, so the second copy changes
+ * commands name the state that they expect, such as a shard's epoch or the former voters, so the second copy changes
  * nothing.
  */
 public sealed interface Command {
@@ -42,26 +42,23 @@ public sealed interface Command {
         };
     }
 
-    /**
-     * Initialises a new cluster from its first configuration. If the same document was applied before, nothing changes.
-     */
+    /** Founds a cluster from its bootstrap document. If the same document was applied before, nothing changes. */
     record Found(Bootstrap document) implements Command {}
 
     /** Registers a node that has started for the first time, or has restarted with its data intact. */
     record Register(Start start) implements Command {}
 
     /**
-     * Registers a node that has lost its data and restarted with an empty data directory. The node is recognised by its
-     * id or, if that is lost too, by its name.
+     * Registers a node that has lost its data and restarted on a new volume. The node is recognised by its id or, if
+     * that is lost too, by its name.
      *
-     * @param proof evidence that no process still runs on the former data directory
+     * @param proof evidence that no process still runs on the former volume
      */
     record NewVolume(Start start, Proof proof) implements Command {}
 
     /**
-     * A replica confirms that it has stored the new configuration of these shards, and has finished all work that it
-     * began under the former one. The next step of a shard's move or rebuild waits for this confirmation from its
-     * replicas.
+     * A replica reports that it has stored the new entries of these shards, and has settled. The next step of a shard's
+     * move or rebuild waits for this report from its replicas.
      */
     record BarrierPassed(NodeId node, VolumeId volume, List<ShardEpoch> shards) implements Command {
         public BarrierPassed {
@@ -80,7 +77,7 @@ public sealed interface Command {
     }
 
     /**
-     * Declares a node's disk gone for good. The cluster stops waiting for the node, and never accepts that disk's data
+     * Declares a node's volume gone for good. The cluster stops waiting for the node, and never accepts that volume
      * again.
      */
     record DeclareLost(NodeId node, VolumeId volume, Cause cause) implements Command {}
@@ -89,15 +86,15 @@ public sealed interface Command {
      * A person accepts that acknowledged writes of the shard may be gone, because too many of its replicas have lost
      * their data. The shard refuses requests until then, and serves them again afterwards.
      *
-     * @param epoch the version of the shard that the person looked at, so that the command cannot cover a later data
-     *     loss
+     * @param epoch the shard's epoch that the person looked at, so that the command cannot cover a later data loss
      */
     record AcceptLoss(int shard, long epoch) implements Command {}
 
     /**
-     * Starts a rebalance, which moves each shard to the nodes that {@code target} lists for it. Needs feature level 5.
+     * Starts a ring change, which moves each shard to the nodes that {@code target} lists for it. Needs feature level
+     * 5.
      *
-     * @param supersedes the id of the running rebalance that this one replaces; empty if none is running
+     * @param supersedes the id of the running ring change that this one replaces; empty if none is running
      * @param askedAtMs wall clock of the node that took the request
      */
     record ChangeRing(String id, String supersedes, long askedAtMs, RingTarget target) implements Command {}
@@ -109,8 +106,8 @@ public sealed interface Command {
     record Retire(NodeId node, VolumeId volume) implements Command {}
 
     /**
-     * An instance of the Kubernetes operator takes control of the cluster and gets a new session number as its fencing
-     * token. Commands that carry an earlier number are refused from now on.
+     * An operator takes control of the cluster and gets a new session number. Commands that carry an earlier number are
+     * refused from now on.
      */
     record OpenSession(String operator) implements Command {}
 
@@ -130,7 +127,7 @@ public sealed interface Command {
     record RaiseFeatureLevel(int level) implements Command {}
 
     /**
-     * Changes which nodes should be voters of the cluster's Raft group.
+     * Changes which nodes should be voters.
      *
      * @param from the present voters; the command is refused when they have changed meanwhile
      */
@@ -142,10 +139,10 @@ public sealed interface Command {
     }
 
     /**
-     * The first command of a Raft group that a person has rebuilt from one node's state, because the majority of the
-     * former group's voters is gone for good.
+     * The first command after a recovery by force, in which a person rebuilds the authority from one node's state
+     * because the majority of the voters is gone for good.
      *
-     * @param generation numbers the rebuilt group; must be one higher than the generation of the former group
+     * @param generation must be one higher than the former one
      */
     record Recover(long generation, List<NodeId> voters) implements Command {
         public Recover {

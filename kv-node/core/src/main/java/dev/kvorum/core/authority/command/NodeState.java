@@ -3,28 +3,26 @@ package dev.kvorum.core.authority.command;
 import java.util.Locale;
 
 /**
- * Where a node is in its life cycle, as recorded by the cluster's Raft group. Stored by ordinal, so constants may only
- * be appended.
+ * Where a node is in its life cycle, as recorded by the authority. Stored by ordinal, so constants may only be
+ * appended.
  */
 public enum NodeState {
-    /** The cluster's initial configuration names the node, but it has not registered yet. */
+    /** The bootstrap document names the node, but it has not registered yet. */
     EXPECTED,
-    /** The node is registered, and its disk has the data that it should have. */
+    /** The node is registered, and its volume has the data that it should have. */
     ACTIVE,
     /**
-     * The node came back with an empty disk and is copying its shards from other replicas. For a shard that it still
-     * lacks it stores new writes, but neither coordinates writes nor counts towards read quorums. It becomes active
-     * when it has all its shards.
+     * The node came back on a new volume and is rebuilding its shards. As an incomplete replica it stores new writes,
+     * but neither coordinates nor votes. It becomes active when it has all its shards.
      */
     PENDING,
     /**
-     * The node's disk was declared lost. Its data are never accepted again; the node can return only with an empty
-     * disk.
+     * The node's volume was declared lost. Its data are never accepted again; the node can return only on a new volume.
      */
     LOST,
     /**
      * The node was taken out of the cluster for good, after all its shards had moved away. A new node may reuse its
-     * name, but not its id or its data directory.
+     * name, but not its id or its volume.
      */
     RETIRED;
 

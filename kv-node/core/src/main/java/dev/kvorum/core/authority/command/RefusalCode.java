@@ -3,24 +3,24 @@ package dev.kvorum.core.authority.command;
 import java.util.Locale;
 
 /**
- * Why the cluster's Raft group refused a command. Clients see the names in lower case and may rely on them, so they
- * never change. Stored by ordinal, so constants may only be appended.
+ * Why the authority refused a command. Clients see the names in lower case and may rely on them, so they never change.
+ * Stored by ordinal, so constants may only be appended.
  */
 public enum RefusalCode {
     /** A field of the command is out of range or does not fit the others. */
     BAD_REQUEST,
-    /** The Raft log does not contain the cluster's initial configuration yet; ask again. */
+    /** The Raft log does not contain the bootstrap document yet; ask again. */
     NOT_FOUNDED,
     /**
-     * A command tries to initialise the cluster, which was already initialised with another configuration. Also used to
-     * reject a peer's handshake when its shard table has the same version as this node's, but other content.
+     * A command tries to found the cluster, which was already founded from another document. Also rejects the greeting
+     * of a peer whose ring has the same epoch as this node's, but other content.
      */
     CLUSTER_CONFLICT,
     /** The node belongs to another cluster. */
     FOREIGN_CLUSTER,
     /**
-     * A person has rebuilt the cluster's Raft group after most voters were lost, and the node's state belongs to
-     * another incarnation of that group. The node must get the present state first.
+     * The authority was recovered by force, and the node's state belongs to another generation. The node must get the
+     * present state first.
      */
     FOREIGN_GENERATION,
     /** A node's build is too old for features that the cluster already uses, or that the command needs. */
@@ -37,24 +37,22 @@ public enum RefusalCode {
     NAME_TAKEN,
     /** The node was registered before with another name or in another zone. */
     PLACE_DIFFERS,
-    /** The command names a data directory other than the one that the node has registered. */
+    /** The command names a volume other than the one that the node has registered. */
     VOLUME_UNKNOWN,
-    /** A node tries to register with the cluster, but its data directory is already registered for another node. */
+    /** A node tries to register with the cluster, but its volume is already registered for another node. */
     VOLUME_TAKEN,
-    /** The node's data directory was declared lost or has been replaced, so its content is no longer accepted. */
+    /** The node's volume was declared lost or has been replaced, so its content is no longer accepted. */
     VOLUME_LOST,
     /**
-     * The node runs on an outdated copy of its data directory: the cluster has already seen that directory with more
-     * starts or more synced writes.
+     * The node runs on an old copy of its volume: the cluster has already seen that volume with more starts or a higher
+     * commit number.
      */
     OLD_COPY,
     /** Another process already acts as this node. */
     IDENTITY_TAKEN,
-    /**
-     * Another instance of the Kubernetes operator has taken control since, so the sender may change nothing any more.
-     */
+    /** Another operator has opened a session since, so the sender may change nothing any more. */
     SESSION_SUPERSEDED,
-    /** The command carries a session number (the Kubernetes operator's fencing token) that was never given out. */
+    /** The command carries a session number that was never given out. */
     SESSION_UNKNOWN,
     /** There is no bucket with that name. */
     BUCKET_UNKNOWN,
@@ -69,7 +67,7 @@ public enum RefusalCode {
      * tell.
      */
     TOO_LATE,
-    /** A rebalance is running, and the command does not name it as the one to replace. */
+    /** A ring change is running, and the command does not name it as the one to replace. */
     CHANGE_RUNNING;
 
     public String word() {

@@ -4,8 +4,8 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 
 /**
- * A shard and a version of its replica set. A node names both in a progress report, so that a report about an outdated
- * version can be ignored.
+ * A shard and one of its epochs. A node names both in a progress report, so that a report about an outdated epoch can
+ * be ignored.
  */
 public record ShardEpoch(int shard, long epoch) {
 

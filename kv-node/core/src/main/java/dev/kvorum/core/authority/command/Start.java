@@ -9,11 +9,11 @@ import dev.kvorum.core.wire.WireWriter;
  * What a starting process says about itself when it registers with the cluster.
  *
  * @param clusterId the cluster that it belongs to, according to its disk or its configuration
- * @param generation which incarnation of the cluster's Raft group it knows; {@link #NO_GENERATION} while it has none of
- *     that group's state
+ * @param generation the authority's generation that it knows; {@link #NO_GENERATION} while it has none of the
+ *     authority's state
  * @param node its id, name, zone and address
- * @param volume the id of its data directory, and how often that was started
- * @param featureLevel the highest protocol version that its build supports
+ * @param volume its volume id, and how often the volume was started
+ * @param featureLevel the highest level that its build supports
  */
 public record Start(String clusterId, long generation, RingNode node, VolumeStart volume, int featureLevel) {
 
@@ -25,9 +25,8 @@ public record Start(String clusterId, long generation, RingNode node, VolumeStar
     }
 
     /**
-     * The generation that a node registers with until its copy of the replicated state lists it. A generation tells
-     * apart the cluster's Raft groups from before and after a disaster recovery. A node without that state cannot know
-     * the present generation, and holds nothing that a recovery could have invalidated.
+     * The generation that a node registers with until its copy of the replicated state lists it. A node without that
+     * state cannot know the present generation, and holds nothing that a recovery by force could have invalidated.
      */
     public static final long NO_GENERATION = 0;
 

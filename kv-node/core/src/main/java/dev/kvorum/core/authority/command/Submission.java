@@ -11,7 +11,7 @@ import java.util.zip.CRC32C;
  * @param id the same in every retry, so that duplicates can be recognised
  * @param basis the last log index that the sender had applied when it first sent the command. If stored answers after
  *     this index were dropped, a duplicate could go unnoticed, so a command that must not run twice is refused
- * @param session the fencing token of the Kubernetes operator that sent the command; 0 for nodes and for people
+ * @param session the session of the operator that sent the command; 0 for nodes and for people
  */
 public record Submission(CommandId id, long basis, long session, Command command) {
 
@@ -58,8 +58,8 @@ public record Submission(CommandId id, long basis, long session, Command command
     }
 
     /**
-     * A 64-bit hash of the command and its sender's fencing token, {@code session}. When a command id appears in the
-     * Raft log again, this hash tells a retry from a different command that reuses the id.
+     * A 64-bit hash of the command and its sender's {@code session}. When a command id appears in the Raft log again,
+     * this hash tells a retry from a different command that reuses the id.
      */
     public long digest() {
         WireWriter out = new WireWriter();

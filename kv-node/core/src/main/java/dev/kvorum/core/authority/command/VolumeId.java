@@ -5,8 +5,8 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.HexFormat;
 
 /**
- * Identifies the content of a node's data directory: 128 bits, written as 32 hex digits. A node that starts over with
- * an empty directory gets a new id.
+ * Identifies a volume, the content of one data directory: 128 bits, written as 32 hex digits. A node that starts over
+ * with an empty directory gets a new id.
  */
 public record VolumeId(long high, long low) {
 

@@ -4,13 +4,12 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 
 /**
- * Identifies one run of a node's process on one data directory (a volume), so that the cluster can detect copied or
- * outdated directories.
+ * Identifies one start of a process on a volume, so that the cluster can detect clones and old copies.
  *
- * @param boot how many times a process was started on the directory, this time included; synced there before use
- * @param nonce a random number of each process. It tells two processes apart that run on copies of one directory and so
+ * @param boot how many times a process was started on the volume, this time included; synced there before use
+ * @param nonce a random number of each process. It tells two processes apart that run on copies of one volume and so
  *     have the same count
- * @param syncedCommit the number of the last write batch that was synced to the directory when the process started
+ * @param syncedCommit the volume's synced commit number when the process started
  */
 public record VolumeStart(VolumeId volume, long boot, long nonce, long syncedCommit) {
 
@@ -33,8 +32,8 @@ public record VolumeStart(VolumeId volume, long boot, long nonce, long syncedCom
     }
 
     /**
-     * Whether this and {@code other} describe the same start of a node's process on the same data directory. The count
-     * of synced writes is ignored, because it grows while the process runs.
+     * Whether this and {@code other} describe the same start of a node's process on the same volume. The commit number
+     * is ignored, because it grows while the process runs.
      */
     public boolean isSameProcess(VolumeStart other) {
         return volume.equals(other.volume) && boot == other.boot && nonce == other.nonce;

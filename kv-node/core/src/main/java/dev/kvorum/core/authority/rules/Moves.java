@@ -15,14 +15,13 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Drives the running rebalance. After each applied command, every shard takes the next step towards its planned
- * replicas if it can. The steps depend only on the replicated state, so a rebalance goes on after any crash, under any
+ * Drives the running ring change. After each applied command, every shard takes the next step towards its planned
+ * replicas if it can. The steps depend only on the replicated state, so the change goes on after any crash, under any
  * leader.
  *
- * <p>A replica moves in three stages: the new node copies the shard, reads switch to that node, and the old node
- * deletes its copy. Each stage gives the shard's replica list a new epoch (version number). The next stage waits until
- * all replicas use that epoch and have finished the requests and disk writes that they began before it. So no two
- * replicas are ever more than one stage apart.
+ * <p>A replica moves in three stages: the target copies the shard, reads switch to the target, and the source deletes
+ * its copy. Each stage gives the shard a new epoch. The next stage waits at a barrier until all replicas have settled
+ * in that epoch. So no two replicas are ever more than one stage apart.
  */
 final class Moves {
 
@@ -84,9 +83,9 @@ final class Moves {
     }
 
     /**
-     * Handles a move whose target node is copying the shard: switches reads when the copy is done, or cancels a move
-     * that is no longer wanted. Cancelling does not wait for the target to confirm anything. The target serves no reads
-     * yet, and the move may be cancelled precisely because the target is unreachable.
+     * Handles a move whose target is copying the shard: switches reads when the copy is done, or cancels a move that is
+     * no longer wanted. Cancelling does not wait for the target to confirm anything. The target serves no reads yet,
+     * and the move may be cancelled precisely because the target is unreachable.
      */
     private void goOnCopying(ShardState shard, Move move) {
         Row row = shard.row();
@@ -121,9 +120,9 @@ final class Moves {
     }
 
     /**
-     * Whether the shard may begin to move a replica: a destination node has capacity, and no data loss awaits a
-     * person's decision. The move also waits while a node that will keep the shard is still recopying data that it
-     * lost. Each stage of the move would restart that copy.
+     * Whether the shard may begin to move a replica: a target has capacity, and no possible loss awaits a person's
+     * decision. The move also waits while a node that will keep the shard is still rebuilding it. Each stage of the
+     * move would restart that rebuild.
      */
     private boolean mayMove(Row row) {
         boolean hasFreeTarget = false;
@@ -147,8 +146,8 @@ final class Moves {
     }
 
     /**
-     * Marks nodes that came back with an empty disk as active once they lack no shard. That can happen without any
-     * copying, when the shards that they lacked have moved to other nodes.
+     * Marks pending nodes as active once they lack no shard. That can happen without any copying, when the shards that
+     * they lacked have moved to other nodes.
      */
     private void activateRelievedNodes() {
         for (NodeEntry node : List.copyOf(draft.nodes.values())) {

@@ -21,9 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether a process that has started may act as the node that it says it is.
  *
- * <p>Each node's data directory, its volume, has an id and counts how often it was started. A starting process
- * registers that count and the number of its last synced write batch. If either is lower than before, the process runs
- * on an outdated copy and is refused.
+ * <p>Each volume has an id and counts how often it was started. A starting process registers that count and the
+ * volume's commit number. If either is lower than before, the process runs on an old copy and is refused.
  *
  * <p>A node that lost its data comes back with a new volume. That replaces the former one only with a {@link Proof}
  * that no process uses the former one any more.
@@ -291,7 +290,7 @@ final class RegistrationRules {
 
     /**
      * A copy of the registration {@code asked} with the id under which the cluster knows the node. A node that lost its
-     * id with its disk has made up a new one, and was recognised by its name.
+     * id with its volume has made up a new one, and was recognised by its name.
      */
     private static Start as(NodeEntry node, Start asked) {
         RingNode place = asked.node();

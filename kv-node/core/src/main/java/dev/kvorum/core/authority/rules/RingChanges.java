@@ -26,7 +26,7 @@ final class RingChanges {
     private RingChanges() {}
 
     /**
-     * Starts a rebalance by recording the placement of shards that the command asks for. {@link Moves} then moves the
+     * Starts a ring change by recording the placement of shards that the command asks for. {@link Moves} then moves the
      * replicas there step by step.
      */
     static Answer change(Draft draft, Command.ChangeRing asked) {

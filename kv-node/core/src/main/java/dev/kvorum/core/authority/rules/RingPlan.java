@@ -21,11 +21,11 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * The plan for a rebalance: the wanted replicas of each shard, and the moves that lead there. Planning changes nothing,
- * and may take a second for a large ring. One node plans and puts the result into the Raft command, so nodes with
- * different builds need not compute the same plan.
+ * The plan for a ring change: the wanted replicas of each shard, and the moves that lead there. Planning changes
+ * nothing, and may take a second for a large ring. One node plans and puts the result into the Raft command, so nodes
+ * with different builds need not compute the same plan.
  *
- * @param id the id that the rebalance gets if this plan is carried out
+ * @param id the id that the change gets if this plan is carried out
  * @param steps one for each replica that moves, by shard. Shards move in this order as far as their nodes have capacity
  */
 public record RingPlan(String id, RingTarget target, PlacementPlan placement, List<Step> steps) {
@@ -33,15 +33,15 @@ public record RingPlan(String id, RingTarget target, PlacementPlan placement, Li
     /**
      * The move of one replica.
      *
-     * @param completeReplicas how many replicas of the shard have all its data during the move
+     * @param completeReplicas how many replicas of the shard are complete during the move
      */
     public record Step(int shard, NodeId source, NodeId target, int completeReplicas) {}
 
     /**
      * Plans the fewest replica moves that divide the shards among these nodes in proportion to their weights.
      *
-     * @throws IllegalArgumentException if a node is unknown, declared lost or removed from the cluster, or if there are
-     *     fewer nodes than the replication factor
+     * @throws IllegalArgumentException if a node is unknown, declared lost or retired, or if there are fewer nodes than
+     *     the replication factor
      */
     public static RingPlan of(AuthorityState state, Weights nodes) {
         List<RingNode> places = new ArrayList<>();
@@ -83,9 +83,9 @@ public record RingPlan(String id, RingTarget target, PlacementPlan placement, Li
     }
 
     /**
-     * The command that starts the rebalance of this plan.
+     * The command that starts the ring change of this plan.
      *
-     * @param supersedes the id of the running rebalance that it replaces; empty if none is running
+     * @param supersedes the id of the running ring change that it replaces; empty if none is running
      */
     public Command.ChangeRing command(String supersedes, long wallMs) {
         return new Command.ChangeRing(id, supersedes, wallMs, target);

@@ -44,16 +44,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the commands in the cluster's Raft log to the replicated state. This is a pure function of the state and the
- * log entry, with the same result in every process and on every replay. A refused command changes nothing, except that
- * its answer may be stored for retries ({@link Command#isRemembered()}).
+ * Applies the commands in the authority's log to the replicated state. This is a pure function of the state and the log
+ * entry, with the same result in every process and on every replay. A refused command changes nothing, except that its
+ * answer may be stored for retries ({@link Command#isRemembered()}).
  */
 public final class Rules {
 
     /**
-     * When a person rebuilds the Raft group from one surviving node, ring versions and operator session numbers jump to
-     * the next multiple of this number. The lost group may have given out numbers that the survivor never saw, and none
-     * may be used twice.
+     * In a recovery by force, epochs and session numbers jump to the next multiple of this number. The lost generation
+     * may have given out numbers that the survivor never saw, and none may be used twice.
      */
     static final long RECOVERY_BLOCK = 1L << 20;
 
@@ -67,9 +66,7 @@ public final class Rules {
         return new Rules();
     }
 
-    /**
-     * The state of a new cluster: its initial configuration, {@code document}, applied as the first command of the log.
-     */
+    /** The state of a new cluster: its bootstrap document, applied as the first command of the log. */
     public static AuthorityState found(Bootstrap document) {
         Submission founding = new Submission(new CommandId(0, 0), 0, 0, new Command.Found(document));
         return standard().apply(AuthorityState.EMPTY, 1, founding).state();
@@ -255,10 +252,9 @@ public final class Rules {
     }
 
     /**
-     * Applies the first command of a Raft group that was rebuilt after most voters were lost. The lost group may have
-     * decided more than this state contains, and unreachable nodes may still hold those decisions. So the versions of
-     * the ring and of every shard, and the operator's session number, jump ahead. Otherwise such an old decision could
-     * pass for a newer one.
+     * Applies the first command after a recovery by force. The lost generation may have decided more than this state
+     * contains, and unreachable nodes may still hold those decisions. So the epochs of the ring and of every shard, and
+     * the session number, jump ahead. Otherwise such an old decision could pass for a newer one.
      */
     private Answer recover(Draft draft, long generation, List<NodeId> voters) {
         if (generation == draft.charter.generation() && voters.equals(draft.voters)) {

@@ -20,17 +20,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates the records of shards when a node loses its disk, reports progress or leaves the cluster, and when a person
+ * Updates the rows of shards when a node loses its volume, reports progress or leaves the cluster, and when a person
  * accepts a loss of data.
  *
- * <p>A node that has lost its disk is marked as lacking data in each of its shards, whose replica lists get a new epoch
- * (version number). Before the node copies a shard back, every replica that is not lost must confirm that epoch and
- * finish the requests and disk writes begun before it. A silent node holds up only its own shards, until it answers or
- * is declared lost.
+ * <p>A node that has lost its volume becomes incomplete in each of its shards, which get a new epoch. Before the node
+ * rebuilds a shard, every replica that is not lost must pass the barrier of that epoch. A silent node holds up only its
+ * own shards, until it answers or is declared lost.
  */
 final class Shards {
 
-    /** Records that the node has come back with an empty disk, and so lacks the data of all its shards. */
+    /** Records that the node has come back on a new volume, and so is incomplete in all its shards. */
     void rebuild(Draft draft, NodeId node) {
         for (ShardState shard : draft.shardsOf(node)) {
             ShardState without = withIncomplete(draft, shard, node);
@@ -96,9 +95,8 @@ final class Shards {
     }
 
     /**
-     * Gives the replica list of every shard a new version number. Each replica must confirm it, after finishing the
-     * requests and disk writes that it has begun. This is needed when the Raft group was rebuilt after losing most
-     * voters: nodes may still act on replica lists that the new group does not know.
+     * Gives every shard a new epoch, whose barrier each replica must pass. This is needed after a recovery by force:
+     * nodes may still act on entries that the new generation does not know.
      */
     void renewAll(Draft draft) {
         for (ShardState shard : List.copyOf(draft.shards)) {

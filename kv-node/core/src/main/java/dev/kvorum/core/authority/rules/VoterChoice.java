@@ -12,13 +12,13 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * Chooses the voters of the cluster's Raft group: an odd number of at most five, spread over the zones, with as few
- * changes as possible.
+ * Chooses the authority's voters: an odd number of at most five, spread over the zones, with as few changes as
+ * possible.
  *
- * <p>A voter is replaced when its disk is lost, when it holds no shards while other nodes do, or when fewer voters are
- * needed. It is also replaced when its zone has at least two voters more than another zone that could provide one. An
- * unreachable voter keeps its vote until its disk is declared lost. But a node that was chosen and becomes unreachable
- * before Raft has promoted it loses its place.
+ * <p>A voter is replaced when its volume is lost, when it holds no shards while other nodes do, or when fewer voters
+ * are needed. It is also replaced when its zone has at least two voters more than another zone that could provide one.
+ * An unreachable voter keeps its vote until its volume is declared lost. But a node that was chosen and becomes
+ * unreachable before Raft has promoted it loses its place.
  *
  * <p>New voters are nodes that hold shards, if any do, and preferably those that are alive and have all their data.
  */
@@ -45,7 +45,7 @@ public final class VoterChoice {
     /**
      * Chooses the Raft voters, and returns them in order of id.
      *
-     * @param alive the nodes that the failure detector considers alive
+     * @param alive the nodes that membership considers alive
      * @param inLog the nodes that are voters in Raft's present configuration
      */
     public static List<NodeId> of(AuthorityState state, SortedSet<NodeId> alive, SortedSet<NodeId> inLog) {
@@ -110,8 +110,8 @@ public final class VoterChoice {
     }
 
     /**
-     * The Raft voter to drop, from the zone with the most voters. One that is unreachable or still recopying lost data
-     * goes first; ties go to the highest id.
+     * The Raft voter to drop, from the zone with the most voters. One that is unreachable or still pending goes first;
+     * ties go to the highest id.
      */
     private NodeEntry leaver() {
         Map<String, Integer> voters = votersByZone();

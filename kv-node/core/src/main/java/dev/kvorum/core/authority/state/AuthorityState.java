@@ -21,19 +21,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state of the cluster's Raft group: nodes, shards, buckets and settings. Immutable. Equal logs give
- * equal states in every process.
+ * The authority's state: nodes, shards, buckets and settings. Immutable. Equal logs give equal states in every process.
  *
  * @param nodes all nodes, including those that have left the cluster. One that has left is forgotten only to make room
  *     for a new node, at the limit of 1,024
- * @param shards in order of their numbers; empty before the cluster is initialised
- * @param epoch the version of the ring: grows with each change of a shard's replicas, of the set of nodes, or of a
- *     node's address
- * @param voters the nodes that should be Raft voters. A voter that loses its disk is removed, so the list can be empty
- *     for a moment
+ * @param shards in order of their numbers; empty before the cluster is founded
+ * @param epoch of the ring: grows with each change of a shard's replicas, of the set of nodes, or of a node's address
+ * @param voters the nodes that should be Raft voters. A voter that loses its volume is removed, so the list can be
+ *     empty for a moment
  * @param buckets by number; a bucket is never removed, since keys on disk carry its number
  * @param weakestWrite the smallest write quorum W that any bucket ever had. An acknowledged write may lie on only so
- *     many replicas, so losing that many disks of a shard can lose data
+ *     many replicas, so losing that many volumes of a shard can lose data
  */
 public record AuthorityState(
         Charter charter,
@@ -85,17 +83,15 @@ public record AuthorityState(
     }
 
     /**
-     * Whether {@code volume} is the data directory that this node has registered, and the node was neither declared
-     * lost nor removed from the cluster. Progress reports from any other process must be ignored.
+     * Whether {@code volume} is the one that this node has registered, and the node was neither declared lost nor
+     * retired. Progress reports from any other process must be ignored.
      */
     public boolean isCurrent(NodeId node, VolumeId volume) {
         NodeEntry entry = nodes.get(node);
         return entry != null && entry.isCurrent() && entry.isOn(volume);
     }
 
-    /**
-     * The Raft member ids of these nodes, each a pair of node id and data directory. Nodes that have none are left out.
-     */
+    /** The seats of these nodes. Nodes that have none are left out. */
     public SortedSet<Seat> seats(Collection<NodeId> of) {
         TreeSet<Seat> seats = new TreeSet<>();
         for (NodeId id : of) {
@@ -112,10 +108,7 @@ public record AuthorityState(
         return settings.getOrDefault(setting, setting.standard());
     }
 
-    /**
-     * For each shard, in order of shard numbers: its replicas, which of them have all its data, and any move in
-     * progress.
-     */
+    /** The row of each shard, in order of shard numbers. */
     public List<Row> rows() {
         return shards.stream().map(ShardState::row).toList();
     }
@@ -136,7 +129,7 @@ public record AuthorityState(
     }
 
     /**
-     * The nodes that hold the shards, with their weights. During a rebalance, these are the nodes that will hold them
+     * The nodes that hold the shards, with their weights. During a ring change, these are the nodes that will hold them
      * afterwards.
      */
     public Weights owners() {
@@ -161,8 +154,8 @@ public record AuthorityState(
     }
 
     /**
-     * The shards for which some replica has not yet confirmed to the Raft group that it uses the latest replica
-     * configuration. Such a replica may still be working on requests under the former one.
+     * The shards whose barrier some replica has not passed yet. Such a replica may still be working under the former
+     * epoch.
      */
     public SortedSet<Integer> unsettled() {
         TreeSet<Integer> unsettled = new TreeSet<>();
@@ -192,9 +185,8 @@ public record AuthorityState(
     }
 
     /**
-     * Builds the {@link Ring}, the table of shards and replicas by which nodes route reads and writes. Call this only
-     * once for each version of the ring: the constructor hashes the whole table with SHA-256, so that nodes can compare
-     * their rings.
+     * Builds the {@link Ring}. Call this only once for each epoch: the constructor hashes the whole table with SHA-256,
+     * so that nodes can compare their rings.
      */
     public Ring ring() {
         List<RingNode> places = nodes.values().stream()

@@ -8,12 +8,10 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 
 /**
- * The properties that a cluster gets from its initial configuration and keeps for life. Only the generation changes
- * later.
+ * The properties that a cluster gets from its bootstrap document and keeps for life. Only the generation changes later.
  *
- * @param generation grows by one each time a person rebuilds the cluster's Raft group after most of its voters were
- *     lost
- * @param documentHash the hash of the initial configuration, to recognise it when it is sent again
+ * @param generation grows by one with each recovery by force
+ * @param documentHash the hash of the bootstrap document, to recognise it when it is sent again
  */
 public record Charter(
         String clusterId,
@@ -24,7 +22,7 @@ public record Charter(
         Durability durability,
         long documentHash) {
 
-    /** A placeholder for the time before the first log entry has initialised the cluster. */
+    /** A placeholder for the time before the first log entry has founded the cluster. */
     static final Charter NONE = new Charter("", 0, 0, Level.ONE, Level.ONE, Durability.FSYNC, 0);
 
     public static Charter of(Bootstrap document) {

@@ -69,8 +69,8 @@ public final class Draft {
     }
 
     /**
-     * Raises the ring's version by one and returns it. Further calls return the same number, so that all changes of one
-     * command share a version.
+     * Raises the ring's epoch by one and returns it. Further calls return the same number, so that all changes of one
+     * command share an epoch.
      */
     public long nextEpoch() {
         epoch = epoch == formerEpoch ? epoch + 1 : epoch;
@@ -89,7 +89,7 @@ public final class Draft {
         nodes.put(node.id(), node);
     }
 
-    /** The node with this name, ignoring nodes that were removed from the cluster; null when there is none. */
+    /** The node with this name, ignoring retired nodes; null when there is none. */
     public @Nullable NodeEntry named(String name) {
         for (NodeEntry node : nodes.values()) {
             if (node.node().name().equals(name) && node.state() != NodeState.RETIRED) {
@@ -99,7 +99,7 @@ public final class Draft {
         return null;
     }
 
-    /** The node that uses this data directory or used it before; null when there is none. */
+    /** The node that uses this volume or used it before; null when there is none. */
     public @Nullable NodeEntry holderOf(VolumeId volume) {
         for (NodeEntry node : nodes.values()) {
             if (node.isOn(volume) || node.former().contains(volume)) {
@@ -117,7 +117,7 @@ public final class Draft {
         shards.set(shard.shard(), shard);
     }
 
-    /** The replicas of a shard that may still answer: all but those declared lost or removed from the cluster. */
+    /** The replicas of a shard that may still answer: all but those declared lost or retired. */
     public SortedSet<NodeId> members(ShardState shard) {
         TreeSet<NodeId> members = new TreeSet<>(shard.entry().replicas());
         members.removeIf(node -> !node(node).isCurrent());
@@ -128,10 +128,7 @@ public final class Draft {
         voters = voters.stream().filter(voter -> !voter.equals(node)).toList();
     }
 
-    /**
-     * Publishes a shard's changed replica list under a new epoch (version number). Every replica that is not lost must
-     * then confirm that it has finished its work under the former epoch.
-     */
+    /** Publishes a shard's changed row under a new epoch. Every replica that is not lost must then pass its barrier. */
     public void announce(Row row) {
         ShardState next = new ShardState(row.at(nextEpoch()), new TreeSet<>());
         put(next.awaiting(members(next)));

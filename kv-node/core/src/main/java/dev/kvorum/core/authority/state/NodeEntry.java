@@ -14,13 +14,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record that the cluster's Raft group keeps about one node. A volume is the content of the node's data directory,
- * and gets a new id whenever the node starts over with an empty one.
+ * The record that the authority keeps about one node.
  *
  * @param registered the latest process start that the node has registered; null before the first
- * @param featureLevel the highest protocol version that the node's build supported at its latest start; 0 before the
- *     first
- * @param seat the volume id in the node's Raft member id ({@link Seat}); null while it has none
+ * @param featureLevel the highest level that the node's build supported at its latest start; 0 before the first
+ * @param seat the volume id in the node's {@link Seat}; null while it has none
  * @param former the last {@value #MOST_FORMER} volumes that the node used before; they are never accepted again
  */
 public record NodeEntry(
@@ -46,14 +44,14 @@ public record NodeEntry(
     }
 
     /**
-     * Whether the node was neither declared lost nor removed from the cluster. Only then may other nodes rely on its
-     * data, acknowledgements and messages.
+     * Whether the node was neither declared lost nor retired. Only then may other nodes rely on its data,
+     * acknowledgements and messages.
      */
     public boolean isCurrent() {
         return state != NodeState.LOST && state != NodeState.RETIRED;
     }
 
-    /** Whether {@code volume} is the id of the data directory with which this node is registered. */
+    /** Whether {@code volume} is the one with which this node is registered. */
     public boolean isOn(VolumeId volume) {
         return registered != null && registered.volume().equals(volume);
     }
@@ -71,8 +69,8 @@ public record NodeEntry(
     }
 
     /**
-     * A copy of this record without a registered data directory. The id of the previous one is added to {@code former},
-     * so that it is never accepted again.
+     * A copy of this record without a registered volume. The id of the previous one is added to {@code former}, so that
+     * it is never accepted again.
      */
     public NodeEntry withoutVolume() {
         if (registered == null) {

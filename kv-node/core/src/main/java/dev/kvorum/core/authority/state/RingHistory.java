@@ -10,10 +10,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rebalances and shard splits that a cluster has gone through.
+ * The ring changes and shard splits that a cluster has gone through.
  *
- * @param changes the latest {@value #MOST_KEPT} rebalances, oldest first; only the last one can be running
- * @param target the placement of shards that the running rebalance shall reach
+ * @param changes the latest {@value #MOST_KEPT} ring changes, oldest first; only the last one can be running
+ * @param target the placement of shards that the running ring change shall reach
  * @param splits how often the number of shards has doubled
  */
 public record RingHistory(List<RingChange> changes, RingTarget target, int splits) {

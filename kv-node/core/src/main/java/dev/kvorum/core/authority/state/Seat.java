@@ -5,13 +5,11 @@ import dev.kvorum.core.ring.NodeId;
 import java.util.Comparator;
 
 /**
- * The identity of a member of the cluster's Raft group: a node, plus the id of the data directory that holds its log. A
- * node that comes back with an empty disk is a different member, because it has forgotten how it voted and what it
- * acknowledged.
+ * One copy of the authority's log: a node with its volume. A node that comes back on a new volume has another seat,
+ * because it has forgotten how it voted and what it acknowledged.
  *
- * @param volume the id of the data directory, or {@link #FOUNDING} while one of the cluster's first nodes still uses
- *     its original one. Those nodes must all begin with the same member list, before they know each other's directory
- *     ids
+ * @param volume the volume id, or {@link #FOUNDING} while one of the cluster's first nodes still uses its original one.
+ *     Those nodes must all begin with the same member list, before they know each other's volume ids
  */
 public record Seat(NodeId node, VolumeId volume) implements Comparable<Seat> {
 

@@ -16,12 +16,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The record that the cluster's Raft group keeps about one shard: its replicas, and which of them have all its data.
- * Each replica must confirm a change of this replica configuration.
+ * The authority's record of one shard: its row, and the barrier of its last change.
  *
- * @param awaited the replicas that have yet to confirm that they use the latest configuration, and have finished the
- *     requests and disk writes begun under the former one. Copying the shard, or the next stage of moving it, waits
- *     until there are none
+ * @param awaited the replicas that have yet to report that they have settled in the shard's epoch. Copying the shard,
+ *     or the next stage of moving it, waits until there are none
  */
 public record ShardState(Row row, SortedSet<NodeId> awaited) {
 
@@ -70,10 +68,7 @@ public record ShardState(Row row, SortedSet<NodeId> awaited) {
         return row.loss();
     }
 
-    /**
-     * Whether all replicas, except those declared lost, have confirmed the shard's latest replica configuration, and
-     * finished the requests and disk writes that they began before it.
-     */
+    /** Whether all replicas, except those declared lost, have passed the barrier of the shard's epoch. */
     public boolean isSettled() {
         return awaited.isEmpty();
     }

@@ -17,17 +17,17 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
- * The binary form of the state that the cluster's Raft group replicates. It is divided into sections by key, so that a
- * change rewrites only the sections that it touched.
+ * The binary form of the authority's state. It is divided into sections by key, so that a change rewrites only the
+ * sections that it touched.
  *
  * <pre>
  * snapshot = version u8, index var, term var, count var, (key var, length var, bytes)*, crc32c u32
- * key 0    ring version, fixed cluster properties, Raft voters, operator session, smallest write quorum ever,
+ * key 0    epoch, charter, voters, operator session, smallest write quorum ever,
  *          feature level, settings, number of shards
  * key 1    answers to recent commands, kept for retries
  * key 2    buckets
  * key 3    nodes
- * key 4    rebalances and shard splits; absent until the first one
+ * key 4    ring changes and shard splits; absent until the first one
  * key 16+k shards 64k to 64k+63
  * </pre>
  */

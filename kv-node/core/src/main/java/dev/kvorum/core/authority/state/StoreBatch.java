@@ -6,8 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One atomic disk write of the state that the cluster's Raft group replicates: the position of the last applied log
- * entry, and the parts of the encoded state that have changed.
+ * One atomic disk write of the authority's state: the position of the last applied log entry, and the parts of the
+ * encoded state that have changed.
  *
  * @param sections the whole new content of each changed part, by key; a part is never removed
  */
@@ -17,9 +17,7 @@ public record StoreBatch(long index, long term, SortedMap<Integer, byte[]> secti
         sections = Collections.unmodifiableSortedMap(new TreeMap<>(sections));
     }
 
-    /**
-     * Encodes this update of the Raft state, its log position and all changed parts, as one byte array with a checksum.
-     */
+    /** Encodes this batch as one byte array: its log position, all changed parts and a checksum. */
     public byte[] encode() {
         return StateForm.encode(index, term, sections);
     }

@@ -6,14 +6,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The state that the cluster's Raft group replicates, as it lies on a node's disk. It is encoded in separate sections,
- * and this record has the latest version of each.
+ * The authority's state as it lies on a node's disk. It is encoded in separate sections, and this record has the latest
+ * version of each.
  *
  * @param index of the last log entry applied
  */
 public record StoredState(long index, long term, SortedMap<Integer, byte[]> sections) {
 
-    /** The Raft group's replicated state on a new node, which has not stored any applied log entry yet. */
+    /** The state of a new node, which has not stored any applied log entry yet. */
     public static final StoredState EMPTY = new StoredState(0, 0, StateForm.sections(AuthorityState.EMPTY));
 
     public StoredState {

@@ -6,9 +6,9 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.HexFormat;
 
 /**
- * Identifies a replica of a Raft group: a node together with the volume (data directory) that holds its copy of the
- * log. When a volume was emptied, damaged or replaced by an older copy, the node gets a new volume id and so is a new
- * replica. Under the old id, other replicas would rely on votes and acknowledgements that the volume no longer has.
+ * Identifies a replica of a Raft group: a node together with the volume that holds its copy of the log. When a volume
+ * was emptied, damaged or replaced by an older copy, the node gets a new volume id and so is a new replica. Under the
+ * old id, other replicas would rely on votes and acknowledgements that the volume no longer has.
  *
  * @param volumeHigh the first 16 of the volume id's 32 hex digits
  * @param volumeLow the last 16
@@ -21,9 +21,9 @@ public record ReplicaId(NodeId node, long volumeHigh, long volumeLow) implements
     private static final HexFormat HEX = HexFormat.of();
 
     /**
-     * The id of the Raft replica whose log lies in the given data directory of this node.
+     * The id of the Raft replica whose log lies on the given volume of this node.
      *
-     * @param volumeId the id of the data directory, 32 hex digits
+     * @param volumeId 32 hex digits
      * @throws IllegalArgumentException if {@code volumeId} is anything else; the message quotes it
      */
     public static ReplicaId of(NodeId node, String volumeId) {
@@ -43,7 +43,7 @@ public record ReplicaId(NodeId node, long volumeHigh, long volumeLow) implements
         out.putLong(volumeHigh).putLong(volumeLow);
     }
 
-    /** The id of the data directory that holds this replica's log, as 32 hex digits. */
+    /** The id of the volume that holds this replica's log, as 32 hex digits. */
     public String volumeId() {
         return HEX.toHexDigits(volumeHigh) + HEX.toHexDigits(volumeLow);
     }

@@ -1,6 +1,6 @@
 /**
- * The messages between Raft replicas, and the binary form of these and of what is stored. Imports {@code
- * consensus.log}.
+ * The messages between Raft replicas, and the binary form of these and of what is stored. Imports {@code consensus.log}
+ * and {@code core.wire}.
  */
 @NullMarked
 package dev.kvorum.core.consensus.packet;

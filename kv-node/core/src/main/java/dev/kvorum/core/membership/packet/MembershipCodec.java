@@ -17,8 +17,7 @@ import java.util.List;
 
 /**
  * The binary form of membership packets. It is the same over UDP and TCP, except that the server adds a length before
- * each TCP packet. A rumour is one statement about the state of a member. A number after a name is its size in bytes;
- * {@code var} is a number of variable length:
+ * each TCP packet. A number after a name is its size in bytes; {@code var} is a number of variable length:
  *
  * <pre>
  * packet  = version u8, cluster id text, to 20, sender rumour, kind u8, body, count var, rumour*
@@ -33,7 +32,7 @@ public final class MembershipCodec {
     /** The version of the packet format that this code writes, and the only one that it reads. */
     public static final int VERSION = 1;
 
-    /** The most rumours (statements about one member's state) that a list in a packet may hold. */
+    /** The most rumours that a list in a packet may hold. */
     public static final int MOST_RUMOURS = 4_096;
 
     /** The longest packet over TCP, in bytes. The receiver closes a connection that announces a longer one. */
@@ -41,7 +40,7 @@ public final class MembershipCodec {
 
     /**
      * The lowest limit that can be configured for the size of a datagram, in bytes. The longest possible header and the
-     * longest gossip item must fit into one datagram together.
+     * longest rumour must fit into one datagram together.
      */
     public static final int LEAST_PACKET_BYTES = 1_120;
 

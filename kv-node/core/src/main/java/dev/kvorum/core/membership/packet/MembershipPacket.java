@@ -8,8 +8,8 @@ import java.util.List;
  *
  * @param to the node that the packet is meant for. Another node that has taken over the address must not answer, or a
  *     dead node would be taken for alive
- * @param sender the sender's own id, name, address, incarnation, heartbeat counter and health score
- * @param gossip statements about other members, piggybacked on the message
+ * @param sender the sender's own id, name, address, incarnation, heartbeat counter and score
+ * @param gossip rumours about other members, piggybacked on the message
  */
 public record MembershipPacket(
         String clusterId, NodeId to, Rumour sender, MembershipMessage message, List<Rumour> gossip) {

@@ -1,8 +1,8 @@
 package dev.kvorum.core.membership.packet;
 
 /**
- * A member's health score, and the counters that tell which of two statements about the member is newer. Only the
- * member itself raises the counters.
+ * A member's health score, and the counters that tell which of two rumours about the member is newer. Only the member
+ * itself raises the counters.
  *
  * @param incarnation 1 to 2^62; raised by the member to refute a suspicion, and when its name or address changes
  * @param heartbeat at least 0; grows with each probe interval and each change of the score, and starts at 0 with each

@@ -29,24 +29,22 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the replication state machines of one event loop, each of which serves a fixed group of shards ({@link Lanes}).
- * Routes every request and message to the one state machine of the node that serves its shard, which may be on another
- * loop. A connection belongs to a loop, not to a shard, so a request can arrive at any loop. If that loop carried it
- * out itself, two threads could write the same key without knowing of each other.
+ * Runs the lanes of one event loop ({@link Lanes}). Routes every request and message to the lane that serves its shard,
+ * which may be on another loop. A connection belongs to a loop, not to a shard, so a request can arrive at any loop. If
+ * that loop carried it out itself, two threads could write the same key without knowing of each other.
  *
- * <p>Used only by the thread of its loop. Input that arrives while a state machine is handling another input is queued
- * until it has finished.
+ * <p>Used only by the thread of its loop. Input that arrives while a lane is handling another input is queued until it
+ * has finished.
  */
 public final class LaneLoop {
 
-    /** What this class needs from the code that drives it: the server or the simulator. */
+    /** What this class needs from the shell. */
     public interface Shell {
 
         /**
-         * Carries out an action that a replication state machine asks for, such as a send or a disk write. Must not
-         * answer the client on a {@link ReplicationEffect.Reply}, because its request id is internal to {@link
-         * LaneLoop}. The client's answer comes separately, through {@link #answer} on the event loop at which the
-         * request arrived.
+         * Carries out an effect of a lane, such as a send or a disk write. Must not answer the client on a
+         * {@link ReplicationEffect.Reply}, because its request id is internal to {@link LaneLoop}. The client's answer
+         * comes separately, through {@link #answer} on the event loop at which the request arrived.
          */
         void perform(ReplicationEffect effect);
 
@@ -80,10 +78,10 @@ public final class LaneLoop {
     private boolean stepping;
 
     /**
-     * Creates the replication state machines for the lanes, or groups of shards, that this event loop serves.
+     * Creates the machines of the lanes that this event loop serves.
      *
      * @param number the number of this event loop
-     * @param machines creates the state machine for a lane number
+     * @param machines creates the machine for a lane number
      */
     public LaneLoop(int number, Lanes lanes, IntFunction<Replication> machines, Shell shell) {
         this.number = number;
@@ -99,16 +97,15 @@ public final class LaneLoop {
         }
     }
 
-    /** The replication state machines that this event loop runs, one per group of shards, ordered by group number. */
+    /** The machines of this event loop's lanes, ordered by lane number. */
     public List<Replication> machines() {
         return own;
     }
 
     /**
-     * For each shard in a group that this event loop serves: which replica coordinates its writes, and how many
-     * replicas can serve it. Can be called from any thread.
+     * The outlook of one of this event loop's lanes. Can be called from any thread.
      *
-     * @param lane the number of the group of shards
+     * @param lane the number of the lane
      */
     public ShardOutlook outlook(int lane) {
         return Objects.requireNonNull(byLane[lane]).outlook();
@@ -148,8 +145,8 @@ public final class LaneLoop {
     }
 
     /**
-     * Routes an input to the replication state machines that it concerns. The input may be a node-wide event, a result
-     * from the store, or a message from a connection of this event loop.
+     * Routes an input to the lanes that it concerns. The input may be a node-wide event, a result from the store, or a
+     * message from a connection of this event loop.
      */
     public void take(long now, ReplicationInput input) {
         nowMs = now;
@@ -223,8 +220,8 @@ public final class LaneLoop {
     }
 
     /**
-     * The group of shards to which the request's key belongs. Before the node has a ring, the request is refused
-     * wherever it goes, so group 0 will do.
+     * The lane to which the request's key belongs. Before the node has a ring, the request is refused wherever it goes,
+     * so lane 0 will do.
      */
     private int laneOf(ClientRequest request) {
         return ring == null ? 0 : lanes.of(ring.shardOf(request.key().slot()));

@@ -8,7 +8,7 @@ import dev.kvorum.core.ring.NodeId;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the failure detector's events into inputs for data replication on the same node. */
+/** Turns membership's effects into inputs for the lanes of the same node. */
 public final class MemberWatch {
 
     private final NodeId self;
@@ -18,14 +18,14 @@ public final class MemberWatch {
         this.self = self;
     }
 
-    /** The other nodes that the failure detector considers alive. */
+    /** The other nodes that membership considers alive. */
     public ReplicationInput.MembersChanged members() {
         return new ReplicationInput.MembersChanged(new TreeSet<>(alive));
     }
 
     /**
-     * Translates an event of the failure detector into an input for all replication state machines of this node.
-     * Returns null if the event does not concern them.
+     * Translates an effect of membership into an input for all lanes of this node. Returns null if the effect does not
+     * concern them.
      */
     public @Nullable ReplicationInput onEffect(MembershipEffect effect) {
         return switch (effect) {

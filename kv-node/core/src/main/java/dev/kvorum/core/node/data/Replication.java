@@ -58,12 +58,11 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * The replication state machine for one {@link Lane}, a group of shards that one thread serves. It both coordinates
- * client requests for these shards and acts as their replica.
+ * The machine of one {@link Lane}. It both coordinates client requests for the lane's shards and acts as their replica.
  *
- * <p>One replica of each shard, its home, coordinates all writes. Any replica that holds all the shard's data can
- * coordinate a read. Other nodes forward the request to such a replica. {@code docs/internals/replication.md} explains
- * what R, W and N guarantee and what each failure means.
+ * <p>One replica of each shard, its home, coordinates all writes. Any complete replica can coordinate a read. Other
+ * nodes forward the request to such a replica. {@code docs/internals/replication.md} explains what R, W and N guarantee
+ * and what each failure means.
  */
 public final class Replication implements Machine<ReplicationInput, ReplicationEffect> {
 
@@ -84,10 +83,9 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     private final MessageRouting messages;
 
     /**
-     * Creates the replication state machine for one group of shards.
+     * Creates the machine of one lane.
      *
-     * @param random generates the writer ids that this node uses in version vectors. They must be unique, so two
-     *     processes must never share a seed
+     * @param random generates the lane's actors. They must be unique, so two processes must never share a seed
      */
     public Replication(NodeId self, ReplicationConfig config, Lane lane, RandomGenerator random) {
         here = new LaneState(self, config, lane, random);
@@ -108,8 +106,8 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     }
 
     /**
-     * Loads the stored {@link Note#HORIZON} records, each of which gives the time up to which a shard's tombstones may
-     * have been purged, and the {@link Note#STRAY} records. Must be called before the first {@link #step}.
+     * Loads the stored notes of the kinds {@link Note#HORIZON} and {@link Note#STRAY}. Must be called before the first
+     * {@link #step}.
      */
     public void restore(List<Note> notes) {
         for (Note note : notes) {
@@ -136,7 +134,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         return here.clocks;
     }
 
-    /** The hinted handoff: writes that this node keeps for replicas that missed them. */
+    /** The hints that this lane keeps. */
     public Hints hints() {
         return hints;
     }
@@ -152,17 +150,13 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     }
 
     /**
-     * The progress of copying missing data and of anti-entropy for this instance's shards. May be called from any
-     * thread.
+     * The progress of copying missing data and of anti-entropy for this lane's shards. May be called from any thread.
      */
     public RepairProgress repairProgress() {
         return repair.progress();
     }
 
-    /**
-     * For each shard of this instance, as this node sees it: which replica coordinates writes, and how many replicas
-     * can serve.
-     */
+    /** The home and the number of live replicas of each shard of this lane, as this node sees them. */
     public ShardOutlook outlook() {
         return here;
     }
@@ -239,7 +233,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         }
     }
 
-    // ---- changes of time, ring, live nodes, and what this node may do with its data
+    // ---- changes of time, ring, live nodes and standing
 
     private void onTick(long wallMs) {
         here.clocks.onTick(here.nowMs(), wallMs);

@@ -4,17 +4,13 @@ import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.lane.ReplicationInput.RingChanged;
 import dev.kvorum.core.ring.Ring;
 
-/**
- * Converts the state of the cluster's Raft group, which decides nodes, shards and buckets, into the input that data
- * replication on this node needs.
- */
+/** Turns the authority's state into a lane's {@code RingChanged}. */
 public final class Rows {
 
     private Rows() {}
 
     /**
-     * Builds the input that tells data replication the ring, the settings of the buckets, and which replicas of each
-     * shard hold all its data.
+     * Builds the input that tells a lane the ring, the buckets and the rows.
      *
      * @param ring the ring of {@code state}; passed in so that the caller builds it only once per epoch
      */

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A message between the control threads of two nodes, which run the failure detector and the cluster's Raft group. Each
- * message is sent in a frame of its own ({@link Frames}).
+ * A message between the control threads of two nodes, which run membership and the authority. Each message is sent in a
+ * frame of its own ({@link Frames}).
  */
 public sealed interface ControlMessage {
 
@@ -23,8 +23,8 @@ public sealed interface ControlMessage {
     int VERSION = 1;
 
     /**
-     * The first message that each side of a connection sends. It names the sender's cluster, data directory and ring,
-     * so that the receiver can decide whether to accept it.
+     * The first message that each side of a connection sends. It names the sender's cluster, volume and ring, so that
+     * the receiver can decide whether to accept it.
      */
     record Hello(Greeting greeting) implements ControlMessage {}
 
@@ -34,15 +34,15 @@ public sealed interface ControlMessage {
      */
     record TurnedAway(String why) implements ControlMessage {}
 
-    /** A packet of the cluster's Raft group. */
+    /** A Raft packet of the authority's log. */
     record LogPacket(ConsensusPacket packet) implements ControlMessage {}
 
-    /** A message between the Raft state machines of two nodes, such as a command that is forwarded to the leader. */
+    /** A message between two nodes' parts of the authority, such as a command that is forwarded to the leader. */
     record Command(AuthorityMessage message) implements ControlMessage {}
 
     /**
-     * Tells a node that it was removed from the cluster for good. It no longer receives the Raft log, so it may never
-     * see the log entry that says so.
+     * Tells a node that it was retired. It no longer receives the Raft log, so it may never see the log entry that says
+     * so.
      */
     record Retired(NodeId node) implements ControlMessage {}
 

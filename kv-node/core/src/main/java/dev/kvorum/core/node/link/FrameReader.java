@@ -47,10 +47,7 @@ public final class FrameReader {
         }
     }
 
-    /**
-     * The number of the latest batch of writes that the other node has reported as synced to its disk; 0 if it has not
-     * reported any.
-     */
+    /** The latest commit number that the other node has reported as synced; 0 if it has not reported any. */
     public long syncedCommit() {
         return syncedCommit;
     }

@@ -8,8 +8,7 @@ import java.util.zip.CRC32C;
 /**
  * Collects the messages that an event loop sends to one other node during one iteration into a single frame. The frame
  * begins with the length of the rest (u32) and a CRC-32C of all later bytes (u32). Then come the sender's monotonic
- * clock and wall clock in ms (u64 each), and the number of the last batch of writes that it has synced to disk (u64).
- * The messages follow.
+ * clock and wall clock in ms (u64 each), and its synced commit number (u64). The messages follow.
  */
 public final class FrameWriter {
 
@@ -40,8 +39,8 @@ public final class FrameWriter {
      *
      * @param sentMs the sender's monotonic clock, from which the receiver estimates the age of the frame
      * @param wallMs the sender's wall clock; receivers skip it
-     * @param syncedCommit the number of the last batch of writes that this node has synced to disk. The receiver
-     *     remembers it: if this node later starts with a lower one, it runs on an old copy of its data
+     * @param syncedCommit this node's synced commit number. The receiver remembers it: if this node later starts with a
+     *     lower one, it runs on an old copy of its data
      * @return the bytes to send; the caller may keep them
      */
     public byte[] finish(long sentMs, long wallMs, long syncedCommit) {

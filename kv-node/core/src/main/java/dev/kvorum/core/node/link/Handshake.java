@@ -12,9 +12,8 @@ import org.jspecify.annotations.Nullable;
  * the oldest protocol version that its sender speaks; both sides then use the newest version that they have in common.
  * A later version may append fields, so bytes after the known ones are ignored.
  *
- * @param greeting identifies the sender, its data directory and its ring
- * @param lanes into how many groups the sender divides the shards among its threads; both sides must use the same
- *     number
+ * @param greeting identifies the sender, its volume and its ring
+ * @param lanes how many lanes the sender has; both sides must use the same number
  */
 public record Handshake(Greeting greeting, int lanes) {
 
@@ -51,8 +50,8 @@ public record Handshake(Greeting greeting, int lanes) {
     }
 
     /**
-     * Checks that both nodes divide the shards into the same number of groups, which replication between them requires.
-     * Returns the reason for refusing the connection, or null if the numbers match.
+     * Checks that both nodes have the same number of lanes, which replication between them requires. Returns the reason
+     * for refusing the connection, or null if the numbers match.
      */
     public @Nullable String mismatch(Lanes here) {
         return here.count() == lanes ? null : "it divides the shards into " + lanes + " lanes, not " + here.count();

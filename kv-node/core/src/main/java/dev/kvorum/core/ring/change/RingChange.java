@@ -5,9 +5,9 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.Locale;
 
 /**
- * A rebalance, running or ended: a change of the nodes that hold the shards, or of their weights.
+ * A change of the nodes that hold the shards, or of their weights; it is running or has ended.
  *
- * @param id 16 hex digits: a hash of the cluster's id, the ring version on which the change was planned, and {@code to}
+ * @param id 16 hex digits: a hash of the cluster's id, the epoch on which the change was planned, and {@code to}
  * @param askedAtMs wall clock of the node that took the request, in milliseconds since 1970
  * @param from the nodes and weights before this change and any unfinished ones that it replaced; cancelling leads back
  *     to them
@@ -16,13 +16,13 @@ import java.util.Locale;
  */
 public record RingChange(String id, long askedAtMs, Weights from, Weights to, int moves, State state) {
 
-    /** Whether a rebalance is running, or how it ended. Stored by ordinal, so constants may only be appended. */
+    /** Whether a ring change is running, or how it ended. Stored by ordinal, so constants may only be appended. */
     public enum State {
         RUNNING,
         DONE,
-        /** Before this rebalance finished, it was replaced by one to other nodes or weights. */
+        /** Before this ring change finished, it was replaced by one to other nodes or weights. */
         SUPERSEDED,
-        /** Before this rebalance finished, it was replaced by one that moves the shards back to the former nodes. */
+        /** Before this ring change finished, it was replaced by one that moves the shards back to the former nodes. */
         CANCELLED;
 
         public String word() {

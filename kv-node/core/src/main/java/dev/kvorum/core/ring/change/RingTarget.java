@@ -13,13 +13,13 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * The placement of shards that a rebalance shall reach.
+ * The placement of shards that a ring change shall reach.
  *
- * @param table for each shard its replicas, the preferred write coordinator first
+ * @param table for each shard its replicas, the preferred home first
  */
 public record RingTarget(Weights nodes, List<List<NodeId>> table) {
 
-    /** An empty placeholder that is used while no rebalance is running. */
+    /** An empty placeholder that is used while no ring change is running. */
     public static final RingTarget NONE = new RingTarget(new Weights(new TreeMap<>()), List.of());
 
     public RingTarget {
@@ -32,7 +32,7 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table) {
 
     /**
      * How many replicas must still move to get from the present shards, {@code rows}, to this placement. A replica
-     * counts as moved once reads go to its new node.
+     * counts as moved once reads go to its target.
      */
     public int movesFrom(List<Row> rows) {
         int moves = 0;

@@ -14,14 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The replicas of one shard, with what the cluster knows about their data. Decides which replicas are enough to read,
- * to write, or to make a node the shard's write coordinator.
+ * to write, or to make a node the shard's home.
  *
  * <p>N is the replication factor, and W the write quorum of the bucket in question.
  *
- * @param entry the shard's number, its list of replicas, and the version number of that list
- * @param complete the replicas that have all the shard's data, in order of preference as coordinator. Only they
- *     coordinate writes and count towards read quorums; the others merely store new writes. Whenever this list changes,
- *     {@code entry} gets a new version number
+ * @param entry the shard's number, replicas and epoch
+ * @param complete the replicas that have all the shard's data, in order of preference as the home. Only they coordinate
+ *     and vote; the others merely store new writes. Whenever this list changes, {@code entry} gets a new epoch
  * @param loss whether acknowledged writes may be lost
  * @param move null unless a replica is moving to another node. While both nodes take writes, {@code entry} lists N+1
  *     replicas, and reads go to the first N. A write then needs W replicas of both the old and the new set, or it could
@@ -46,7 +45,7 @@ public record Row(
         }
     }
 
-    /** Describes a healthy shard: every replica has all the data, and none is moving. */
+    /** Describes a healthy shard: every replica is complete, and none is moving. */
     public static Row whole(ShardEntry entry) {
         return new Row(entry, entry.replicas(), Loss.NONE);
     }
@@ -59,7 +58,7 @@ public record Row(
         return entry.epoch();
     }
 
-    /** All replicas, in order of preference as the coordinator of the shard's writes. */
+    /** All replicas, in order of preference as the home. */
     public List<NodeId> replicas() {
         return entry.replicas();
     }
@@ -68,7 +67,7 @@ public record Row(
         return complete.contains(node);
     }
 
-    /** The replicas that lack some of the shard's data, because they lost their disk or are still receiving a move. */
+    /** The incomplete replicas, which have lost their volume or are the target of a move. */
     public SortedSet<NodeId> incomplete() {
         TreeSet<NodeId> incomplete = new TreeSet<>(replicas());
         complete.forEach(incomplete::remove);
@@ -78,8 +77,8 @@ public record Row(
     // ---- which replicas are enough
 
     /**
-     * The replicas whose answers count towards a read quorum: those that have all the shard's data. Of a moving
-     * replica, only the old node can count until the copy is done and reads switch; then only the new one can.
+     * The replicas that vote: the complete ones. Of a moving replica, only the source can vote until the copy is done
+     * and reads switch; then only the target can.
      */
     public List<NodeId> voters() {
         return hasTwoSets() ? complete.stream().filter(readSet()::contains).toList() : complete;
@@ -90,9 +89,7 @@ public record Row(
         return move != null && move.leaver() == null;
     }
 
-    /**
-     * The replicas that reads go to. While a replica is moving, they include its old node or its new one, never both.
-     */
+    /** The replicas that reads go to. While a replica is moving, they include its source or its target, never both. */
     public List<NodeId> readSet() {
         return hasTwoSets() ? replicas().subList(0, factor()) : replicas();
     }
@@ -131,8 +128,8 @@ public record Row(
 
     /**
      * How much to subtract from the size of {@code nodes} to get the number that counts towards a quorum. While a
-     * replica is moving, its old and its new node count as one if both are among the nodes, and as none if only one is.
-     * That is one less in both cases, so the result is 1 if either is among the nodes, else 0.
+     * replica is moving, its source and its target count as one if both are among the nodes, and as none if only one
+     * is. That is one less in both cases, so the result is 1 if either is among the nodes, else 0.
      */
     public int surplus(List<NodeId> nodes) {
         return move != null && hasTwoSets() && nodes.stream().anyMatch(move::involves) ? 1 : 0;
@@ -140,7 +137,7 @@ public record Row(
 
     /**
      * How many of the shard's replicas satisfy the predicate, for comparison with a quorum. A replica that is moving
-     * counts once, and only if both its old and its new node satisfy it.
+     * counts once, and only if both its source and its target satisfy it.
      */
     public int count(Predicate<NodeId> chosen) {
         int count = 0;
@@ -151,8 +148,8 @@ public record Row(
     }
 
     /**
-     * Whether this replica satisfies the predicate, and so counts towards a quorum. If it is moving, both its old and
-     * its new node must satisfy it, so that the quorum holds before and after the move.
+     * Whether this replica satisfies the predicate, and so counts towards a quorum. If it is moving, both its source
+     * and its target must satisfy it, so that the quorum holds before and after the move.
      */
     private boolean counts(NodeId replica, Predicate<NodeId> chosen) {
         if (move != null && hasTwoSets() && move.involves(replica)) {
@@ -170,23 +167,22 @@ public record Row(
     }
 
     /**
-     * Whether enough replicas have accepted a node as the shard's new write coordinator. They must be a majority, so
-     * that no other node can win one too. While a replica is moving, they must be a majority of both the old and the
-     * new replica set.
+     * Whether enough replicas back a node as the shard's new home. They must be a majority, so that no other node can
+     * win one too. While a replica is moving, they must be a majority of both the old and the new replica set.
      *
-     * @param chosen tells whether a replica has accepted the node
+     * @param chosen tells whether a replica backs the node
      */
     public boolean isEnoughToTakeOver(Predicate<NodeId> chosen) {
         return 2 * count(chosen) > factor();
     }
 
     /**
-     * Whether enough replicas still accept the shard's present write coordinator for it to go on. They must be a
-     * majority, so that no other node can become coordinator. Of a moving replica's old and new node, only the one that
-     * serves reads is counted. If both had to accept, the coordinator could be stopped at the start of the move with
-     * writes still in progress.
+     * Whether enough replicas still back the shard's present home for it to go on. They must be a majority, so that no
+     * other node can become the home. Of a moving replica's source and target, only the one that serves reads is
+     * counted. If both had to back it, the home could be stopped at the start of the move with writes still in
+     * progress.
      *
-     * @param chosen tells whether a replica accepts the coordinator
+     * @param chosen tells whether a replica backs the home
      */
     public boolean isEnoughToStayHome(Predicate<NodeId> chosen) {
         return 2 * readSet().stream().filter(chosen).count() > factor();
@@ -202,36 +198,36 @@ public record Row(
     }
 
     /**
-     * How many replicas with intact data must be read to see every write that {@code write} of the N replicas
-     * acknowledged: N − write + 1. A node that has just become the shard's write coordinator reads so many, itself
-     * included, before it overwrites a key.
+     * How many complete replicas must be read to see every write that {@code write} of the N replicas acknowledged: N −
+     * write + 1. A node that has just become the shard's home reads so many, itself included, before it overwrites a
+     * key.
      */
     public int toSeeAll(int write) {
         return factor() - Math.min(factor(), write) + 1;
     }
 
     /**
-     * An upper limit on how many other replicas a replica reads from, when it copies the shard or begins to coordinate
-     * its writes. Normally the limit is all other replicas. After a person has accepted a loss of data, only those that
-     * still have their data are counted.
+     * An upper limit on how many other replicas a replica reads from, when it copies the shard or becomes its home.
+     * Normally the limit is all other replicas. After a person has accepted a loss of data, only the complete ones are
+     * counted.
      */
     public int mostOthersToRead() {
         return (loss == Loss.ACCEPTED ? voters().size() : factor()) - 1;
     }
 
     /**
-     * Whether later reads and write coordinators are sure to find a write that is stored on {@code holders}, a write
-     * quorum. Normally so many replicas have all the shard's data that every quorum includes one. If too many have lost
-     * their disks, a person can accept the loss and let the shard serve from the remaining ones. Only those are read
-     * then, so {@code holders} must include one.
+     * Whether later reads and homes are sure to find a write that is stored on {@code holders}, a write quorum.
+     * Normally so many replicas are complete that every quorum includes one. If too many have lost their volumes, a
+     * person can accept the loss and let the shard serve from the remaining ones. Only those are read then, so
+     * {@code holders} must include one.
      */
     public boolean isFoundOn(List<NodeId> holders) {
         return loss != Loss.ACCEPTED || hasVoterAmong(holders);
     }
 
     /**
-     * Whether one of these nodes has all the shard's data and serves its reads. A replica that is moving counts only if
-     * both its old and its new node are among them.
+     * Whether one of these nodes is complete and serves the shard's reads. A replica that is moving counts only if both
+     * its source and its target are among them.
      */
     public boolean hasVoterAmong(List<NodeId> holders) {
         return voters().stream().anyMatch(voter -> counts(voter, holders::contains));
@@ -253,7 +249,7 @@ public record Row(
 
     /**
      * The shard's state after {@code node} has copied all the data that it lacked from other replicas. Once every
-     * replica that serves reads has all the data again, the mark of an earlier data loss is cleared.
+     * replica that serves reads is complete again, the mark of an earlier data loss is cleared.
      */
     public Row rebuilt(NodeId node) {
         List<NodeId> more = replicas().stream()
@@ -263,7 +259,7 @@ public record Row(
     }
 
     /**
-     * The shard's state after {@code node} has lost its data. If too few intact replicas remain to hold every
+     * The shard's state after {@code node} has lost its data. If too few complete replicas remain to hold every
      * acknowledged write, the shard is marked {@link Loss#POSSIBLE}.
      *
      * @param weakestWrite the smallest write quorum that any bucket ever had
@@ -292,8 +288,7 @@ public record Row(
     // ---- the stages of a move
 
     /**
-     * The shard's state at the start of a move: the target node is added to the replicas, so that it gets new writes
-     * too.
+     * The shard's state at the start of a move: the target is added to the replicas, so that it gets new writes too.
      */
     public Row announcing(Move next) {
         List<NodeId> both = new ArrayList<>(replicas());
@@ -302,8 +297,8 @@ public record Row(
     }
 
     /**
-     * The shard's state when its replica move enters {@code stage}: reads switch to the new node, or the node that is
-     * no longer needed is dropped from the replicas.
+     * The shard's state when its replica move enters {@code stage}: reads switch to the target, or the node that is no
+     * longer needed is dropped from the replicas.
      */
     public Row advancedTo(Move.Stage stage) {
         Move next = Objects.requireNonNull(move).at(stage);
@@ -311,9 +306,8 @@ public record Row(
     }
 
     /**
-     * A copy with the shard's replicas in the order of {@code wanted}, whose first node is preferred as the write
-     * coordinator. The present order is kept while reads do not go to that node, because the shard has not moved to it
-     * yet.
+     * A copy with the shard's replicas in the order of {@code wanted}, whose first node is preferred as the home. The
+     * present order is kept while reads do not go to that node, because the shard has not moved to it yet.
      */
     public Row orderedBy(List<NodeId> wanted) {
         List<NodeId> ordered = new ArrayList<>(replicas());

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A cluster's metadata (nodes, shards and buckets) for tests. Commands are applied to it directly, by the real rules
- * but without Raft. Nodes are named by small numbers.
+ * The authority's state, for tests. Commands are applied to it directly, by the real rules but without Raft. Nodes are
+ * named by small numbers.
  */
 public final class Cluster {
 
@@ -41,7 +41,7 @@ public final class Cluster {
         this.nodes = nodes;
     }
 
-    /** A bootstrapped cluster in which every node has started once and registered. Node n has the disk id 100 + n. */
+    /** A bootstrapped cluster in which every node has started once and registered. Node n has the volume id 100 + n. */
     public static Cluster running(int nodes) {
         Cluster cluster = new Cluster(nodes);
         cluster.apply(new Found(document(nodes)));
@@ -69,7 +69,7 @@ public final class Cluster {
         return ((Answer.Refused) apply(command)).code();
     }
 
-    /** The node's name, zone, weight and address, as the cluster's metadata has them now. */
+    /** The node's name, zone, weight and address, as the state has them now. */
     RingNode placeOf(int node) {
         return Objects.requireNonNull(state.ring().node(id(node)));
     }

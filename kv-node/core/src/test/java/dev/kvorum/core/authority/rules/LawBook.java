@@ -34,9 +34,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks the invariants of the Raft state machine that holds the cluster's nodes, shards and buckets. The checker sees
- * every log entry with the state before and after, and throws at the first violation. It keeps its own records, so that
- * a wrong state cannot hide a bug.
+ * Checks the authority's invariants. The checker sees every log entry with the state before and after, and throws at
+ * the first violation. It keeps its own records, so that a wrong state cannot hide a bug.
  */
 public final class LawBook {
 
@@ -72,9 +71,9 @@ public final class LawBook {
     }
 
     /**
-     * Copies this checker for a log that branches off here, as when a person rebuilds the Raft group from one node's
-     * outdated state. Both checkers share the record of shard epochs and operator session numbers, because the new
-     * branch must not reuse numbers that the original log gave out.
+     * Copies this checker for a log that branches off here, as in a recovery by force from one node's outdated state.
+     * Both checkers share the record of shard epochs and operator session numbers, because the new branch must not
+     * reuse numbers that the original log gave out.
      */
     LawBook fork() {
         LawBook other = new LawBook(ownersByEpoch, sessions);
@@ -208,7 +207,7 @@ public final class LawBook {
         }
     }
 
-    // ---- barriers: a changed shard waits until its replicas have finished their work under the old epoch
+    // ---- barriers
 
     private static void checkBarriers(AuthorityState before, Submission entry, AuthorityState after) {
         for (ShardState was : before.shards()) {
@@ -262,7 +261,7 @@ public final class LawBook {
     }
 
     /**
-     * Called whenever a replica of the shard loses its data. If the intact replicas are now too few to include one of
+     * Called whenever a replica of the shard loses its data. If the complete replicas are now too few to include one of
      * every write quorum, acknowledged writes may be lost. The checker then expects the replicated state to mark the
      * shard {@link Loss#POSSIBLE}, even if an administrator has accepted an earlier loss.
      */
@@ -274,9 +273,8 @@ public final class LawBook {
     }
 
     /**
-     * Handles the report of a node that lost its disk and has copied a shard back from other replicas. The node counts
-     * as having all the data again only if the shard's replica configuration has not changed since the copy began.
-     * Also, no replica may still be working under an older configuration.
+     * Handles the report of a node that has rebuilt a shard. The node counts as complete again only if the shard's
+     * epoch has not changed since the copy began. Also, no replica may still be working under an older epoch.
      */
     private void complete(AuthorityState before, NodeId node, ShardEpoch copied) {
         Set<NodeId> without = incomplete.getOrDefault(copied.shard(), new TreeSet<>());
@@ -300,8 +298,8 @@ public final class LawBook {
 
     /**
      * Whether every acknowledged write of the shard survives although the nodes in {@code without} have lost their
-     * data. That takes N−W+1 intact replicas out of N, where W is the lowest write quorum that any bucket has had so
-     * far. Lowering W later does not endanger the shard, because writes made with the lower W go to the intact
+     * data. That takes N−W+1 complete replicas out of N, where W is the lowest write quorum that any bucket has had so
+     * far. Lowering W later does not endanger the shard, because writes made with the lower W go to the complete
      * replicas.
      */
     private boolean isEnough(ShardState shard, Set<NodeId> without) {
@@ -310,8 +308,8 @@ public final class LawBook {
     }
 
     /**
-     * Whether this log entry makes the node's data count as lost: the node is declared lost, or returns with a new
-     * disk.
+     * Whether this log entry makes the node's data count as lost: the node is declared lost, or returns on a new
+     * volume.
      */
     private boolean isGone(AuthorityState before, AuthorityState after, NodeId node) {
         NodeEntry was = before.node(node);

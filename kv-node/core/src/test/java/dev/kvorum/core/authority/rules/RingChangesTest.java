@@ -204,8 +204,8 @@ class RingChangesTest {
     }
 
     /**
-     * Checks that the cluster's metadata survives encoding and decoding, and that each shard's replicas are in
-     * different zones. Also checks that no node is the source or target of more than two copies at once.
+     * Checks that the state survives encoding and decoding, and that each shard's replicas are in different zones. Also
+     * checks that no node is the source or target of more than two copies at once.
      */
     private void requireLaws() {
         var snapshot = new StateForm.Snapshot(1, 1, cluster.state);

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Applies random logs of commands to the state machine that holds the cluster's nodes, shards and buckets, and checks
- * its invariants. {@code -Dauthority.seed=S} replays one log.
+ * Applies random logs of commands to the authority's state, and checks its invariants. {@code -Dauthority.seed=S}
+ * replays one log.
  */
 class RulesPropertyTest {
 
@@ -38,7 +38,7 @@ class RulesPropertyTest {
         }
         System.out.println("authority: " + SEEDS + " logs, " + entries + " entries; " + answers);
         // The random logs must provoke every refusal but two. TOO_LATE needs a longer log than these, and
-        // CHANGE_RUNNING needs a running rebalance, which RingChangesTest covers.
+        // CHANGE_RUNNING needs a running ring change, which RingChangesTest covers.
         for (RefusalCode code : EnumSet.complementOf(EnumSet.of(RefusalCode.TOO_LATE, RefusalCode.CHANGE_RUNNING))) {
             boolean met = answers.containsKey(code.name()) || SEEDS < 400;
             assertThat(met).as("some log meets %s", code).isTrue();

@@ -148,7 +148,7 @@ class RulesTest {
         assertThat(cluster.refusal(new Register(start(9, 107, 3)))).isEqualTo(RefusalCode.VOLUME_TAKEN);
     }
 
-    // ---- new volumes, and the wait for all replicas to confirm a change (barrier)
+    // ---- new volumes and barriers
 
     @Test
     void aDamagedVolumeIsReplacedByTheProofOfItsOwnCounter() {
@@ -251,7 +251,7 @@ class RulesTest {
     }
 
     /**
-     * Declares the disk of node 0 lost, and registers the node again with a new one. Returns all shards with the epochs
+     * Declares the volume of node 0 lost, and registers the node again on a new one. Returns all shards with the epochs
      * that they have afterwards.
      */
     private List<ShardEpoch> comeBackOnANewVolume() {

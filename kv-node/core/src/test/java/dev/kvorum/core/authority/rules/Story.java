@@ -44,8 +44,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws random commands for the Raft log of the cluster's metadata. Some are valid. Others imitate nodes that start
- * from an old copy of their disk, nodes with a false identity, mistaken operators and delayed messages.
+ * Draws random commands for the authority's log. Some are valid. Others imitate nodes that start from an old copy of
+ * their volume, nodes with a false identity, mistaken operators and delayed messages.
  */
 public final class Story {
 
@@ -168,8 +168,8 @@ public final class Story {
     }
 
     /**
-     * What a node reports when it starts from an old copy of its disk. Compared with the last registration, its restart
-     * counter is one lower, equal or one higher, and it may have fewer writes.
+     * What a node reports when it starts from an old copy of its volume. Compared with the last registration, its count
+     * of starts is one lower, equal or one higher, and it may have a lower commit number.
      */
     private VolumeStart old(VolumeStart last) {
         long boot = Math.max(1, last.boot() + random.nextInt(-1, 2));
