@@ -1131,8 +1131,8 @@ spec:
                 properties:
                   maxUnavailable:
                     default: 1
-                    description: "Nodes of one zone that may be down for a change\
-                      \ at the same time."
+                    description: "Has no effect: the operator restarts one node at\
+                      \ a time."
                     maximum: 64
                     minimum: 1
                     type: "integer"
@@ -1525,7 +1525,7 @@ spec:
                 items:
                   properties:
                     bytes:
-                      description: "Bytes of those keys and their values."
+                      description: "Bytes of the keys and values received."
                       type: "integer"
                     bytesPerSecond:
                       description: "Average rate so far."
@@ -1543,10 +1543,10 @@ spec:
                         \ is done."
                       type: "integer"
                     shardsDone:
-                      description: "Shards that it has copied."
+                      description: "Shards that the node has copied."
                       type: "integer"
                     shardsLeft:
-                      description: "Shards that it has yet to copy."
+                      description: "Shards that the node has yet to copy."
                       type: "integer"
                   required:
                   - "node"

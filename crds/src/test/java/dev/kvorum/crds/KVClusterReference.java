@@ -5,8 +5,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -17,7 +20,11 @@ final class KVClusterReference {
 
     static final Path COMMITTED = Path.of("../docs/reference/kvcluster.md");
 
+    /** The remedy at the end of a message. One that begins with "use" names the allowed values, and so stays. */
+    private static final Pattern REMEDY = Pattern.compile("; (?!use ).*");
+
     private final StringBuilder page = new StringBuilder();
+    private final Map<JsonNode, String> listsByItems = new HashMap<>();
 
     private KVClusterReference() {}
 
@@ -31,18 +38,15 @@ final class KVClusterReference {
         reference.page.append("""
                 # KVCluster
 
-                Group `kvorum.dev`, version `v1alpha1`, short name `kvc`. This page is made from the definition by
-                `dev.kvorum.crds.KVClusterReference`; a test fails when it is old. `kubectl explain kvc.spec` says
-                the same. An example is `examples/kvcluster.yaml`. What the conditions mean is in
-                [conditions.md](conditions.md).
-
-                People and their tools write `spec`; the operator never does. The operator writes `status`.
+                Group `kvorum.dev`, version `v1alpha1`, short name `kvc`. Generated from the definition, which
+                `kubectl explain kvc` shows too. The operator writes `status`, with its [conditions](conditions.md), and
+                never `spec`.
 
                 """);
         reference.columns(version);
         JsonNode schema = version.at("/schema/openAPIV3Schema");
-        reference.fields("spec", schema.at("/properties/spec"));
-        reference.fields("status", schema.at("/properties/status"));
+        reference.fields("spec", schema.at("/properties/spec"), KVClusterReference::allowed);
+        reference.fields("status", schema.at("/properties/status"), (field, _) -> type(field.getValue()));
         reference.rules();
         return reference.page.toString();
     }
@@ -56,30 +60,35 @@ final class KVClusterReference {
                 .append(".\n");
     }
 
-    private void fields(String name, JsonNode schema) {
-        page.append("\n## ").append(name).append("\n\n| field | type | default | limits | |\n|---|---|---|---|---|\n");
-        rows("", schema);
+    private void fields(String name, JsonNode schema, Values values) {
+        page.append("\n## ").append(name).append("\n\n| field | values | meaning |\n|---|---|---|\n");
+        rows("", schema, values);
     }
 
-    private void rows(String path, JsonNode schema) {
-        JsonNode required = schema.path("required");
+    private void rows(String path, JsonNode schema, Values values) {
         schema.path("properties").properties().forEach(property -> {
             JsonNode field = property.getValue();
             String name = path + property.getKey();
-            boolean isRequired =
-                    required.valueStream().anyMatch(one -> one.asText().equals(property.getKey()));
-            page.append("| `%s` | %s | %s | %s | %s |\n"
+            page.append("| `%s` | %s | %s |\n"
                     .formatted(
                             name,
-                            type(field),
-                            standard(field),
-                            limits(field, isRequired),
+                            values.of(property, schema),
                             field.path("description").asText()));
             if (!name.equals(CrdYaml.AFFINITY)) {
-                rows(name + ".", field);
+                rows(name + ".", field, values);
             }
-            rows(name + "[].", field.path("items"));
+            items(name, field.path("items"), values);
         });
+    }
+
+    /** Describes the items of a list, or refers to an earlier list that has the same. */
+    private void items(String list, JsonNode schema, Values values) {
+        String earlier = schema.has("properties") ? listsByItems.putIfAbsent(schema, list) : null;
+        if (earlier == null) {
+            rows(list + "[].", schema, values);
+        } else {
+            page.append("| `%s[]` | object | As `%s[]`. |\n".formatted(list, earlier));
+        }
     }
 
     private static String type(JsonNode field) {
@@ -92,27 +101,33 @@ final class KVClusterReference {
         return field.path("type").asText("number or string");
     }
 
-    private static String standard(JsonNode field) {
-        JsonNode standard = field.path("default");
-        return standard.isValueNode() && !standard.isMissingNode() ? "`" + standard.asText() + "`" : "";
+    private static String allowed(Map.Entry<String, JsonNode> property, JsonNode parent) {
+        JsonNode field = property.getValue();
+        List<String> facts = new ArrayList<>(List.of(field.has("enum") ? choices(field) : type(field)));
+        facts.addAll(limits(field));
+        if (parent.path("required").valueStream().anyMatch(name -> name.asText().equals(property.getKey()))) {
+            facts.add("required");
+        }
+        if (field.path("default").isValueNode()) {
+            facts.add("default `" + field.get("default").asText() + "`");
+        }
+        return String.join("; ", facts);
     }
 
-    private static String limits(JsonNode field, boolean required) {
+    private static String choices(JsonNode field) {
+        return field.get("enum")
+                .valueStream()
+                .map(value -> "`" + value.asText() + "`")
+                .collect(Collectors.joining(", "));
+    }
+
+    private static List<String> limits(JsonNode field) {
         List<String> limits = new ArrayList<>();
-        if (required) {
-            limits.add("required");
-        }
-        if (field.has("enum")) {
-            limits.add(field.get("enum")
-                    .valueStream()
-                    .map(value -> "`" + value.asText() + "`")
-                    .collect(Collectors.joining(", ")));
-        }
         range(limits, field, "minimum", "maximum", "");
         range(limits, field, "minLength", "maxLength", " characters");
         range(limits, field, "minItems", "maxItems", " items");
         range(limits, field, "minProperties", "maxProperties", " entries");
-        return String.join("; ", limits);
+        return limits;
     }
 
     private static void range(List<String> limits, JsonNode field, String min, String max, String unit) {
@@ -122,10 +137,16 @@ final class KVClusterReference {
     }
 
     private void rules() {
-        page.append("\n## Rules\n\nBeside types and limits, these are refused at once, with the remedy."
-                + " An example of each:\n\n");
+        page.append("\n## Rules\n\nThe API server also refuses these mistakes. Its messages end with a remedy.\n\n");
         var messages = new TreeSet<String>();
         RuleMessages.ofAllRules().values().forEach(example -> example.ifPresent(messages::add));
-        messages.forEach(message -> page.append("- ").append(message).append('\n'));
+        messages.forEach(message -> page.append("- ")
+                .append(REMEDY.matcher(message).replaceFirst(""))
+                .append('\n'));
+    }
+
+    /** Gives the second column of a field's row. */
+    private interface Values {
+        String of(Map.Entry<String, JsonNode> property, JsonNode parent);
     }
 }

@@ -7,10 +7,10 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import java.util.Objects;
 
-/** Settings for rolling restarts after a change of the spec. Nodes of two zones never restart at the same time. */
+/** Settings for rolling restarts after a change of the spec. The operator does not read them. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Rolling(
-        @JsonPropertyDescription("Nodes of one zone that may be down for a change at the same time.")
+        @JsonPropertyDescription("Has no effect: the operator restarts one node at a time.")
         @Default("1")
         @Min(1)
         @Max(64)

@@ -15,16 +15,16 @@ public record RebuildStatus(
         @JsonPropertyDescription("The node that copies.") @Required @Size(max = 63)
         String node,
 
-        @JsonPropertyDescription("Shards that it has copied.")
+        @JsonPropertyDescription("Shards that the node has copied.")
         int shardsDone,
 
-        @JsonPropertyDescription("Shards that it has yet to copy.")
+        @JsonPropertyDescription("Shards that the node has yet to copy.")
         int shardsLeft,
 
         @JsonPropertyDescription("Keys received; one that comes from two replicas counts twice.")
         long keys,
 
-        @JsonPropertyDescription("Bytes of those keys and their values.")
+        @JsonPropertyDescription("Bytes of the keys and values received.")
         long bytes,
 
         @JsonPropertyDescription("Average rate so far.") long bytesPerSecond,

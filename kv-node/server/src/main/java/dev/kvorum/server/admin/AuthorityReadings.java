@@ -39,12 +39,14 @@ final class AuthorityReadings {
         readings.add(
                 Reading.of("authority_term", "The term of the authority's log: grows with elections.", view.term()));
         readings.add(Reading.of(
-                "authority_committed_index", "The last agreed entry that this node knows of.", view.committed()));
+                "authority_committed_index",
+                "The last committed entry of the authority's log that this node knows.",
+                view.committed()));
         readings.add(Reading.of(
-                "authority_applied_index", "The last entry that this node has applied and kept.", view.applied()));
+                "authority_applied_index", "The last entry that this node has applied and stored.", view.applied()));
         readings.add(Reading.of(
                 "authority_lag_entries",
-                "Agreed entries that this node has not applied and kept yet.",
+                "Committed entries that this node has yet to apply and store.",
                 Math.max(0, view.committed() - view.applied())));
     }
 
@@ -54,12 +56,12 @@ final class AuthorityReadings {
                     .filter(node -> node.state() == each)
                     .count();
             readings.add(Reading.of(
-                    "authority_nodes", "Nodes by how the authority stands to them.", "state", each.word(), count));
+                    "authority_nodes", "Nodes by their state in the authority.", "state", each.word(), count));
         }
     }
 
     private static void shards(AuthorityState state, List<Reading> readings) {
-        String help = "Shards of which something is missing: their barrier, a complete replica, or perhaps writes.";
+        String help = "Shards that await their barrier, lack a complete replica, or may have lost writes.";
         long awaited =
                 state.shards().stream().filter(shard -> !shard.isSettled()).count();
         long incomplete = state.shards().stream()

@@ -8,14 +8,13 @@ import org.jspecify.annotations.Nullable;
  * image is a quarter of the memory limit.
  *
  * @param requestTimeoutMs how long a request may take unless it sets its own timeout. A shorter time frees memory
- *     sooner when replicas do not answer. Another replica needs 500 ms to take over a shard's writes from a failed
- *     node; a shorter timeout turns each such failover into errors.
+ *     sooner when replicas do not answer. A failed home is replaced after 500 ms; a shorter timeout turns each such
+ *     failover into errors.
  * @param idleTimeoutMs a connection without a request for this long is closed. A shorter time frees file descriptors; a
  *     longer one saves clients with connection pools a reconnect. 0 means what the clients of each protocol expect: 10
  *     minutes for HTTP, and never for RESP, as in Redis. TCP keep-alive then detects RESP clients that have vanished.
  * @param halfRequestTimeoutMs a request that is not complete this long after its first byte gets an error, and its
- *     connection is closed. A shorter time frees the memory of slow senders sooner; a longer one tolerates bad
- *     networks.
+ *     connection is closed. A longer time tolerates bad networks, but holds memory longer.
  * @param clientMemoryBytes the heap that all clients may take together, on all event loops: 4 KiB for each connection,
  *     requests that are still arriving, pipelines that were sent ahead, commands on several keys, and replies that
  *     wait. One command may take two thirds of it. Beyond it, clients get {@code overloaded}, and those that do not
@@ -27,13 +26,12 @@ import org.jspecify.annotations.Nullable;
  *     refuses valid requests: a percent-encoded key takes up to 3,072 bytes, and a {@code Kvorum-Context} header up to
  *     4,096.
  * @param respArrayElements the most elements of a RESP command, its name included, such as the keys of one {@code
- *     MGET}. More elements mean more memory per command, which {@code halfRequestBytes} bounds while the command
- *     arrives.
+ *     MGET}. More elements take more memory, within {@code halfRequestBytes}.
  * @param respPipelineDepth the most commands of one connection that wait for their reply; further ones stay in the
  *     socket. Deeper pipelines help distant clients, but let one client hold more memory.
  * @param outputBufferBytes the most bytes of replies that one RESP connection keeps for a client that does not read
- *     them; its next commands wait. A larger buffer lets one client read more large values at once; a
- *     smaller one saves memory when many clients are slow.
+ *     them; its next commands wait. A larger buffer helps with large values, and costs memory when many clients
+ *     are slow.
  * @param connections the most client connections for each event loop and protocol. A further one gets an error and is
  *     closed. Over HTTP that happens at its first request, or after {@code halfRequestTimeoutMs}. Each idle connection
  *     costs 4 KiB of {@code clientMemoryBytes} and a file descriptor.

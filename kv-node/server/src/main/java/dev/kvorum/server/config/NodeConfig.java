@@ -11,9 +11,8 @@ import java.nio.file.Path;
  * @param zone the node's failure domain. The replicas of a shard are placed in distinct zones whenever there are as
  *     many zones as replicas. If all nodes are in one zone, a single failure may destroy every copy.
  * @param dataDir the directory of the store. It must be on a disk that survives the process. A node that has lost it
- *     must copy all its data from other replicas, and does not count in read quorums until then.
- * @param bindHost the address on which all ports listen. The default is all interfaces; a single address keeps the
- *     admin API off the other interfaces.
+ *     needs a rebuild.
+ * @param bindHost the address on which all ports listen. The default is all interfaces.
  * @param advertiseHost the name or address under which other nodes and cluster-aware clients reach this node. A name is
  *     resolved again when they reconnect.
  * @param loops the number of event loops, each with its own thread, sockets and shards. More loops use more cores, but

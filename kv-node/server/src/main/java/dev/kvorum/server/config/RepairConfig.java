@@ -8,9 +8,8 @@ package dev.kvorum.server.config;
  *     anti-entropy, delivering hints, and reading data to check them or to remove tombstones. The node slows down
  *     further by itself while clients keep it busy. Fetching writes lost in a host crash is not limited, because reads
  *     may have to wait for it.
- * @param hintBytes the most disk space for hints, the writes that a node keeps for unreachable replicas; 0 keeps none.
- *     Anti-entropy brings those replicas the writes that did not fit.
- * @param hintMs for how long a node keeps a write for an unreachable replica.
+ * @param hintBytes the most disk space for hints; 0 keeps none. Anti-entropy delivers the writes that did not fit.
+ * @param hintMs how long a node keeps a hint.
  * @param removeAfterMs the least time for which a deleted or expired key stays on disk. It is removed only when all its
  *     replicas are reachable, so a short time cannot bring deleted values back. It only makes the nodes scan their
  *     shards more often.

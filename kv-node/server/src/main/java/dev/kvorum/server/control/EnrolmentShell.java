@@ -158,11 +158,11 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
                 "authority_leader_changes_total",
                 "How often this node heard of another leader, or of none.",
                 shell.leaderChanges()));
-        readings.add(Reading.of("authority_links_open", "Open links between control contexts.", links.open()));
+        readings.add(Reading.of("authority_links_open", "Open links for the authority's messages.", links.open()));
         for (RefusalCode code : REFUSALS) {
             readings.add(Reading.of(
                     "greetings_refused_total",
-                    "Nodes that greeted and were not believed.",
+                    "Greetings of other nodes that this node refused.",
                     "code",
                     code.word(),
                     links.refused(code)));

@@ -59,15 +59,12 @@ final class NodeReadings {
         for (Event event : Event.values()) {
             readings.add(Reading.of(
                     "replica_events_total",
-                    "What the replication machines did beside the common path.",
+                    "Uncommon steps of the lanes, such as forwarding, take-overs and repairs.",
                     "event",
                     event.name().toLowerCase(Locale.ROOT),
                     sum(loops, loop -> loop.count(event))));
         }
-        add(
-                "loops_steady",
-                "Data loops that have warmed up; in place of the others steady nodes are home.",
-                sum(loops, loop -> loop.isSteady() ? 1 : 0));
+        add("loops_steady", "Data loops that have warmed up.", sum(loops, loop -> loop.isSteady() ? 1 : 0));
         add("operations_in_flight", "Client requests on their way in this node.", sum(loops, Loop::operationsInFlight));
         add(
                 "replica_hints",
@@ -93,12 +90,15 @@ final class NodeReadings {
         RepairProgress.Comparing comparing = progress.comparing();
         add("repair_comparisons_total", "Comparisons of a lane's hashes with another node's.", comparing.comparisons());
         add("repair_differing_slots", "Slots that keep differing from another replica.", comparing.differingSlots());
-        add("repair_oldest_difference_ms", "Age of the oldest of those differences.", comparing.oldestMs());
+        add(
+                "repair_oldest_difference_ms",
+                "Age of the oldest lasting difference from another replica.",
+                comparing.oldestMs());
         add("repair_unchecked_slots", "Slots that a check has yet to read.", comparing.uncheckedSlots());
         RepairProgress.Copying copying = progress.copying();
         add("copy_shards_left", "Shards that this node has yet to copy from other replicas.", copying.shardsLeft());
         add("copy_keys_total", "Objects received for copies of whole shards.", copying.keys());
-        add("copy_bytes_total", "Bytes of those objects and their keys.", copying.bytes());
+        add("copy_bytes_total", "Bytes received for copies of whole shards.", copying.bytes());
     }
 
     private void addHintsAndRemoval(List<Replication> machines) {
@@ -139,9 +139,15 @@ final class NodeReadings {
         add("storage_live_data_bytes", "Estimated size of the live data.", metrics.liveDataBytes());
         CommitStats commits = metrics.commits();
         add("storage_commits_total", "Batches that the committer has written.", commits.commits());
-        add("storage_committed_bytes_total", "Bytes of keys and values in those batches.", commits.bytes());
+        add(
+                "storage_committed_bytes_total",
+                "Bytes of keys and values that the committer has written.",
+                commits.bytes());
         add("storage_syncs_total", "Batches that were synced to the disk.", commits.syncs());
-        add("storage_sync_us_total", "Time that those took, in microseconds.", commits.syncNanosSum() / 1_000);
+        add(
+                "storage_sync_us_total",
+                "Time that syncs to the disk took, in microseconds.",
+                commits.syncNanosSum() / 1_000);
     }
 
     private void addCaches(List<Loop> loops) {

@@ -16,12 +16,11 @@ final class ConfigurationPage {
     private static final String HEAD = """
             # Configuration of a node
 
-            Generated from the configuration records; a test fails when this page differs from them.
-
             A node reads `kv-node.yaml`, flat lines of `key: value`, from `--config` or the variable
             `KVORUM_CONFIG`. The variable beside each key overrides the file. A key that is unknown or out of
             range stops the start with one sentence and exit code 2. Some settings can
-            [change without a restart](admin-api.md#settings-without-a-restart).
+            [change without a restart](admin-api.md#settings-without-a-restart). This page is generated from the
+            configuration records.
             """;
 
     private ConfigurationPage() {}
@@ -35,7 +34,7 @@ final class ConfigurationPage {
             page.append(summary(comment)).append('\n');
             for (SettingTable.Entry entry : table.entriesOf(component)) {
                 page.append("\n### ").append(entry.key()).append("\n\n");
-                page.append("`").append(entry.variable()).append("` · ").append(facts(entry));
+                page.append("`").append(entry.variable()).append("`; ").append(facts(entry));
                 page.append("\n\n").append(said(comment, entry.key())).append('\n');
             }
         }
@@ -45,12 +44,12 @@ final class ConfigurationPage {
     private static String facts(SettingTable.Entry entry) {
         Setting setting = entry.setting();
         String otherwise = setting.otherwise().isEmpty() ? "`" + setting.byDefault() + "`" : setting.otherwise();
-        String live = setting.live() ? " · changes without a restart" : "";
+        String live = setting.live() ? "; changes without a restart" : "";
         if (!entry.isNumber()) {
             return "default: " + otherwise + live;
         }
         String unit = setting.unit().isEmpty() ? "" : " " + setting.unit();
-        return "default: " + otherwise + unit + " · " + setting.least() + " to " + setting.most() + unit + live;
+        return "default: " + otherwise + unit + "; " + setting.least() + " to " + setting.most() + unit + live;
     }
 
     private static String title(Class<?> component) {

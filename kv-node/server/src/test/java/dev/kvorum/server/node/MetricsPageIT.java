@@ -26,6 +26,27 @@ class MetricsPageIT {
     private static final Pattern SAMPLE = Pattern.compile("([a-z_]+?)(_bucket|_sum|_count)?(\\{(.*)})? .*");
     private static final Pattern LABEL = Pattern.compile("([a-z]+)=\"");
 
+    private static final String OWN_HEAD = """
+            # Metrics of a node
+
+            Generated from a node's answer to `GET /metrics` on port 9600. Labels never hold keys. The operator has
+            [its own metrics](operator-settings.md#metrics).
+
+            | name | type | meaning |
+            |---|---|---|
+            """;
+
+    private static final String LIBRARIES_HEAD = """
+
+            ## JVM, process and thread pools
+
+            These come from Micrometer and Vert.x, and their `# HELP` lines explain them. `jvm_gc_…` joins them after
+            the first collection.
+
+            | name | type |
+            |---|---|
+            """;
+
     @TempDir
     Path directory = Path.of("");
 
@@ -78,23 +99,18 @@ class MetricsPageIT {
      */
     private static String page(SortedMap<String, Metric> metrics) {
         metrics.keySet().removeIf(name -> name.startsWith("jvm_gc_"));
-        StringBuilder page = new StringBuilder("""
-                # Metrics of a node
-
-                `GET :9600/metrics`, Prometheus text. Made from what a node that serves exposes, but for `jvm_gc_…`,
-                which begins with the first collection. Labels never hold keys. The operator's own are in
-                [its settings](operator-settings.md#metrics).
-
-                | name | type | |
-                |---|---|---|
-                """);
-        metrics.forEach((name, metric) -> page.append("| `%s%s` | %s | %s |\n"
-                .formatted(
-                        name,
-                        metric.labels.isEmpty() ? "" : "{" + metric.labels + "}",
-                        metric.type,
-                        metric.help.replace("|", "\\|"))));
-        return page.toString();
+        StringBuilder own = new StringBuilder(OWN_HEAD);
+        StringBuilder libraries = new StringBuilder(LIBRARIES_HEAD);
+        metrics.forEach((name, metric) -> {
+            String labels = metric.labels.isEmpty() ? "" : "{" + metric.labels + "}";
+            String row = "| `%s%s` | %s |".formatted(name, labels, metric.type);
+            if (name.startsWith("kvorum_")) {
+                own.append("%s %s |\n".formatted(row, metric.help.replace("|", "\\|")));
+            } else {
+                libraries.append(row).append('\n');
+            }
+        });
+        return own.append(libraries).toString();
     }
 
     private static String labels(String text) {
