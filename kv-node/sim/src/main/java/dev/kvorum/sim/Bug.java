@@ -38,7 +38,8 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
     /** Every bug that the simulator looks for. */
     static List<Bug> planted() {
         List<Bug> planted = new ArrayList<>();
-        for (String directory : List.of("replication", "loop", "consensus", "authority", "ring", "clock")) {
+        for (String directory :
+                List.of("replication", "loop", "consensus", "authority", "ring", "clock", "scan", "discard")) {
             Patch.namesIn(directory).forEach(name -> planted.add(ofPatch(name)));
         }
         for (ShellFlaw flaw : ShellFlaw.values()) {
@@ -118,7 +119,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             case AUTHORITY -> new AuthorityRun(seed, trail);
             case CALM, CRASH, RESTART, COLD, PARTITION, PAUSE, DISK, CLOCK, FENCING, SWARM ->
                 new SeedRun(seed, scenario, flaws, trail);
-            case ROWS, MOVES, REPAIR, HINTS, RING, SCALE, TAKEOVER, QUIET, FULL ->
+            case ROWS, MOVES, REPAIR, HINTS, RING, SCALE, TAKEOVER, QUIET, FULL, SCAN, DISCARD ->
                 new SeedRun(seed, scenario, flaws, trail);
         };
     }

@@ -9,7 +9,10 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.check.Checkers;
 import dev.kvorum.sim.check.ClockChecker;
 import dev.kvorum.sim.check.DotChecker;
+import dev.kvorum.sim.check.ScanChecker;
+import dev.kvorum.sim.control.ControlLoops;
 import dev.kvorum.sim.course.Course;
+import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.Trail;
 import dev.kvorum.sim.load.Clients;
@@ -45,13 +48,14 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private final WildClocks clocks;
     private final Chaos chaos;
     private final Recovery recovery;
+    private final @Nullable ControlLoops control;
 
     SeedRun(long seed, Scenario scenario, WorldSettings.Flaws flaws, Trail trail) {
         Luck luck = Luck.of(seed);
         this.trail = trail;
         nothingFails = scenario == Scenario.MOVES || scenario == Scenario.SCALE;
-        boolean rebuilds = scenario == Scenario.SWARM && seed % 4 == 2;
-        settings = Draw.of(rebuilds ? Scenario.REPAIR : scenario, flaws, luck.settings());
+        Scenario drawn = scenario.ofSeed(seed, flaws);
+        settings = Draw.of(drawn, flaws, luck.settings());
         Healing healing = settings.faults().contains(Fault.NEW_RING)
                 ? Healing.all(luck.settings())
                 : Bug.healing(flaws, luck.settings());
@@ -62,6 +66,13 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
                 new Clients(world, settings.load(), luck.load(), new Checkers(checker, new ClockChecker(clocks)), seed);
         chaos = new Chaos(world, settings, luck.chaos());
         recovery = new Recovery(world, clients, chaos, checker, luck.chaos().split());
+        control = drawn == Scenario.SCAN || drawn == Scenario.DISCARD
+                ? control(drawn, luck.chaos().split())
+                : null;
+    }
+
+    private ControlLoops control(Scenario scenario, Dice dice) {
+        return new ControlLoops(world, chaos.authority(), new ScanChecker(checker, clients.keys()), scenario, dice);
     }
 
     @Override
@@ -84,7 +95,14 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         world.nodes().forEach(Node::start);
         clients.begin();
         world.schedule().after(500_000, chaos::begin);
+        if (control != null) {
+            control.begin();
+        }
         world.schedule().runUntil(settings.unsafeMs() * 1_000L);
+        if (control != null) {
+            chaos.stop();
+            control.finish();
+        }
         recovery.run(clocks);
     }
 
@@ -102,6 +120,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         int write = node.decided().knowsBucket(key.bucket()) ? node.decided().write(key.bucket()) : write(key);
         if (checker.onStored(key, object, homeSinceUs, write)) {
             rows.onIssued(node, key);
+        }
+        if (control != null) {
+            control.onStore(key, object);
         }
     }
 

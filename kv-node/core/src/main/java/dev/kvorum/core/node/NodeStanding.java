@@ -1,5 +1,7 @@
 package dev.kvorum.core.node;
 
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ErrorCode;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -49,5 +51,15 @@ public record NodeStanding(State state, @Nullable String reason) {
 
     public static NodeStanding because(State state, String reason) {
         return new NodeStanding(state, reason);
+    }
+
+    /** The failure with which a node in this state answers every client request. Null if it carries requests out. */
+    public @Nullable Failed refusal() {
+        return switch (state) {
+            // A node that is stopping or was removed still forwards its clients' requests to other nodes.
+            case READY, RECOVERING, DRAINING, RETIRED -> null;
+            case FENCED -> Failed.notApplied(ErrorCode.FENCED, "this node is fenced: " + reason);
+            case STARTING, EMPTY -> Failed.notApplied(ErrorCode.STARTING, "this node is not ready: " + reason);
+        };
     }
 }

@@ -29,8 +29,7 @@ import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.peer.ControlLinks;
-import dev.kvorum.server.scan.ClusterScan;
-import dev.kvorum.server.scan.ReplicaKeys;
+import dev.kvorum.server.scan.ScanShell;
 import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -84,9 +83,12 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
          * other nodes.
          */
         void retire();
+
+        /** Passes on a message about scans, because the roll call before a discard uses them too. */
+        void onScan(NodeId from, ScanMessage message);
     }
 
-    final ClusterScan scan;
+    final ScanShell scan;
     private final Context context;
     private final AuthorityStart start;
     private final Node node;
@@ -115,7 +117,7 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
                 start, verdict -> context.runOnContext(here -> step(new EnrolmentInput.WordOfOthers(verdict))));
         this.links = new ControlLinks(context.owner(), this);
         this.shell = new AuthorityShell(context, parts, links, this);
-        this.scan = new ClusterScan(context, node, links, new ReplicaKeys(context, node, start.store()));
+        this.scan = new ScanShell(context, node, links, start.store());
     }
 
     void begin(GroupWrites.Found found) {
@@ -379,5 +381,6 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
     @Override
     public void onScan(NodeId from, ScanMessage message) {
         scan.onMessage(from, message);
+        node.onScan(from, message);
     }
 }

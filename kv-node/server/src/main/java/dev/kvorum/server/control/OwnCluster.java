@@ -5,7 +5,10 @@ import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.consensus.Role;
 import dev.kvorum.core.node.AuthorityGroupInput;
 import dev.kvorum.core.node.Invitation;
+import dev.kvorum.core.node.link.ControlMessage;
+import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.AuthorityView;
@@ -189,6 +192,11 @@ public final class OwnCluster implements AuthorityControl {
 
     public ClusterKeys clusterKeys() {
         return Objects.requireNonNull(enrolment, NO_CLUSTER).scan;
+    }
+
+    /** Called on the control loop, and only when the node has a ring or has been sent a message. */
+    public void send(NodeId to, ScanMessage message) {
+        Objects.requireNonNull(enrolment, NO_CLUSTER).links().send(to, new ControlMessage.Scan(message));
     }
 
     public List<Reading> readings() {

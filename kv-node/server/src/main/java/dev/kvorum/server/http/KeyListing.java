@@ -2,15 +2,15 @@ package dev.kvorum.server.http;
 
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.node.link.ScanPosition;
-import dev.kvorum.core.request.ClientReply;
-import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.node.scan.Listing;
+import dev.kvorum.core.node.scan.Recheck;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import dev.kvorum.server.door.ClusterKeys;
 import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.RecheckShell;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.Problem;
@@ -19,24 +19,19 @@ import dev.kvorum.server.web.Guard;
 import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.Context;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Answers one {@code GET /v1/buckets/{bucket}/keys}: a page of the keys of the whole cluster. */
 record KeyListing(HttpServerRequest request, CurrentRing.Bucket bucket, Requests requests) {
     private static final int LIMIT_BY_DEFAULT = 100;
-    private static final int READS_AT_ONCE = 32;
     private static final int READ_MS = 2_000;
 
     void answer(Query query, ClusterKeys cluster) {
@@ -55,10 +50,10 @@ record KeyListing(HttpServerRequest request, CurrentRing.Bucket bucket, Requests
                 .onFailure(bug -> loop.runOnContext(here -> guard.fail(bug)));
     }
 
-    private void onListing(ClusterKeys.Listing listing) {
+    private void onListing(Listing listing) {
         switch (listing) {
-            case ClusterKeys.Found found -> readDisputed(found, 0, new LinkedHashSet<>(found.keys()));
-            case ClusterKeys.Unavailable(var failed) -> Answers.problem(request, Problem.of(failed));
+            case Listing.Found found -> recheck(found);
+            case Listing.Unavailable(var failed) -> Answers.problem(request, Problem.of(failed));
         }
     }
 
@@ -86,42 +81,18 @@ record KeyListing(HttpServerRequest request, CurrentRing.Bucket bucket, Requests
         }
     }
 
-    /**
-     * Reads the keys that only some replicas have listed, a batch at a time, and drops those that turn out to have no
-     * value. Then sends the page to the client.
-     */
-    private void readDisputed(ClusterKeys.Found found, int from, Set<Key> live) {
-        if (from >= found.disputed().size()) {
-            Answers.json(request, document(live, found.reached()));
-            return;
-        }
-        Future.all(found.disputed().stream()
-                        .skip(from)
-                        .limit(READS_AT_ONCE)
-                        .map(key -> check(key, live))
+    private void recheck(Listing.Found found) {
+        Guard guard = new Guard(request);
+        Recheck recheck = Recheck.bySiblings(found.disputed(), bucket.levels(), READ_MS);
+        RecheckShell.run(recheck, requests, failed -> new Refused(Problem.of(failed)))
+                .map(dropped -> found.keys().stream()
+                        .filter(key -> !dropped.contains(key))
                         .toList())
-                .onSuccess(read -> readDisputed(found, from + READS_AT_ONCE, live))
-                .onFailure(failure -> Answers.problem(request, ((Refused) failure).problem()));
+                .onSuccess(guard.handler(keys -> Answers.json(request, document(keys, found.reached()))))
+                .onFailure(guard.handler(failure -> Answers.problem(request, ((Refused) failure).problem())));
     }
 
-    private Future<Void> check(Key key, Set<Key> live) {
-        Promise<Void> read = Promise.promise();
-        var asked = new ClientRequest(key, new Operation.Read(), bucket.levels(), null, 0, READ_MS);
-        requests.submit(asked, new Guard(request).sink(reply -> {
-                    if (reply instanceof ClientReply.Failed failed) {
-                        read.fail(new Refused(Problem.of(failed)));
-                        return;
-                    }
-                    if (reply instanceof ClientReply.Value value
-                            && value.object().live(value.nowHlcMs()).isEmpty()) {
-                        live.remove(key);
-                    }
-                    read.complete();
-                }));
-        return read.future();
-    }
-
-    private static byte[] document(Set<Key> keys, ScanPosition reached) {
+    private static byte[] document(List<Key> keys, ScanPosition reached) {
         JsonText json = new JsonText().beginObject().name("keys").beginArray();
         List<String> binary = new ArrayList<>();
         for (Key key : keys) {

@@ -11,6 +11,7 @@ import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.node.data.Lanes;
 import dev.kvorum.core.node.data.LoopInput;
 import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
@@ -33,7 +34,6 @@ import dev.kvorum.server.door.Identity;
 import dev.kvorum.server.door.MemberRow;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
-import dev.kvorum.server.door.Refusals;
 import dev.kvorum.server.door.RepairControl;
 import dev.kvorum.server.net.Listening;
 import dev.kvorum.server.peer.Addresses;
@@ -46,6 +46,7 @@ import dev.kvorum.server.volume.StoreOpening;
 import dev.kvorum.server.volume.StoreTrouble;
 import dev.kvorum.server.volume.VolumeWatch;
 import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.Recovery;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -155,7 +156,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         horizons = found.horizons();
         tell(new NodeInput.Opened(found.standing()));
         homeScan = new HomeScan(vertx, opened, this);
-        volumeWatch = new VolumeWatch(vertx, config.repair(), opened, this).begin();
+        volumeWatch = new VolumeWatch(contexts.control(), config.repair(), opened, this, ownCluster::send).begin();
         identity = new Identity(opened.identity().nodeId(), opened.identity().volumeId());
         return ownCluster
                 .load(opened)
@@ -269,11 +270,16 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         }
     }
 
+    @Override
+    public void onScan(NodeId from, ScanMessage message) {
+        Objects.requireNonNull(volumeWatch, "no store yet").onMessage(from, message);
+    }
+
     // ---- what the loops report
 
     @Override
     public @Nullable Failed refusal() {
-        return Refusals.of(standing);
+        return standing.refusal();
     }
 
     @Override

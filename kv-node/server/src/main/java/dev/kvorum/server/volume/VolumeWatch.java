@@ -1,5 +1,7 @@
 package dev.kvorum.server.volume;
 
+import dev.kvorum.core.node.link.ScanMessage;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.config.RepairConfig;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.thread.Clock;
@@ -7,7 +9,7 @@ import dev.kvorum.server.thread.Workers;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Upkeep;
 import dev.kvorum.storage.Upkeep.Table;
-import dev.kvorum.storage.files.Damage;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.io.IOException;
@@ -16,14 +18,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Scrubs the store in the background: verifies its table files again and again, to find damage in data that nobody
- * reads before a second replica is hit. A damaged store is given up and rebuilt from other replicas; its files are kept
- * until their space is needed. Both steps discard data, so both wait until the other replicas hold everything.
+ * reads before a second replica is hit. It tells {@link DiscardShell} what it finds, and also frees the
+ * space of deleted data.
  *
  * <p>Runs on threads of its own, because a large table or a compaction can take minutes. The shared worker threads must
  * stay free for reads, and Vert.x logs a warning if one is blocked for 60 s.
@@ -42,30 +44,41 @@ public final class VolumeWatch {
     private final RepairConfig config;
     private final NodeStorage store;
     private final Upkeep upkeep;
-    private final OtherReplicas others;
+    private final NodeView node;
+    private final DiscardShell discard;
     private final List<Table> unchecked = new ArrayList<>();
     private long roundBytes;
-    private volatile @Nullable Damage found;
 
-    public VolumeWatch(Vertx vertx, RepairConfig config, NodeStorage store, NodeView node) {
-        this.vertx = vertx;
+    /** @param links sends a message to another node; called on the control loop */
+    public VolumeWatch(
+            Context control,
+            RepairConfig config,
+            NodeStorage store,
+            NodeView node,
+            BiConsumer<NodeId, ScanMessage> links) {
+        this.vertx = control.owner();
         this.threads = vertx.createSharedWorkerExecutor(
                 "kvorum-upkeep-" + store.identity().nodeId(), TASKS, 1, TimeUnit.DAYS);
         this.config = config;
         this.store = store;
         this.upkeep = store.upkeep();
-        this.others = new OtherReplicas(
-                node, store.identity().nodeId(), store.identity().volumeId());
+        this.node = node;
+        this.discard = new DiscardShell(control, threads, store, node, links);
     }
 
     public VolumeWatch begin() {
-        repeat(LOOK_MS, this::look);
-        repeat(LOOK_MS, new DroppedShards(store, others.node())::look);
+        discard.begin();
+        repeat(LOOK_MS, new DroppedShards(store, node)::look);
         repeat(LOOK_MS, this::reclaimDeleted);
         if (config.fileCheckIntervalMs() > 0) {
             repeat(LOOK_MS, this::checkNext);
         }
         return this;
+    }
+
+    /** Called on the control loop with each message that may belong to a roll call. */
+    public void onMessage(NodeId from, ScanMessage message) {
+        discard.onMessage(from, message);
     }
 
     /** Ends the threads. Call it after the store is closed, so that no task is interrupted in the middle. */
@@ -123,37 +136,13 @@ public final class VolumeWatch {
                         "the file check found damage in {}; the volume is given up once"
                                 + " all other replicas are alive and hold all its data",
                         damage);
-                found = damage;
+                discard.onDamage(damage);
             });
         } catch (IOException unread) {
             LOG.warn(
                     "the file check cannot read {}, and tries again in its next round: {}",
                     table.file(),
                     unread.toString());
-        }
-    }
-
-    private long look() {
-        Damage damage = found;
-        if (damage != null && others.canStandIn()) {
-            upkeep.giveUp(damage);
-        } else if (store.full() && others.holdEverything()) {
-            makeRoom();
-        }
-        return LOOK_MS;
-    }
-
-    /**
-     * Deletes {@code store.former}, the damaged store that was moved aside, to free space. A disk that was more than
-     * half full cannot hold both that store and the one that is rebuilt in its place.
-     */
-    private void makeRoom() {
-        try {
-            if (upkeep.deleteFormer()) {
-                LOG.warn("the disk is full, so store.former was deleted; the other replicas hold its data");
-            }
-        } catch (IOException failed) {
-            LOG.warn("the disk is full, and store.former cannot be deleted: {}", failed.toString());
         }
     }
 }

@@ -1,7 +1,9 @@
 package dev.kvorum.server.door;
 
+import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.node.link.ScanPosition;
+import dev.kvorum.core.node.scan.Listing;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Slots;
@@ -53,7 +55,7 @@ public final class FakeKeys implements HomeKeys {
     }
 
     /** Lists all keys after the position at once, as the keys of the whole cluster. */
-    Future<ClusterKeys.Listing> list(ScanMessage.Wanted wanted) {
+    Future<Listing> list(ScanMessage.Wanted wanted) {
         Failed failed = failure;
         List<Key> rest = keys.stream()
                 .map(key -> new Key(0, key.getBytes(StandardCharsets.UTF_8)))
@@ -62,8 +64,8 @@ public final class FakeKeys implements HomeKeys {
                 .toList();
         return Future.succeededFuture(
                 failed == null
-                        ? new ClusterKeys.Found(rest, List.of(), ScanPosition.before(Slots.COUNT))
-                        : new ClusterKeys.Unavailable(failed));
+                        ? new Listing.Found(rest, List.of(), ScanPosition.before(Slots.COUNT))
+                        : new Listing.Unavailable(failed));
     }
 
     /** How often all keys were counted, which on a real node reads them all. */

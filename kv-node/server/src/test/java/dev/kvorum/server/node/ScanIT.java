@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.node.link.ScanPosition;
+import dev.kvorum.core.node.scan.ScanConfig;
+import dev.kvorum.core.node.scan.StoreRead;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
@@ -62,7 +64,7 @@ class ScanIT {
         }
     }
 
-    private static void assertExpiryGoesByTheClustersClock(NodeProcess node) {
+    private static void assertExpiryGoesByTheClustersClock(NodeProcess node) throws IOException {
         Vertx vertx = Vertx.vertx();
         try {
             assertThat(sessions(vertx, node, 0)).containsExactly(1L, 1L);
@@ -73,7 +75,7 @@ class ScanIT {
     }
 
     /** How often a count and a listing find the session, if the cluster's clock is this far ahead of the host's. */
-    private static List<Long> sessions(Vertx vertx, NodeProcess node, long leadMs) {
+    private static List<Long> sessions(Vertx vertx, NodeProcess node, long leadMs) throws IOException {
         InvocationHandler ahead = (proxy, method, arguments) -> switch (method.getName()) {
             case "clusterMs" -> node.clusterMs() + leadMs;
             case "home" -> node.store().identity().nodeId();
@@ -89,11 +91,10 @@ class ScanIT {
                 new ScanMessage.Wanted(0, key, ScanPosition.before(slot), 10));
         var counted =
                 new HomeScan(vertx, node.store(), view).count(0, slot, slot).await();
-        var listed = new ReplicaKeys(vertx.getOrCreateContext(), view, node.store())
-                .answer(ask)
-                .await();
-        return List.of(((HomeKeys.Answer.Counted) counted).keys(), (long)
-                ((ScanMessage.Listed) listed).keys().size());
+        var listed = new ReplicaKeys(view, node.store())
+                .read(new StoreRead(node.store().identity().nodeId(), ask, slot + 1, ScanConfig.STANDARD));
+        return List.of(
+                ((HomeKeys.Answer.Counted) counted).keys(), (long) listed.keys().size());
     }
 
     private static void makeFirstNodeStale(LoopbackNodes nodes) throws Exception {

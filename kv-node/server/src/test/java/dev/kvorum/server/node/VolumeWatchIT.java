@@ -4,12 +4,15 @@ import static dev.kvorum.server.node.HarmedCluster.HARMED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.node.NodeStanding.State;
+import dev.kvorum.core.node.discard.OtherReplicas;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Level;
-import dev.kvorum.server.volume.OtherReplicas;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,16 +51,30 @@ class VolumeWatchIT {
         try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
             VolumesIT.founded(nodes);
             NodeProcess node = nodes.server(0).process();
-            var others = new OtherReplicas(
-                    node, Objects.requireNonNull(node.identity()).id(), VolumesIT.volumeId(nodes, 0));
-            LoopbackNodes.awaitTrue("the others can stand in", others::canStandIn);
+            LoopbackNodes.awaitTrue(
+                    "the others can stand in", () -> others(nodes).canStandIn(liveReplicas(node)));
 
             var weak = new BucketSettings(
                     "weak", BucketSettings.Mode.QUORUM, BucketSettings.Conflict.SIBLINGS, Level.ONE, Level.ONE, false);
             LoopbackNodes.await(node.ownCluster().decide(0, new Command.DeclareBucket(weak)));
 
-            LoopbackNodes.awaitTrue("the others may lack a write", () -> !others.holdEverything());
-            assertThat(others.canStandIn()).isFalse();
+            LoopbackNodes.awaitTrue(
+                    "the others may lack a write", () -> !others(nodes).holdEverything());
+            assertThat(others(nodes).canStandIn(liveReplicas(node))).isFalse();
         }
+    }
+
+    private static OtherReplicas others(LoopbackNodes nodes) {
+        NodeProcess node = nodes.server(0).process();
+        return new OtherReplicas(
+                Objects.requireNonNull(node.founded()).state(),
+                Objects.requireNonNull(node.identity()).id(),
+                VolumeId.parse(VolumesIT.volumeId(nodes, 0)));
+    }
+
+    private static List<Integer> liveReplicas(NodeProcess node) {
+        return IntStream.range(0, Objects.requireNonNull(node.founded()).ring().shards())
+                .mapToObj(node::liveReplicas)
+                .toList();
     }
 }

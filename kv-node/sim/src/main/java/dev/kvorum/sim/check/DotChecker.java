@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -338,6 +339,18 @@ public final class DotChecker {
     private boolean mayBeForgotten(Attempt read) {
         boolean mayBeLost = terms.volumeLostUs() > 0 || (unsyncedKeys.contains(read.key()) && terms.lostSince(0) > 0);
         return mayBeLost && Hlc.millis(read.request().contextHlc()) < terms.horizonMs(read.key());
+    }
+
+    /** The promises that a read of so many replicas must keep if it begins at this time, the latest first. */
+    Stream<Promise> owedTo(Key key, long startedUs, int replicasRead) {
+        return ledger(key).promises().reversed().stream()
+                .filter(promise -> promise.madeUs() <= startedUs && promise.binds(replicasRead, factor))
+                .filter(promise -> !isVoid(key, promise));
+    }
+
+    /** This version, together with those of the key's objects that were removed so far. */
+    Version withRemoved(Key key, Version version) {
+        return ledger(key).removed.with(version);
     }
 
     private void requireCovered(Attempt read, KeyLedger ledger, Version shown, int replicasRead) {

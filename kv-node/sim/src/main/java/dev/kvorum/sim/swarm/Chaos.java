@@ -89,6 +89,11 @@ public final class Chaos {
         return oracle.isSettled();
     }
 
+    /** Only for runs in which {@link #decidesRows}. */
+    public RowOracle authority() {
+        return (RowOracle) oracle;
+    }
+
     public boolean changesRing() {
         return oracle instanceof RowOracle rows && rows.changesRing();
     }

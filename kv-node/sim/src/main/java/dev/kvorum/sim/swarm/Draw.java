@@ -19,6 +19,7 @@ public final class Draw {
             case COLD, MOVES, SCALE, FULL -> oneAtATime(scenario, flaws, dice);
             case ROWS, HINTS, REPAIR, RING -> rows(scenario, flaws, dice);
             case TAKEOVER -> takeover(flaws, dice);
+            case SCAN, DISCARD -> control(scenario, flaws, dice);
             case QUIET -> quiet(flaws, dice);
             default -> usual(scenario, flaws, dice);
         };
@@ -88,6 +89,20 @@ public final class Draw {
                 flaws);
         return new RunSettings(
                 world, patientLoad(scenario, dice), scenario.faults(), 1_000, dice.between(8_000, 20_000));
+    }
+
+    /**
+     * Draws a run for the control loops. A scan needs many keys, so that a shard has several. Clocks stay right, because
+     * the checker must know which values have expired.
+     */
+    private static RunSettings control(Scenario scenario, WorldSettings.Flaws flaws, Dice dice) {
+        RunSettings rows = rows(dice.chance(500) ? Scenario.RING : Scenario.REPAIR, flaws, dice);
+        rows.faults().remove(Fault.CLOCK_JUMP);
+        int keys = scenario == Scenario.SCAN ? dice.of(12, 24, 48) : 6;
+        int thinkMostMs = scenario == Scenario.SCAN ? 100 : 400;
+        var load = new LoadSettings(
+                4, keys, 0, thinkMostMs, 1_000, 0, 0, LoadSettings.Again.AT_ONCE, dice.of(1, 1, 2), 200);
+        return new RunSettings(rows.world(), load, rows.faults(), rows.strikeMostMs(), rows.unsafeMs());
     }
 
     private static LoadSettings patientLoad(Scenario scenario, Dice dice) {

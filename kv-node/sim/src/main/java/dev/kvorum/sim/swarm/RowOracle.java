@@ -15,6 +15,7 @@ import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.ShardState;
 import dev.kvorum.core.node.data.Rows;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Loss;
@@ -39,7 +40,7 @@ import java.util.TreeSet;
  * serve again, as an administrator would. It collects the reports of nodes that have switched to a shard's new replica
  * set or have copied its data.
  */
-final class RowOracle implements Oracle {
+public final class RowOracle implements Oracle {
 
     private final World world;
     private final Dice dice;
@@ -48,12 +49,14 @@ final class RowOracle implements Oracle {
     private final TreeSet<Integer> following = new TreeSet<>();
     private final List<Node> waiting = new ArrayList<>();
     private final TreeMap<Integer, Long> excusedUs = new TreeMap<>();
+    private final TreeMap<Long, AuthorityState> told = new TreeMap<>();
     private AuthorityState state = AuthorityState.EMPTY;
     private Decided newest;
     private long index;
     private int volumesToLose;
     private boolean finishing;
     private long volumeLostUs;
+    private long diskFailedUs = -1;
     /**
      * Longest delay until a decision of the cluster's Raft group reaches a node, or 0 for no limit. Without a limit, a
      * node may miss decisions and hear of them only from other nodes. A limit is set when shards first move, because a
@@ -72,6 +75,7 @@ final class RowOracle implements Oracle {
             apply(new Command.Register(start(node)));
         }
         this.newest = decided();
+        told.put(world.founded().number(), state);
     }
 
     private VolumeId mint() {
@@ -80,7 +84,8 @@ final class RowOracle implements Oracle {
 
     private Start start(Node node) {
         var place = Objects.requireNonNull(world.founding().node(node.id()));
-        return new Start(world.founding().clusterId(), 1, place, volumes.get(node.index()), 1);
+        return new Start(
+                world.founding().clusterId(), 1, place, volumes.get(node.index()), Feature.RING_CHANGES.level());
     }
 
     private Answer apply(Command command) {
@@ -164,15 +169,21 @@ final class RowOracle implements Oracle {
         }
     }
 
-    /**
-     * Replaces a node's disk by an empty one. Does nothing if some shard would be left without a replica that has all
-     * its data, because then there would be nothing to check.
-     */
     private void loseVolume(Node node) {
-        if (volumesToLose == 0 || waiting.contains(node) || !othersAreComplete(node.id())) {
-            return;
+        if (volumesToLose > 0 && replaceVolume(node)) {
+            volumesToLose--;
+            diskFailedUs = world.schedule().nowUs();
         }
-        volumesToLose--;
+    }
+
+    /**
+     * Replaces a node's disk by an empty one. Returns false and does nothing if some shard would be left without a
+     * complete replica, because then there would be nothing to check.
+     */
+    public boolean replaceVolume(Node node) {
+        if (waiting.contains(node) || !othersAreComplete(node.id())) {
+            return false;
+        }
         waiting.add(node);
         node.loseVolume();
         volumeLostUs = world.schedule().nowUs();
@@ -181,6 +192,7 @@ final class RowOracle implements Oracle {
             world.schedule().after(dice.between(0L, backUs), () -> declareLost(node));
         }
         world.schedule().after(backUs, () -> begin(node));
+        return true;
     }
 
     private boolean othersAreComplete(NodeId node) {
@@ -267,8 +279,9 @@ final class RowOracle implements Oracle {
     // ---- telling the nodes
 
     private Decided decided() {
-        var told = Rows.of(state.epoch() == newest.ring().epoch() ? newest.ring() : state.ring(), state);
-        return new Decided(index, told.ring(), told.buckets(), told.rows(), told.unsettled());
+        var rows = Rows.of(state.epoch() == newest.ring().epoch() ? newest.ring() : state.ring(), state);
+        told.put(index, state);
+        return new Decided(index, rows.ring(), rows.buckets(), rows.rows(), rows.unsettled());
     }
 
     private void tell() {
@@ -363,5 +376,35 @@ final class RowOracle implements Oracle {
     @Override
     public long excusedUntilUs(int shard) {
         return excusedUs.getOrDefault(shard, 0L);
+    }
+
+    // ---- for the control loops
+
+    /** The state of the authority from which this decision was taken. */
+    public AuthorityState stateOf(Decided decided) {
+        return Objects.requireNonNull(told.get(decided.number()));
+    }
+
+    /** The lowest R that the bucket has had from this decision on. */
+    public int lowestReadSince(Decided decided, int bucket) {
+        return told.tailMap(decided.number()).values().stream()
+                .mapToInt(later ->
+                        later.buckets().get(bucket).read().of(later.charter().factor()))
+                .min()
+                .orElseThrow();
+    }
+
+    public VolumeId volumeOf(Node node) {
+        return volumes.get(node.index()).volume();
+    }
+
+    /** Whether the node's disk is empty, and the authority has not registered the new volume yet. */
+    public boolean hasLostVolume(Node node) {
+        return waiting.contains(node);
+    }
+
+    /** The virtual time at which a volume was last lost without its node's decision; -1 if none was. */
+    public long diskFailedUs() {
+        return diskFailedUs;
     }
 }

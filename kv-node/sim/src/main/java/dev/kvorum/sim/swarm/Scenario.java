@@ -1,5 +1,6 @@
 package dev.kvorum.sim.swarm;
 
+import dev.kvorum.sim.world.WorldSettings;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -20,6 +21,9 @@ import java.util.Locale;
  * <p>In {@link #TAKEOVER} write coordinators are replaced for a moment and come back, under many clients. In {@link
  * #QUIET} there are so few writes that none of them syncs by chance the data that a crash left unsynced. In {@link
  * #FULL} one disk at a time is full, and a retried request must succeed.
+ *
+ * <p>In {@link #SCAN} clients list the keys, and in {@link #DISCARD} nodes find their volumes damaged, both under the
+ * faults of {@link #RING} or {@link #REPAIR}. Every sixteenth seed of {@link #SWARM} runs each, unless a bug is planted.
  *
  * <p>The last three have faults of their own and no client data. {@link #CONSENSUS} and {@link #ADVERSARY} simulate a
  * bare Raft group, and {@link #AUTHORITY} the Raft group that manages a cluster.
@@ -44,6 +48,8 @@ public enum Scenario {
     TAKEOVER,
     QUIET,
     FULL,
+    SCAN,
+    DISCARD,
     CONSENSUS,
     ADVERSARY,
     AUTHORITY;
@@ -64,7 +70,7 @@ public enum Scenario {
             case ROWS -> rows();
             case HINTS -> EnumSet.of(Fault.KILL, Fault.PAUSE, Fault.SPLIT, Fault.BREAK_LINK, Fault.SLOW_DISK);
             case REPAIR -> allUpTo(Fault.ACCEPT_LOSS);
-            case RING -> allUpTo(Fault.SPLIT_SHARDS);
+            case RING, SCAN, DISCARD -> allUpTo(Fault.SPLIT_SHARDS);
             case TAKEOVER -> EnumSet.of(Fault.BRIEF_PAUSE, Fault.ISOLATION, Fault.NEW_LEVELS);
             case QUIET -> EnumSet.of(Fault.KILL_THEN_POWER);
             case FULL -> EnumSet.of(Fault.FULL_DISK);
@@ -107,6 +113,15 @@ public enum Scenario {
         List<Scenario> all = new ArrayList<>(List.of(values()));
         all.removeAll(EnumSet.range(ROWS, AUTHORITY));
         return all;
+    }
+
+    /** The scenario that this seed runs. A planted bug is elsewhere, so its seeds are not spent on control loops. */
+    public Scenario ofSeed(long seed, WorldSettings.Flaws flaws) {
+        boolean hasNoBug = flaws.equals(WorldSettings.Flaws.NONE);
+        if (this == SWARM && hasNoBug && seed % 8 == 5) {
+            return seed % 16 == 5 ? SCAN : DISCARD;
+        }
+        return this == SWARM && seed % 4 == 2 ? REPAIR : this;
     }
 
     /** The name of the scenario on the command line. */

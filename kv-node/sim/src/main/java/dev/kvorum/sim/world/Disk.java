@@ -132,11 +132,11 @@ public final class Disk {
         return page.size() < settings.pageObjects();
     }
 
-    long readUs() {
+    public long readUs() {
         return dice.chance(settings.slowReadPerMille()) ? dice.between(50L, 3_000L) * ailments.slowness : 0;
     }
 
-    boolean failsRead() {
+    public boolean failsRead() {
         return dice.chance(ailments.failedReadPerMille);
     }
 

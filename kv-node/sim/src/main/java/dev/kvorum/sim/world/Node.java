@@ -5,6 +5,7 @@ import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.membership.Membership;
 import dev.kvorum.core.node.NodeInput;
+import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.data.Lanes;
 import dev.kvorum.core.node.data.Replication;
 import dev.kvorum.core.request.ClientReply;
@@ -107,6 +108,10 @@ public final class Node implements Victim {
         return shell.standing();
     }
 
+    public NodeStanding shown() {
+        return shell.shown();
+    }
+
     public Disk disk() {
         return disk;
     }
@@ -126,6 +131,11 @@ public final class Node implements Victim {
         return loops.get(lanes.loopOf(lane)).outlook(lane).home(shard);
     }
 
+    public int liveReplicas(int shard) {
+        int lane = lanes.of(shard);
+        return loops.get(lanes.loopOf(lane)).outlook(lane).liveReplicas(shard);
+    }
+
     public @Nullable Membership membership() {
         return gossiper == null ? null : gossiper.machine();
     }
@@ -139,7 +149,7 @@ public final class Node implements Victim {
         return torn;
     }
 
-    boolean isServing() {
+    public boolean isServing() {
         return serving;
     }
 
@@ -175,7 +185,7 @@ public final class Node implements Victim {
         return gossiper;
     }
 
-    int life() {
+    public int life() {
         return life.number();
     }
 
@@ -195,11 +205,11 @@ public final class Node implements Victim {
     // ---- time and pauses
 
     /** Runs the action later, unless this process has ended by then. A paused process runs it when it resumes. */
-    void later(long delayUs, Action action) {
+    public void later(long delayUs, Action action) {
         life.after(delayUs, () -> life.take(action));
     }
 
-    void run(int process, Action action) {
+    public void run(int process, Action action) {
         if (life.is(process)) {
             life.take(action);
         }

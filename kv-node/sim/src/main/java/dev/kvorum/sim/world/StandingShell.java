@@ -5,6 +5,7 @@ import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.node.NodeEffect;
 import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.NodeMachine;
+import dev.kvorum.core.node.NodeStanding;
 
 /**
  * Runs the state machine that decides whether this node may serve clients, count towards read quorums and coordinate
@@ -23,6 +24,10 @@ final class StandingShell {
 
     Standing standing() {
         return standing;
+    }
+
+    NodeStanding shown() {
+        return machine.shown();
     }
 
     void join() {

@@ -174,7 +174,7 @@ public final class World {
                 healing.limits());
     }
 
-    int indexOf(NodeId id) {
+    public int indexOf(NodeId id) {
         return indexes.getOrDefault(id, -1);
     }
 

@@ -1,5 +1,7 @@
 package dev.kvorum.core.node.link;
 
+import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
@@ -7,6 +9,7 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The messages with which a node asks a replica for the keys of a shard, page by page. Older builds cannot read them,
@@ -42,7 +45,16 @@ public sealed interface ScanMessage {
      *
      * @param epoch the shard's epoch in the sender's ring; the replica declines if its own differs
      */
-    record Ask(long id, long epoch, Wanted wanted) implements ScanMessage {}
+    record Ask(long id, long epoch, Wanted wanted) implements ScanMessage {
+        /** A request for no keys. It only finds out whether the replica votes in the shard of this slot. */
+        public static Ask rollCall(long id, long epoch, int slot) {
+            return new Ask(id, epoch, new Wanted(0, new byte[0], ScanPosition.before(slot), 0));
+        }
+
+        public boolean isRollCall() {
+            return wanted.limit() == 0;
+        }
+    }
 
     /**
      * Answers an {@link Ask} with all matching keys that the replica has, from the start position up to {@code
@@ -55,6 +67,11 @@ public sealed interface ScanMessage {
      * cannot answer reads now.
      */
     record Declined(long id) implements ScanMessage {}
+
+    /** Whether the node's build can read these messages. An older one would close the link, which Raft uses too. */
+    static boolean isKnownTo(@Nullable NodeEntry node) {
+        return node != null && node.featureLevel() >= Feature.RING_CHANGES.level();
+    }
 
     default void write(WireWriter out) {
         switch (this) {

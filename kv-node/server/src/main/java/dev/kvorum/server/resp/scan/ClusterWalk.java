@@ -2,14 +2,14 @@ package dev.kvorum.server.resp.scan;
 
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.node.link.ScanPosition;
-import dev.kvorum.core.request.ClientReply;
-import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.node.scan.Listing;
+import dev.kvorum.core.node.scan.Listing.Found;
+import dev.kvorum.core.node.scan.Recheck;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.ClusterKeys;
-import dev.kvorum.server.door.ClusterKeys.Found;
 import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.RecheckShell;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
@@ -17,7 +17,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -29,8 +28,6 @@ import java.util.function.Predicate;
  */
 public record ClusterWalk(RespConnection connection, ClusterKeys cluster, CurrentRing.Bucket bucket)
         implements ScanPages.Lister {
-
-    private static final int READS_AT_ONCE = 32;
 
     @Override
     public Future<Found> after(ScanPosition position, int limit) {
@@ -44,7 +41,7 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Curren
                 .onSuccess(listing -> loop.runOnContext(here -> {
                     switch (listing) {
                         case Found found -> listed.complete(found);
-                        case ClusterKeys.Unavailable(var failed) -> listed.fail(new Refusal(ErrorLines.of(failed)));
+                        case Listing.Unavailable(var failed) -> listed.fail(new Refusal(ErrorLines.of(failed)));
                     }
                 }));
         return listed.future();
@@ -74,32 +71,8 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Curren
 
     /** Reads the keys, and gives those that have no value, or one that is not wanted. */
     public Future<Set<Key>> without(List<Key> keys, Predicate<Sibling> wanted) {
-        Set<Key> unwanted = new HashSet<>();
-        Future<?> read = Future.succeededFuture();
-        for (int from = 0; from < keys.size(); from += READS_AT_ONCE) {
-            List<Key> some = keys.subList(from, Math.min(keys.size(), from + READS_AT_ONCE));
-            read = read.compose(earlier -> Future.all(
-                    some.stream().map(key -> read(key, wanted, unwanted)).toList()));
-        }
-        return read.map(unwanted);
-    }
-
-    private Future<Void> read(Key key, Predicate<Sibling> wanted, Set<Key> unwanted) {
-        Promise<Void> read = Promise.promise();
         int timeoutMs = connection.loop().config().requestTimeoutMs();
-        var request = new ClientRequest(key, new Operation.Read(), bucket.levels(), null, 0, timeoutMs);
-        connection.loop().requests().submit(request, reply -> {
-            if (reply instanceof ClientReply.Failed failed) {
-                read.fail(new Refusal(ErrorLines.of(failed)));
-                return;
-            }
-            Sibling newest =
-                    reply instanceof ClientReply.Value value ? value.object().newest(value.nowHlcMs()) : null;
-            if (newest == null || !wanted.test(newest)) {
-                unwanted.add(key);
-            }
-            read.complete();
-        });
-        return read.future();
+        Recheck recheck = Recheck.byNewest(keys, bucket.levels(), timeoutMs, wanted);
+        return RecheckShell.run(recheck, connection.loop().requests(), failed -> new Refusal(ErrorLines.of(failed)));
     }
 }

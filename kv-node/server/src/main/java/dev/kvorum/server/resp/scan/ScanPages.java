@@ -2,8 +2,8 @@ package dev.kvorum.server.resp.scan;
 
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.node.link.ScanPosition;
+import dev.kvorum.core.node.scan.Listing.Found;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.server.door.ClusterKeys.Found;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

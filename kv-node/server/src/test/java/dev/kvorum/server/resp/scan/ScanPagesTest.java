@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.node.link.ScanPosition;
+import dev.kvorum.core.node.scan.Listing.Found;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Slots;
-import dev.kvorum.server.door.ClusterKeys.Found;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashSet;

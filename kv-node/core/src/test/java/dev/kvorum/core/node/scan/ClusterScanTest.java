@@ -1,0 +1,124 @@
+package dev.kvorum.core.node.scan;
+
+import static dev.kvorum.core.node.ThreeNodes.NODES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.lane.ReplicationMessage.End;
+import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.core.node.ThreeNodes;
+import dev.kvorum.core.node.link.ScanMessage.Ask;
+import dev.kvorum.core.node.link.ScanMessage.Declined;
+import dev.kvorum.core.node.link.ScanMessage.Listed;
+import dev.kvorum.core.node.link.ScanMessage.Wanted;
+import dev.kvorum.core.node.link.ScanPosition;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.Slots;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ClusterScanTest {
+    private static final Key A = key(0, "{t}a");
+    private static final Key B = key(0, "{t}b");
+    private static final Key C = key(0, "{t}c");
+    private static final Wanted TWO = new Wanted(0, new byte[0], ScanPosition.before(0), 2);
+
+    private final ClusterScan scan = new ClusterScan(NODES.getFirst(), ScanConfig.STANDARD, 0);
+    private final List<ScanEffect> effects = new ArrayList<>();
+
+    private static Key key(int bucket, String text) {
+        return new Key(bucket, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void take(long nowMs, ScanInput input) {
+        effects.clear();
+        scan.step(nowMs, input, effects::add);
+    }
+
+    private long observe(int featureLevel, NodeStanding.State standing) {
+        AuthorityState state = new ThreeNodes(featureLevel).state();
+        take(0, new ScanInput.Observed(state.ring(), state, NodeStanding.of(standing), false));
+        return state.rows().getFirst().epoch();
+    }
+
+    private <T> List<T> all(Class<T> type) {
+        return effects.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    private ErrorCode failure() {
+        return ((Listing.Unavailable) all(ScanEffect.Reply.class).getFirst().listing())
+                .failed()
+                .code();
+    }
+
+    @Test
+    void aPageNeedsTwoReplicasAndMarksTheKeysOnWhichTheyDisagree() {
+        observe(5, NodeStanding.State.READY);
+        take(0, new ScanInput.PageAsked(7, TWO));
+        var first = new ScanInput.Received(NODES.get(1), new Listed(1, ScanPosition.behind(C), List.of(A, C)));
+        take(1, first);
+        take(2, first);
+        assertThat(effects).isEmpty();
+
+        take(3, new ScanInput.Received(NODES.get(2), new Listed(1, ScanPosition.behind(B), List.of(A, B))));
+        var found = (Listing.Found) all(ScanEffect.Reply.class).getFirst().listing();
+        assertThat(found.keys()).containsExactly(A, B);
+        assertThat(found.disputed()).containsExactly(B);
+        assertThat(found.reached()).isEqualByComparingTo(ScanPosition.behind(B));
+    }
+
+    @Test
+    void silentReplicasAreAskedAgainUntilThePageFails() {
+        observe(5, NodeStanding.State.READY);
+        take(0, new ScanInput.PageAsked(7, TWO));
+        take(1_999, new ScanInput.Tick());
+        assertThat(effects).containsExactly(new ScanEffect.AwaitTick(ClusterScan.TICK_MS));
+        take(2_000, new ScanInput.Tick());
+        assertThat(all(ScanEffect.Send.class)).hasSize(2);
+        take(4_001, new ScanInput.Tick());
+        assertThat(failure()).isEqualTo(ErrorCode.QUORUM_UNAVAILABLE);
+        assertThat(all(ScanEffect.AwaitTick.class)).isEmpty();
+    }
+
+    @Test
+    void buildsThatCannotReadTheRequestAreNotAsked() {
+        observe(4, NodeStanding.State.READY);
+        take(0, new ScanInput.PageAsked(7, TWO));
+        assertThat(effects).containsExactly(new ScanEffect.AwaitTick(ClusterScan.TICK_MS));
+    }
+
+    @Test
+    void tooManyPagesAreRefused() {
+        observe(5, NodeStanding.State.READY);
+        for (int page = 0; page <= ClusterScan.PAGES_MOST; page++) {
+            take(0, new ScanInput.PageAsked(page, TWO));
+        }
+        assertThat(failure()).isEqualTo(ErrorCode.OVERLOADED);
+    }
+
+    @Test
+    void aReplicaDeclinesIfItStopsVotingWhileItReads() {
+        long epoch = observe(5, NodeStanding.State.READY);
+        take(0, new ScanInput.Received(NODES.get(1), new Ask(9, epoch, TWO)));
+        StoreRead read = all(ScanEffect.ReadStore.class).getFirst().read();
+        observe(5, NodeStanding.State.FENCED);
+        take(1, new ScanInput.StoreAnswered(read, read.listed(List.of(), End.LAST, 0)));
+        assertThat(effects).containsExactly(new ScanEffect.Send(NODES.get(1), new Declined(9)));
+    }
+
+    @Test
+    void anAnswerThatEndsInAnotherBucketGoesOnWhereTheWantedOneFollows() {
+        var wanted = new Wanted(1, new byte[0], ScanPosition.before(0), 2);
+        var read = new StoreRead(NODES.get(1), new Ask(9, 1, wanted), Slots.COUNT, ScanConfig.STANDARD);
+        assertThat(reachedBehind(read, key(0, "{t}z"))).isEqualByComparingTo(ScanPosition.before(A.slot()));
+        assertThat(reachedBehind(read, key(2, "{t}a"))).isEqualByComparingTo(ScanPosition.before(A.slot() + 1));
+    }
+
+    private static ScanPosition reachedBehind(StoreRead read, Key last) {
+        return read.listed(List.of(new StoreRead.Stored(last, new byte[0])), End.MORE, 0)
+                .reached();
+    }
+}
