@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatusBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.HashSet;
@@ -111,9 +112,9 @@ final class Controllers {
     }
 
     void step() {
-        api.all(StatefulSet.class).forEach(this::runStatefulSet);
-        api.all(Pod.class).forEach(this::runPod);
-        api.all(Pod.class)
+        api.shared(StatefulSet.class).forEach(this::runStatefulSet);
+        api.shared(Pod.class).forEach(this::runPod);
+        api.shared(Pod.class)
                 .filter(pod -> !api.has(StatefulSet.class, owner(pod)))
                 .forEach(pod -> delete(pod.getMetadata().getName()));
     }
@@ -128,13 +129,13 @@ final class Controllers {
         String revision = name + "-"
                 + Integer.toHexString(
                         Serialization.asJson(set.getSpec().getTemplate()).hashCode());
-        api.edit(
-                StatefulSet.class,
-                name,
-                live -> live.setStatus(new StatefulSetStatusBuilder()
-                        .withUpdateRevision(revision)
-                        .withObservedGeneration(set.getMetadata().getGeneration())
-                        .build()));
+        StatefulSetStatus status = new StatefulSetStatusBuilder()
+                .withUpdateRevision(revision)
+                .withObservedGeneration(set.getMetadata().getGeneration())
+                .build();
+        if (!status.equals(set.getStatus())) {
+            api.edit(StatefulSet.class, name, live -> live.setStatus(status));
+        }
         for (int ordinal = 0; ordinal < set.getSpec().getReplicas(); ordinal++) {
             makeMissing(set, name + "-" + ordinal, revision);
         }
@@ -156,9 +157,7 @@ final class Controllers {
             report(set, "FailedCreate", what + " failed error: " + refusal.get());
         } else {
             api.put(pod(set, pod, revision));
-            nodes.restart(api.get(PersistentVolumeClaim.class, "data-" + pod)
-                    .getMetadata()
-                    .getUid());
+            nodes.restart(api.uid(PersistentVolumeClaim.class, "data-" + pod));
             report(set, "SuccessfulCreate", what + " successful");
         }
     }
@@ -213,9 +212,7 @@ final class Controllers {
         if (runs) {
             nodes.links.runs(address, image);
             nodes.start(
-                    api.get(PersistentVolumeClaim.class, "data-" + name)
-                            .getMetadata()
-                            .getUid(),
+                    api.uid(PersistentVolumeClaim.class, "data-" + name),
                     name,
                     address);
         }
@@ -225,7 +222,10 @@ final class Controllers {
                 && beside.values().stream().allMatch(RUNNING::equals);
         ContainerStatus node = runs ? container("kv-node", RUNNING) : ended.contains(name) ? ENDED : NO_IMAGE;
         ContainerStatus told = new ContainerStatusBuilder(node).withImage(image).build();
-        api.edit(Pod.class, name, live -> live.setStatus(status(told, runs ? address : null, ready)));
+        PodStatus status = status(told, runs ? address : null, ready);
+        if (!status.equals(pod.getStatus())) {
+            api.edit(Pod.class, name, live -> live.setStatus(status));
+        }
     }
 
     /** Builds a pod's status as a kubelet would, with containers sorted by name. A pod without an address never ran. */

@@ -13,12 +13,12 @@ import io.fabric8.kubernetes.api.model.Preconditions;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -32,13 +32,12 @@ import org.jspecify.annotations.Nullable;
 public final class FakeCluster implements Api, ClusterView {
 
     private static final CommittedRole ROLE = CommittedRole.read();
-    private static final KubernetesSerialization JSON = new KubernetesSerialization();
 
-    private final Map<String, ObjectNode> objects = new TreeMap<>();
+    private final SortedMap<String, Stored> objects = new TreeMap<>();
     private final Map<String, JsonNode> applied = new TreeMap<>();
     private final List<String> writes = new ArrayList<>();
     private final Map<String, Integer> lives = new TreeMap<>();
-    private Optional<Map<String, ObjectNode>> cached = Optional.empty();
+    private Optional<SortedMap<String, Stored>> cached = Optional.empty();
 
     // --- the API server's side of the operator's requests
 
@@ -54,7 +53,7 @@ public final class FakeCluster implements Api, ClusterView {
 
     @Override
     public void applyGently(HasMetadata object) {
-        ObjectNode live = objects.get(key(object));
+        ObjectNode live = liveWithUid(key(object), null);
         if (live != null && !live.at("/metadata/labels").has(ClusterRef.MANAGED_BY)) {
             throw refused(409, key(object) + " has fields of another manager");
         }
@@ -72,7 +71,7 @@ public final class FakeCluster implements Api, ClusterView {
         String key = key(object);
         writes.add("overwrite " + key);
         ObjectNode live = liveWithUid(key, object.getMetadata().getUid());
-        ObjectNode written = ApplyMerge.overwritten(Objects.requireNonNull(live), json(object));
+        ObjectNode written = ApplyMerge.overwritten(Objects.requireNonNull(live), Stored.jsonOf(object));
         if (object instanceof PodDisruptionBudget) {
             written.withObject("/spec").remove("maxUnavailable");
         }
@@ -102,7 +101,7 @@ public final class FakeCluster implements Api, ClusterView {
             throw refused(404, key(pod) + " not found");
         }
         liveWithUid(key(pod), pod.getMetadata().getUid());
-        long healthy = all(Pod.class).filter(FakeCluster::isReady).count();
+        long healthy = shared(Pod.class).filter(FakeCluster::isReady).count();
         boolean isNeeded = isReady(get(Pod.class, pod.getMetadata().getName()))
                 && all(PodDisruptionBudget.class)
                         .anyMatch(budget ->
@@ -124,8 +123,8 @@ public final class FakeCluster implements Api, ClusterView {
     public void applyStatus(KVCluster cluster) {
         ROLE.check("patch", KVCluster.class, "/status");
         writes.add("status");
-        Objects.requireNonNull(objects.get(key(cluster)))
-                .set("status", json(cluster).get("status"));
+        ObjectNode live = Objects.requireNonNull(objects.get(key(cluster))).json();
+        replace(key(cluster), live.deepCopy().set("status", Stored.jsonOf(cluster).get("status")));
     }
 
     private void apply(HasMetadata object) {
@@ -133,7 +132,7 @@ public final class FakeCluster implements Api, ClusterView {
         String key = key(object);
         writes.add("apply " + key);
         ObjectNode live = liveWithUid(key, object.getMetadata().getUid());
-        ObjectNode wanted = json(object);
+        ObjectNode wanted = Stored.jsonOf(object);
         if (live == null) {
             ROLE.check("create", object.getClass(), "");
             put(object);
@@ -151,7 +150,8 @@ public final class FakeCluster implements Api, ClusterView {
     }
 
     private @Nullable ObjectNode liveWithUid(String key, @Nullable String uid) {
-        ObjectNode live = objects.get(key);
+        Stored stored = objects.get(key);
+        ObjectNode live = stored == null ? null : stored.json();
         if (uid != null && (live == null || !live.at("/metadata/uid").asText().equals(uid))) {
             throw refused(409, key + " is not the one with uid " + uid);
         }
@@ -162,7 +162,8 @@ public final class FakeCluster implements Api, ClusterView {
     public <T extends HasMetadata> Stream<T> labelled(Class<T> type, ClusterRef cluster) {
         ROLE.check("list", type, "");
         ROLE.check("watch", type, "");
-        return all(type, cached.orElse(objects))
+        return ofKind(type, cached.orElse(objects))
+                .map(stored -> stored.shared(type))
                 .filter(object -> object.getMetadata().getLabels() != null
                         && cluster.name()
                                 .equals(object.getMetadata().getLabels().get(ClusterRef.CLUSTER))
@@ -172,7 +173,7 @@ public final class FakeCluster implements Api, ClusterView {
     @Override
     public List<Event> events(HasMetadata about) {
         ROLE.check("list", Event.class, "");
-        return all(Event.class)
+        return shared(Event.class)
                 .filter(event -> about.getMetadata()
                         .getUid()
                         .equals(event.getInvolvedObject().getUid()))
@@ -182,13 +183,18 @@ public final class FakeCluster implements Api, ClusterView {
     @Override
     public Optional<HasMetadata> live(HasMetadata like) {
         ROLE.check("get", like.getClass(), "");
-        return Optional.ofNullable(objects.get(key(like))).map(json -> JSON.convertValue(json, like.getClass()));
+        return Optional.ofNullable(objects.get(key(like))).map(stored -> stored.copy(like.getClass()));
     }
 
     // --- direct access to the objects, for tests and the fake controllers
 
     public <T extends HasMetadata> Stream<T> all(Class<T> type) {
-        return all(type, objects);
+        return ofKind(type, objects).map(stored -> stored.copy(type));
+    }
+
+    /** As {@link #all}, for a caller that changes none of the objects. */
+    <T extends HasMetadata> Stream<T> shared(Class<T> type) {
+        return ofKind(type, objects).map(stored -> stored.shared(type));
     }
 
     /** Freezes the operator's caches, so that they miss all further changes. */
@@ -196,21 +202,26 @@ public final class FakeCluster implements Api, ClusterView {
         cached = Optional.of(new TreeMap<>(objects));
     }
 
-    private static <T extends HasMetadata> Stream<T> all(Class<T> type, Map<String, ObjectNode> objects) {
-        return List.copyOf(objects.values()).stream()
-                .filter(json -> json.get("kind").asText().equals(HasMetadata.getKind(type)))
-                .map(json -> JSON.convertValue(json, type));
+    private static Stream<Stored> ofKind(Class<? extends HasMetadata> type, SortedMap<String, Stored> objects) {
+        String prefix = key(type, "");
+        return List.copyOf(objects.subMap(prefix, prefix + Character.MAX_VALUE).values()).stream();
     }
 
     public <T extends HasMetadata> T get(Class<T> type, String name) {
-        return all(type)
-                .filter(object -> object.getMetadata().getName().equals(name))
-                .findFirst()
+        return stored(type, name).copy(type);
+    }
+
+    String uid(Class<? extends HasMetadata> type, String name) {
+        return stored(type, name).json().at("/metadata/uid").asText();
+    }
+
+    private Stored stored(Class<? extends HasMetadata> type, String name) {
+        return Optional.ofNullable(objects.get(key(type, name)))
                 .orElseThrow(() -> new AssertionError("no " + type.getSimpleName() + " " + name));
     }
 
     public boolean has(Class<? extends HasMetadata> type, String name) {
-        return objects.containsKey(HasMetadata.getKind(type) + "/" + name);
+        return objects.containsKey(key(type, name));
     }
 
     /**
@@ -218,13 +229,13 @@ public final class FakeCluster implements Api, ClusterView {
      * operator's requests, this is not checked against permissions and not recorded as a write.
      */
     public void put(HasMetadata object) {
-        ObjectNode json = json(object);
+        ObjectNode json = Stored.jsonOf(object);
         ObjectNode metadata = json.withObject("/metadata");
         if (!metadata.has("uid")) {
             metadata.put("uid", "uid-" + key(object) + "-" + lives.merge(key(object), 1, Integer::sum));
         }
         metadata.put("generation", 1);
-        objects.put(key(object), json);
+        objects.put(key(object), new Stored(json));
     }
 
     /**
@@ -233,7 +244,7 @@ public final class FakeCluster implements Api, ClusterView {
      */
     public void inherit(HasMetadata object) {
         put(object);
-        ObjectNode json = json(object);
+        ObjectNode json = Stored.jsonOf(object);
         json.remove("status");
         applied.put(key(object), json);
     }
@@ -245,11 +256,11 @@ public final class FakeCluster implements Api, ClusterView {
     public <T extends HasMetadata> void edit(Class<T> type, String name, Consumer<T> change) {
         T object = get(type, name);
         change.accept(object);
-        replace(key(object), json(object));
+        replace(key(object), Stored.jsonOf(object));
     }
 
     public void delete(Class<? extends HasMetadata> type, String name) {
-        drop(HasMetadata.getKind(type) + "/" + name);
+        drop(key(type, name));
     }
 
     /** Returns the operator's writes since the last call of this method, and clears the list. */
@@ -259,9 +270,9 @@ public final class FakeCluster implements Api, ClusterView {
         return taken;
     }
 
-    @Override
-    public String toString() {
-        return objects.toString();
+    /** The present version of each object. Two results are equal if nothing has changed in between. */
+    List<Stored> versions() {
+        return List.copyOf(objects.values());
     }
 
     private void drop(String key) {
@@ -270,20 +281,22 @@ public final class FakeCluster implements Api, ClusterView {
     }
 
     private void replace(String key, ObjectNode json) {
-        ObjectNode old = Objects.requireNonNull(objects.get(key));
+        ObjectNode old = Objects.requireNonNull(objects.get(key)).json();
         if (!json.path("spec").equals(old.path("spec"))) {
             int generation = old.at("/metadata/generation").asInt() + 1;
             json.withObject("/metadata").put("generation", generation);
         }
-        objects.put(key, json);
+        if (!json.equals(old)) {
+            objects.put(key, new Stored(json));
+        }
     }
 
     private static String key(HasMetadata object) {
         return object.getKind() + "/" + object.getMetadata().getName();
     }
 
-    private static ObjectNode json(HasMetadata object) {
-        return JSON.convertValue(object, ObjectNode.class);
+    private static String key(Class<? extends HasMetadata> type, String name) {
+        return HasMetadata.getKind(type) + "/" + name;
     }
 
     public static KubernetesClientException refused(int code, String message) {

@@ -37,6 +37,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
@@ -144,7 +145,7 @@ public final class Ground {
     }
 
     public String claimUid(String pod) {
-        return api.get(PersistentVolumeClaim.class, "data-" + pod).getMetadata().getUid();
+        return api.uid(PersistentVolumeClaim.class, "data-" + pod);
     }
 
     public String address(String pod) {
@@ -227,9 +228,9 @@ public final class Ground {
 
     /** Runs the fake Kubernetes controllers once, and returns whether they changed nothing. */
     private boolean isCalm() {
-        String before = api.toString();
+        List<Stored> before = api.versions();
         controllers.step();
-        return before.equals(api.toString());
+        return before.equals(api.versions());
     }
 
     /**
