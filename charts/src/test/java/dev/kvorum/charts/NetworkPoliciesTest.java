@@ -47,8 +47,9 @@ class NetworkPoliciesTest {
     @Test
     void everyRowOfTheTableHolds() throws IOException {
         List<Row> rows = rows();
+        Map<String, Network> networks = new TreeMap<>();
         List<String> wrong = rows.stream()
-                .filter(row -> network(row.values()).lets(row.from(), row.to(), row.door()) != row.isOpen())
+                .filter(row -> !row.holdsIn(networks.computeIfAbsent(row.values(), NetworkPoliciesTest::network)))
                 .map(row -> row.isOpen() ? row + " should get through" : row + " should be stopped")
                 .toList();
 
@@ -91,7 +92,7 @@ class NetworkPoliciesTest {
                 new TreeMap<>(),
                 Advice.NONE);
         var planner = new Planner(new Site("kvorum/kv-node:0.1.0", new Blueprint.Site("kvorum-system", 9600)));
-        return planner.objects(seen).stream()
+        return planner.draft(seen).objects().stream()
                 .filter(NetworkPolicy.class::isInstance)
                 .map(policy -> JSON.<JsonNode>valueToTree(policy))
                 .findFirst()
@@ -165,6 +166,10 @@ class NetworkPoliciesTest {
 
         Door door() {
             return Door.of(port);
+        }
+
+        boolean holdsIn(Network network) {
+            return network.lets(from, to, door()) == isOpen();
         }
 
         boolean isOpen() {

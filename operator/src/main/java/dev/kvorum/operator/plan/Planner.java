@@ -73,15 +73,8 @@ public final class Planner {
         this.site = site;
     }
 
-    /**
-     * The Kubernetes objects that the KVCluster should have. They are needed before planning, so that those missing
-     * from the cache can be looked up at the API server.
-     */
-    public List<HasMetadata> objects(Observed seen) {
-        FollowedSpec followed = FollowedSpec.of(seen);
-        return followed.isHopeless()
-                ? List.of()
-                : DesiredState.of(followed.seen(), site).objects();
+    public Draft draft(Observed seen) {
+        return new Draft(seen, site);
     }
 
     /**
@@ -104,13 +97,14 @@ public final class Planner {
         return followed.isHopeless() ? Optional.empty() : Sizing.situation(followed.seen(), plan.findings());
     }
 
-    public Plan plan(Observed observed, Instant now) {
-        FollowedSpec followed = FollowedSpec.of(observed);
-        if (followed.isHopeless()) {
-            return refusal(followed);
-        }
+    public Plan plan(Draft draft, Instant now) {
+        return draft.desired()
+                .map(desired -> plan(draft.followed(), desired, now))
+                .orElseGet(() -> refusal(draft.followed()));
+    }
+
+    private static Plan plan(FollowedSpec followed, DesiredState desired, Instant now) {
         Observed seen = followed.seen();
-        DesiredState desired = DesiredState.of(seen, site);
         var steps = new ArrayList<Step>();
         for (var step : seen.spec().paused() ? WHILE_PAUSED : STEPS) {
             Step next = step.apply(seen, desired);

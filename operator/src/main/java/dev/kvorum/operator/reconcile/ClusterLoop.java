@@ -10,6 +10,7 @@ import dev.kvorum.operator.observe.ClusterView;
 import dev.kvorum.operator.observe.NodeAnswer;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.Observer;
+import dev.kvorum.operator.plan.Draft;
 import dev.kvorum.operator.plan.Planner;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
@@ -60,12 +61,13 @@ public final class ClusterLoop {
             // reconciliation before this delay is over.
             return Optional.of(Duration.ofSeconds(1));
         }
+        Draft draft = planner.draft(seen);
         try {
-            seen = observer.complete(seen, planner.objects(seen), view);
+            seen = observer.complete(seen, draft.objects(), view);
         } catch (KubernetesClientException e) {
-            throw unread(resource, seen, e);
+            throw unread(resource, seen, draft, e);
         }
-        Plan plan = planner.plan(estimated(seen), clock.instant());
+        Plan plan = planner.plan(draft.after(estimated(seen)), clock.instant());
         Outcome outcome = actor.perform(plan.actions(), seen);
         tell(resource, seen, plan, outcome);
         observer.sample(seen, planner.situation(seen, plan));
@@ -80,10 +82,10 @@ public final class ClusterLoop {
      * reconciliation. The read was to check whether objects that the cache lacks really do not exist. Without that
      * answer, nothing is created.
      */
-    private PassFailedException unread(KVCluster resource, Observed seen, KubernetesClientException e) {
+    private PassFailedException unread(KVCluster resource, Observed seen, Draft draft, KubernetesClientException e) {
         String why = "looking for what the caches lack: " + ServerWords.of(e);
         var failure = new Finding(ConditionType.DEGRADED, Reason.API_REFUSED, why);
-        tell(resource, seen, planner.plan(seen, clock.instant()), new Outcome(List.of(), Optional.of(failure)));
+        tell(resource, seen, planner.plan(draft, clock.instant()), new Outcome(List.of(), Optional.of(failure)));
         return new PassFailedException(why);
     }
 
