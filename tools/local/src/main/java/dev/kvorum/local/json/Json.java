@@ -104,6 +104,17 @@ public final class Json {
         return parseObject(new String(bytes(node), StandardCharsets.UTF_8));
     }
 
+    /** Whether two values are equal, where a whole number is the same as an {@code int} and as a {@code long}. */
+    public static boolean isSame(JsonNode one, JsonNode other) {
+        return one.equals((left, right) -> isSameScalar(left, right) ? 0 : 1, other);
+    }
+
+    private static boolean isSameScalar(JsonNode one, JsonNode other) {
+        return (one.isIntegralNumber() && other.isIntegralNumber())
+                ? one.bigIntegerValue().equals(other.bigIntegerValue())
+                : one.equals(other);
+    }
+
     public static String pretty(JsonNode node) {
         return node.toPrettyString();
     }

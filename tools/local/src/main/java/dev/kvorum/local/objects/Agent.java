@@ -41,12 +41,26 @@ public record Agent(Objects objects, String name) {
      * {@link #editStatus} for that.
      */
     public void edit(String resource, ObjectNode object, Edit edit) {
-        objects.update(type(resource), Meta.namespace(object), Meta.name(object), WriteOptions.by(name), edit);
+        updateIfChanged(type(resource), object, WriteOptions.by(name), edit);
     }
 
     public void editStatus(String resource, ObjectNode object, Edit edit) {
-        WriteOptions options = WriteOptions.by(name).through(Door.STATUS);
-        objects.update(type(resource), Meta.namespace(object), Meta.name(object), options, edit);
+        updateIfChanged(type(resource), object, WriteOptions.by(name).through(Door.STATUS), edit);
+    }
+
+    /**
+     * Controllers repeat their edits after every change of any object. Most edits change nothing, and are spared the
+     * costly validation and tracking of field owners.
+     */
+    private void updateIfChanged(ResourceType type, ObjectNode object, WriteOptions options, Edit edit) {
+        objects.store().exclusively(() -> {
+            ObjectNode before = objects.get(type, Meta.namespace(object), Meta.name(object));
+            ObjectNode after = edit.apply(before.deepCopy());
+            if (!Json.isSame(before, after)) {
+                objects.update(type, Meta.namespace(object), Meta.name(object), options, now -> after);
+            }
+            return true;
+        });
     }
 
     public void delete(String resource, ObjectNode object, DeleteOptions options) {

@@ -17,10 +17,7 @@ record FieldSet(SortedSet<Path> paths) {
 
     static final FieldSet EMPTY = new FieldSet(new TreeSet<>());
 
-    /**
-     * The path to one field of a Kubernetes object, as a list of steps from the object's root. No step contains a
-     * newline, so paths can be compared by joining their steps with newlines.
-     */
+    /** The path to one field of a Kubernetes object, as a list of steps from the object's root. */
     record Path(List<String> steps) implements Comparable<Path> {
 
         static final Path ROOT = new Path(List.of());
@@ -47,7 +44,13 @@ record FieldSet(SortedSet<Path> paths) {
 
         @Override
         public int compareTo(Path other) {
-            return String.join("\n", steps).compareTo(String.join("\n", other.steps));
+            for (int at = 0; at < Math.min(steps.size(), other.steps.size()); at++) {
+                int order = steps.get(at).compareTo(other.steps.get(at));
+                if (order != 0) {
+                    return order;
+                }
+            }
+            return Integer.compare(steps.size(), other.steps.size());
         }
 
         /** The path as conflict messages spell it: {@code .spec.containers[name="a"].image}. */
