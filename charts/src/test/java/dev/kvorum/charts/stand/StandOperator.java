@@ -46,6 +46,7 @@ public final class StandOperator implements AutoCloseable {
     private final KubernetesClient client;
     private final Leadership leadership;
     private final Operator operator;
+    private final NodePoller poller;
     private final LoadPoller load;
 
     /**
@@ -59,9 +60,9 @@ public final class StandOperator implements AutoCloseable {
                 .withConfig(config(settings.pod(), url))
                 .build();
         leadership = new Leadership(settings, meters, client, exits::incrementAndGet);
-        var poller = new NodePoller(nodes, settings);
+        poller = new NodePoller(nodes, settings);
         load = new LoadPoller(nodes);
-        var loop = loop(settings, poller, nodes);
+        var loop = loop(settings, nodes);
         operator = new Operator(overrider -> {
             overrider
                     .withKubernetesClient(client)
@@ -89,7 +90,7 @@ public final class StandOperator implements AutoCloseable {
         }
     }
 
-    private ClusterLoop loop(StandSettings settings, NodePoller poller, NodeAdmin nodes) {
+    private ClusterLoop loop(StandSettings settings, NodeAdmin nodes) {
         Api api = new KubernetesApi(client, meters, leadership);
         var sessions = new Sessions();
         var site = new Site(settings.nodeImage(), new Blueprint.Site(settings.namespace(), settings.adminPort()));
@@ -154,6 +155,7 @@ public final class StandOperator implements AutoCloseable {
     public void close() {
         leadership.onStop(new ShutdownEvent());
         operator.stop();
+        poller.stop();
         load.stop();
         leadership.onStopped(new ShutdownEvent());
         client.close();

@@ -107,7 +107,7 @@ public class NodePoller implements NodeWatch {
     }
 
     @PreDestroy
-    void stop() {
+    public void stop() {
         threads.shutdownNow();
     }
 
