@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -114,6 +115,7 @@ class ChartTest {
 
     @ParameterizedTest
     @MethodSource("badValues")
+    @Tag("slow")
     void badValueIsRefusedByName(BadValue bad) {
         Tool.Said said = Tool.HELM.run(Manifests.templateArguments("--set", bad.set()));
 

@@ -211,10 +211,7 @@ final class Controllers {
         boolean runs = !broken.contains(image) && !ended.contains(name);
         if (runs) {
             nodes.links.runs(address, image);
-            nodes.start(
-                    api.uid(PersistentVolumeClaim.class, "data-" + name),
-                    name,
-                    address);
+            nodes.start(api.uid(PersistentVolumeClaim.class, "data-" + name), name, address);
         }
         boolean ready = runs
                 && nodes.isServing(address)

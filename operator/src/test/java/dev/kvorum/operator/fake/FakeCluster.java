@@ -124,7 +124,9 @@ public final class FakeCluster implements Api, ClusterView {
         ROLE.check("patch", KVCluster.class, "/status");
         writes.add("status");
         ObjectNode live = Objects.requireNonNull(objects.get(key(cluster))).json();
-        replace(key(cluster), live.deepCopy().set("status", Stored.jsonOf(cluster).get("status")));
+        replace(
+                key(cluster),
+                live.deepCopy().set("status", Stored.jsonOf(cluster).get("status")));
     }
 
     private void apply(HasMetadata object) {

@@ -15,9 +15,11 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the operator does with existing volumes after the KVCluster, its status or a volume's content is lost. */
+@Tag("slow")
 class AdoptionTest {
 
     private static final String THREE = """

@@ -15,12 +15,14 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests the operator's requests to the cluster's Raft group, and how the operator stops when another one takes over the
  * cluster.
  */
+@Tag("slow")
 class AuthorityStepsTest {
 
     private static final List<String> PODS = List.of("demo-zone-a-0", "demo-zone-b-0", "demo-zone-c-0");

@@ -13,9 +13,11 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the autoscaler's decisions reach pods, status and Events in each mode. */
+@Tag("slow")
 class AutoscalingTest {
     private final Ground ground = Ground.ofThree().runUntilIdle();
 

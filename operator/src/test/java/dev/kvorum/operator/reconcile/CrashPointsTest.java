@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  *
  * <p>Each case has a fake cluster and an operator of its own, so the cases run in parallel.
  */
+@Tag("slow")
 class CrashPointsTest {
 
     private static final Ending UNDISTURBED = Ending.of(Ground.ofThree().runUntilIdle());

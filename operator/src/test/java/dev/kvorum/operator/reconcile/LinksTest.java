@@ -9,12 +9,14 @@ import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the status and the rolling update while nodes run that cannot replicate with each other. */
+@Tag("slow")
 class LinksTest {
 
     private static final String PRESENT = "kvorum/kv-node:present";

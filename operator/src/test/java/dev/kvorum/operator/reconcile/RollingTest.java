@@ -14,11 +14,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a changed pod template is rolled out zone by zone, one node at a time, and stops if nodes fail. */
+@Tag("slow")
 class RollingTest {
 
     private static final String PRESENT = "kvorum/kv-node:0.1.0";

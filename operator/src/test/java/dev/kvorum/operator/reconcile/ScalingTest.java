@@ -16,11 +16,13 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how the operator adds and removes nodes, and when it refuses to. */
+@Tag("slow")
 class ScalingTest {
     private static final String FOURTH = "demo-zone-a-1";
 

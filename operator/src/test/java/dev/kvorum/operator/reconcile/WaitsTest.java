@@ -10,11 +10,13 @@ import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the status names the node for which something waits, and the remedy. */
+@Tag("slow")
 class WaitsTest {
 
     private static final String SOURCE = "demo-zone-a-0";

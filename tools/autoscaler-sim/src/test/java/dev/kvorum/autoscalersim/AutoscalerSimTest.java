@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AutoscalerSimTest {
 
     @Test
+    @Tag("slow")
     void autoscalerMeetsTheGoalsOnEveryKindOfTrace() {
         Table table = new Table();
         for (Kind kind : Kind.values()) {
