@@ -4,10 +4,12 @@ import dev.kvorum.tidy.JavaSource.Trait;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** Measures files, methods and constructors, and returns those that exceed their size limit. */
+/** Measures packages, files, methods and constructors, and returns those that exceed their size limit. */
 final class Sizes {
 
+    private static final int PACKAGE_FILES = 25;
     private static final int FILE_LINES = 400;
     private static final int METHOD_LINES = 25;
     private static final int CONSTRUCTOR_PARAMETERS = 5;
@@ -19,13 +21,17 @@ final class Sizes {
     private Sizes() {}
 
     /**
-     * All files, methods and constructors that exceed a size limit, with their actual sizes. For example, a
+     * All packages, files, methods and constructors that exceed a size limit, with their actual sizes. For example, a
      * method of 31 lines gives the key {@code "method-lines path#Type.method"} and the value 31.
      */
     static SortedMap<String, Integer> aboveTheMarks(Tree tree) {
         Sizes sizes = new Sizes();
         tree.files().forEach(sizes::measureFile);
         JavaSource.parseAll(tree).forEach(sizes::measureSource);
+        tree.java()
+                .filter(TreeFile::isMain)
+                .collect(Collectors.groupingBy(TreeFile::directory))
+                .forEach((directory, files) -> sizes.keep("package-files", directory, files.size(), PACKAGE_FILES));
         DeadFileRule.deadTypes(tree).forEach(dead -> sizes.keep("dead-types", dead.path(), 1, 0));
         return sizes.above;
     }

@@ -131,8 +131,10 @@ final class SourceScan extends TreePathScanner<@Nullable Void, @Nullable Void> {
                         annotation -> annotation.getAnnotationType().toString().equals("Override"));
     }
 
+    /** The condition of a check, which is named {@code holds}, is no switch: its call can be read. */
     private static boolean isBoolean(VariableTree parameter) {
-        return parameter.getType() instanceof PrimitiveTypeTree primitive
+        return !parameter.getName().contentEquals("holds")
+                && parameter.getType() instanceof PrimitiveTypeTree primitive
                 && primitive.getPrimitiveTypeKind() == TypeKind.BOOLEAN;
     }
 

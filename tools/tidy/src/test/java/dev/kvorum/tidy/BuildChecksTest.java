@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * builds small modules with one deliberate violation each, using the project's real POMs. So switching a check off in
  * those POMs fails a test here.
  */
+@Tag("slow")
 class BuildChecksTest {
 
     private static final String CLEAN = "int one() {\n        return 1;\n    }";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,6 +31,8 @@ class LauncherTest {
               </modules>
             </project>
             """;
+
+    private static final String REPORT = "kv-node/core/target/surefire-reports/TEST-dev.RingTest.xml";
 
     @TempDir
     private Path directory;
@@ -113,6 +116,14 @@ class LauncherTest {
         assertThat(former).doesNotExist();
         assertThat(formerPart).doesNotExist();
         assertThat(part).exists();
+    }
+
+    @Test
+    void aClusterThatTheFirstReleaseBuiltOutsideOfToolsCanBeStopped() throws Exception {
+        Files.createDirectories(checkout.resolve("local/target"));
+        Files.writeString(checkout.resolve("local/target/kvorum-local-0.1.0.jar"), "");
+
+        assertThat(run("down").said()).contains("out/local/target/kvorum-local-0.1.0.jar down");
     }
 
     /**
@@ -202,9 +213,44 @@ class LauncherTest {
     }
 
     @Test
-    void testRunsEverythingThroughVerify() throws Exception {
+    void testRunsTheQuickSetWithTheLintersAndSlowTheRest() throws Exception {
         assertThat(run("test").said()).contains("all passed");
-        assertThat(mavenCalls().getLast()).endsWith("verify");
+        assertThat(mavenCalls().getLast())
+                .endsWith("-Pquick test spotless:check")
+                .doesNotContain("lint=false");
+        run("test", "--slow");
+        assertThat(mavenCalls().getLast()).endsWith("-Pslow test");
+    }
+
+    @Test
+    void whatWasCompiledWithoutLintersIsCompiledAgainByTest() throws Exception {
+        Path linted = Files.createDirectories(checkout.resolve("kv-node/core/target/maven-status/compile"));
+        Files.setLastModifiedTime(Files.createFile(linted.resolve("createdFiles.lst")), FileTime.fromMillis(0));
+        Path unlinted = Files.createDirectories(checkout.resolve("kv-node/sim/target/maven-status/compile"));
+        mavenThatWrites("kv-node/sim/target/maven-status/compile/createdFiles.lst", "", 0);
+        run("sim");
+        assertThat(mavenCalls().getLast()).contains("-Dkvorum.lint=false");
+
+        maven("3.9.9");
+        run("test");
+        assertThat(unlinted).doesNotExist();
+        assertThat(linted).exists();
+    }
+
+    @Test
+    void testsThatLackAProgramAreNamedAndFailOnlyOnRequest() throws Exception {
+        mavenThatWrites(REPORT, """
+                <testcase name="renders" classname="dev.kvorum.ChartTest" time="0">
+                  <skipped type="x"><![CDATA[org.opentest4j.TestAbortedException: Assumption failed: no helm
+                </testcase>
+                <testcase name="searchesOnRequest" classname="dev.kvorum.ChartTest" time="0">
+                  <skipped message="System property [seconds] does not exist"/>
+                </testcase>
+                """, 0);
+        Outcome outcome = run("test");
+        assertThat(outcome.code()).isZero();
+        assertThat(outcome.said()).contains("1 could not run").endsWith("  skipped: ChartTest#renders: no helm\n");
+        assertThat(run(Map.of("KVORUM_SKIPS", "fail"), "test").code()).isEqualTo(1);
     }
 
     @Test
@@ -224,18 +270,12 @@ class LauncherTest {
 
     @Test
     void aFailedTestEndsWithTheLineThatRunsItAgain() throws Exception {
-        script(directory.resolve("bin/mvn"), """
-                #!/bin/sh
-                [ "$1" != -v ] || { echo 'Apache Maven 3.9.9'; exit 0; }
-                mkdir -p kv-node/core/target/surefire-reports
-                cat >kv-node/core/target/surefire-reports/TEST-dev.RingTest.xml <<'END'
+        mavenThatWrites(REPORT, """
                 <testcase name="ownersDiffer(int)[3]" classname="dev.kvorum.RingTest" time="0.1">
                   <failure message="no">no</failure>
                 </testcase>
                 <testcase name="passes" classname="dev.kvorum.RingTest" time="0.1"/>
-                END
-                exit 1
-                """);
+                """, 1);
         Outcome outcome = run("test");
         assertThat(outcome.code()).isEqualTo(1);
         assertThat(outcome.said().lines().filter(line -> line.contains("again:")))
@@ -248,6 +288,16 @@ class LauncherTest {
                 [ "$1" != -v ] || { echo 'Apache Maven %s'; exit 0; }
                 echo "$*" >>'%s/maven-calls'
                 """.formatted(version, directory));
+    }
+
+    /** The file is dated ahead, since a real build takes longer than a tick of the file system's clock. */
+    private void mavenThatWrites(String file, String text, int code) throws IOException {
+        maven("3.9.9");
+        Files.createDirectories(checkout.resolve(file).getParent());
+        Path content = Files.writeString(directory.resolve("content"), text);
+        Files.setLastModifiedTime(content, FileTime.from(Instant.now().plusSeconds(600)));
+        String writing = "cp -p '%s' %s\nexit %d\n".formatted(content, file, code);
+        Files.writeString(directory.resolve("bin/mvn"), writing, StandardOpenOption.APPEND);
     }
 
     private List<String> mavenCalls() throws IOException {

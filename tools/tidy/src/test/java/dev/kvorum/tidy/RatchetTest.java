@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RatchetTest {
@@ -57,6 +58,14 @@ class RatchetTest {
     void whatIsBelowItsMarkIsNotKept() {
         assertThat(sizesOf("class Ring { Ring(int a, int b, int c, int d, int e) { f(); } void g(boolean h) {} }"))
                 .containsOnlyKeys("dead-types a/src/main/java/Ring.java");
+    }
+
+    @Test
+    void aCrowdedPackageIsMeasured() {
+        Tree crowded = new Tree(IntStream.range(0, 26)
+                .mapToObj(number -> TreeFile.of("a/src/main/java/Part" + number + ".java", ""))
+                .toList());
+        assertThat(Sizes.aboveTheMarks(crowded)).containsEntry("package-files a/src/main/java", 26);
     }
 
     private static SortedMap<String, Integer> measured(int size) {

@@ -78,9 +78,9 @@ final class FeatureLevels {
 
     /**
      * The level up to which the hour does not apply. One that all builds in the log support shuts none of them out. And
-     * a node that has lost its data cannot get them back below {@link Feature#REBUILDS_LEVEL}, which is worse than losing the way
-     * back to the first release. The level then goes on to that of ring changes, because only there do volumes get a
-     * format that the first release refuses instead of taking it for damage.
+     * a node that has lost its data cannot get them back below {@link Feature#REBUILDS_LEVEL}, which is worse than
+     * losing the way back to the first release. The level then goes on to that of ring changes, because only there do
+     * volumes get a format that the first release refuses instead of taking it for damage.
      */
     private int withoutWaiting(StateForm.Snapshot applied) {
         AuthorityState state = applied.state();
