@@ -4,7 +4,7 @@
  * <p>The CustomResourceDefinition {@code crds/kvclusters.kvorum.dev.yaml} is generated from these Java types and
  * committed. A test fails if the two differ. Rules that a schema cannot express are written in CEL. The message of each
  * rule names the field, its value and what to do. Source: the Kubernetes CRD reference (structural schemas, validation
- * rules). May import Fabric8 and nothing else.
+ * rules). May import its sub-packages, Fabric8 and nothing else.
  */
 @NullMarked
 package dev.kvorum.crds;

@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 
-/** An HTTP client for the admin API that each node of the key-value store serves on port 9600. Thread-safe. */
+/** An HTTP client for the admin API that each node serves on port 9600. Thread-safe. */
 final class AdminClient implements AutoCloseable {
 
     private static final int PORT = 9600;

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Repeatedly kills the leader of the nodes' Raft group while clients send it commands through the admin API. No
- * acknowledged command may be lost or applied twice, and a new leader must be elected quickly.
+ * Repeatedly kills the authority's leader while clients send it commands through the admin API. No acknowledged command
+ * may be lost or applied twice, and a new leader must be elected quickly.
  */
 @Needs(Ability.KILL_NODE)
 class AuthorityE2E {
@@ -55,7 +55,8 @@ class AuthorityE2E {
     }
 
     /**
-     * Returns a percentile of the failover times, each measured from killing the Raft leader until another node leads.
+     * Returns a percentile of the failover times, each measured from killing the authority's leader until another node
+     * leads.
      *
      * @param rounds which percentile, from 1 to 100
      */
@@ -65,7 +66,7 @@ class AuthorityE2E {
     }
 
     /**
-     * Prints how long the Raft group had no leader each time the test killed its leader. Also prints how many of the
+     * Prints how long the authority had no leader each time the test killed its leader. Also prints how many of the
      * clients' admin commands were acknowledged, were refused or have an unknown outcome.
      */
     private static void report(List<Long> gapsMs, CommandLoad load) {
@@ -83,8 +84,8 @@ class AuthorityE2E {
     }
 
     /**
-     * Kills the Raft leader and waits until it has restarted. Returns the milliseconds from the kill until another node
-     * was the leader.
+     * Kills the authority's leader and waits until it has restarted. Returns the milliseconds from the kill until
+     * another node was the leader.
      */
     private long killLeader(AdminClient admin) throws Exception {
         List<Node> nodes = ground.nodes("demo");
@@ -111,7 +112,7 @@ class AuthorityE2E {
         return gapMs;
     }
 
-    /** The first of these nodes that reports itself as the Raft leader; null if none does. */
+    /** The first of these nodes that reports itself as the leader; null if none does. */
     private static @Nullable Node leader(AdminClient admin, List<Node> nodes) throws InterruptedException {
         for (Node node : nodes) {
             String leader = ring(admin, node).path("leader").asText("");
@@ -152,7 +153,7 @@ class AuthorityE2E {
     }
 
     /**
-     * Checks that the Raft group applied no request twice, using the requests with which test clients opened operator
+     * Checks that the authority applied no request twice, using the requests with which test clients opened operator
      * sessions. Each applied request takes the next session number. So the numbers must rise in log order, and no more
      * may be used up than requests were sent.
      */

@@ -16,9 +16,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Test clients that keep sending admin commands, through every node, to the nodes' Raft group. A command either creates
- * a bucket or opens a session, as the Kubernetes operator does before it changes a cluster. The clients record the log
- * index of each acknowledged command, and the commands whose outcome is unknown.
+ * Test clients that keep sending admin commands, through every node, to the authority. A command either creates a
+ * bucket or opens a session. The clients record the log index of each acknowledged command, and the commands whose
+ * outcome is unknown.
  */
 final class CommandLoad implements AutoCloseable {
 
@@ -134,7 +134,6 @@ final class CommandLoad implements AutoCloseable {
 
     /**
      * The session numbers that the cluster handed out to the test clients, keyed by the Raft log index of the request.
-     * A session number is the fencing token that a Kubernetes operator gets before it changes a cluster.
      */
     synchronized SortedMap<Long, Long> sessions() {
         return new TreeMap<>(sessionsByIndex);

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how the operator is fenced. To change a cluster it opens a session with the nodes' Raft group, and a later
- * session invalidates the earlier one. The test locks the operator out in this way, so it uses a cluster of its own.
+ * Tests how the operator is fenced. It changes a cluster under a session, which a later session ends. The test locks
+ * the operator out in this way, so it uses a cluster of its own.
  */
 class OperatorSessionE2E {
 

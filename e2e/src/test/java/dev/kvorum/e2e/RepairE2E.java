@@ -30,8 +30,8 @@ class RepairE2E {
 
     /**
      * How many hash tree comparisons anti-entropy needs to check all of a node's data twice against both peers. One
-     * comparison covers an eighth of the shards with one peer. The test waits for that many, because {@code
-     * /admin/v1/repair} shows a difference only after two comparisons in a row have found it.
+     * comparison covers one lane with one peer. The test waits for that many, because {@code /admin/v1/repair} shows a
+     * difference only after two comparisons in a row have found it.
      */
     private static final int TWO_ROUNDS = 32;
 

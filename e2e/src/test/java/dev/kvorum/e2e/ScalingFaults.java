@@ -109,9 +109,9 @@ final class ScalingFaults {
     }
 
     /**
-     * Waits until some shard's move between nodes is in the given stage, such as "copying". Then suspends the node with
-     * the given role in that move, such as its source. If the running resize ends first, starts another one (from 3 to
-     * 6 nodes or back) and tries again.
+     * Waits until some move is in the given stage, such as "copying". Then suspends the node with the given role in
+     * that move, such as its source. If the running resize ends first, starts another one (from 3 to 6 nodes or back)
+     * and tries again.
      */
     private Caught catchMove(String stage, Role role) {
         return trap.spring(stage, role)

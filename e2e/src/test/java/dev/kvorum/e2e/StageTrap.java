@@ -15,29 +15,28 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Holds the move of a shard between two nodes in a chosen stage, so that a test can inject a fault there. A stage may
- * last only milliseconds. So this class suspends an involved node with SIGSTOP, and asks another node whether the move
- * is still in that stage. If not, it resumes the node and tries the next move.
+ * Holds a move in a chosen stage, so that a test can inject a fault there. A stage may last only milliseconds. So this
+ * class suspends an involved node with SIGSTOP, and asks another node whether the move is still in that stage. If not,
+ * it resumes the node and tries the next move.
  *
  * <p>Before each suspension it waits until no client request is slow or being retried. Clients retry only once, so two
  * suspensions in a row could otherwise fail both attempts of a request.
  */
 record StageTrap(Ground ground, ScaledCluster cluster, Traffic traffic) {
     /**
-     * Which node to suspend while a shard moves: its old or new owner, the Raft leader, or a node that the move is
-     * waiting for.
+     * Which node to suspend while a shard moves: its source or target, the authority's leader, or a node that the move
+     * is waiting for.
      */
     enum Role {
         SOURCE,
         TARGET,
         LEADER,
-        /** Any node, except the Raft leader, that the admin API lists as holding up the move of the shard. */
+        /** Any node, except the authority's leader, that the admin API lists as holding up the move of the shard. */
         AWAITED
     }
 
     /**
-     * The result of suspending a node with SIGSTOP while a shard's move between nodes was in the stage that the test
-     * asked for.
+     * The result of suspending a node with SIGSTOP while a move was in the stage that the test asked for.
      *
      * @param frozen the node that is now suspended
      * @param witness a running node that confirmed the stage after the suspension
@@ -50,9 +49,8 @@ record StageTrap(Ground ground, ScaledCluster cluster, Traffic traffic) {
     }
 
     /**
-     * Polls the running resize until some shard's move between nodes is in the given stage, such as "copying". Then
-     * suspends the node with the given role in that move, such as its source. Returns empty if the resize finishes
-     * before that succeeds.
+     * Polls the running resize until some move is in the given stage, such as "copying". Then suspends the node with
+     * the given role in that move, such as its source. Returns empty if the resize finishes before that succeeds.
      */
     Optional<Caught> spring(String stage, Role role) {
         cluster.findNodes();

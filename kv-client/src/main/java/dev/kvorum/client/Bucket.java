@@ -11,10 +11,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Reads and writes the keys of one bucket, a named key space, over HTTP/2. Each request can choose its consistency
- * level. Concurrent writes may leave several values (siblings); a read returns them with a causal context, and a write
- * with that context replaces them. A write without a context replaces the values that the key's coordinating replica
- * has. Any thread may use a bucket.
+ * Reads and writes the keys of one bucket over HTTP/2. Each request can choose its consistency level. Concurrent writes
+ * may leave several values (siblings); a read returns them with a causal context, and a write with that context
+ * replaces them. A write without a context replaces the values that the key's home has. Any thread may use a bucket.
  */
 public final class Bucket {
 
@@ -49,8 +48,8 @@ public final class Bucket {
     }
 
     /**
-     * Reads a key like {@code get}, but returns an entry with a causal context even if the key has no value. If two
-     * clients create the key with that context, both values are kept as siblings, and neither overwrites the other.
+     * Reads a key like {@code get}, but returns an entry with a context even if the key has no value. If two clients
+     * create the key with that context, both values are kept as siblings, and neither overwrites the other.
      */
     public Future<Entry> lookUp(Key key, ReadOptions options) {
         return call(HttpMethod.GET, key, options.parameters, NO_BODY, Entry::of);

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *
  * @param siblings the values that are neither deleted nor expired, the newest first; more than one after concurrent
  *     writes
- * @param context an opaque causal context; a write that passes it back replaces exactly these values
+ * @param context opaque; a write that passes it back replaces exactly these values
  * @param etag the version, for {@link WriteOptions#ifMatch}; empty if there is no value
  * @param replicas how many replicas answered
  */
@@ -50,8 +50,8 @@ public record Entry(List<Value> siblings, String context, String etag, int repli
     }
 
     /**
-     * Parses the {@code multipart/mixed} body in which a node returns a key's concurrent values. The client uses this
-     * form because, unlike the JSON form, it keeps each value byte for byte.
+     * Parses the {@code multipart/mixed} body in which a node returns a key's siblings. The client uses this form
+     * because, unlike the JSON form, it keeps each value byte for byte.
      */
     private static List<Value> parts(byte[] body) {
         List<Value> values = new ArrayList<>();

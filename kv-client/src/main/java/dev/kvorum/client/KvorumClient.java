@@ -10,9 +10,9 @@ import io.vertx.core.Vertx;
 import java.util.regex.Pattern;
 
 /**
- * A client of one cluster, which sends each request to the replica that coordinates the writes of its key. Any thread
- * may use it. Its futures complete on the caller's Vert.x context, or else on the client's event loop, and fail with a
- * {@link dev.kvorum.client.error.KvorumException}. Concurrent requests take effect in any order.
+ * A client of one cluster, which sends each request to its key's home, the replica that coordinates the key's writes.
+ * Any thread may use it. Its futures complete on the caller's Vert.x context, or else on the client's event loop, and
+ * fail with a {@link dev.kvorum.client.error.KvorumException}. Concurrent requests take effect in any order.
  */
 public final class KvorumClient implements AutoCloseable {
 
@@ -47,8 +47,8 @@ public final class KvorumClient implements AutoCloseable {
     }
 
     /**
-     * Gives access to the bucket (key space) of this name over HTTP, with versions, concurrent values and a consistency
-     * level for each request. If the cluster has no such bucket, the requests fail.
+     * Gives access to the bucket of this name over HTTP, with versions, siblings and a consistency level for each
+     * request. If the cluster has no such bucket, the requests fail.
      */
     public Bucket bucket(String name) {
         if (!BUCKET_NAME.matcher(name).matches()) {

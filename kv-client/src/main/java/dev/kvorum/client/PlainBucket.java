@@ -15,7 +15,7 @@ import java.util.function.Function;
 /**
  * Reads and writes the default bucket over the Redis protocol (RESP), pipelined, at the consistency levels configured
  * for the bucket. Versions are hidden: a read returns the newest value, and a write replaces the values that the key's
- * coordinating replica has. Any thread may use it. Arrays are copied, so the caller may reuse them at once.
+ * home has. Any thread may use it. Arrays are copied, so the caller may reuse them at once.
  */
 public final class PlainBucket {
 
@@ -108,8 +108,8 @@ public final class PlainBucket {
 
     /**
      * Lists the keys that match a pattern such as {@code user:*}, in pages and in no order. The timeout applies to each
-     * page. Each node lists the keys that it coordinates. So the scan fails with {@code HOMES_CHANGED} if it sees keys
-     * get another coordinator meanwhile, because it could miss them.
+     * page. Each node lists the keys whose home it is. So the scan fails with {@code HOMES_CHANGED} if it sees keys get
+     * another home meanwhile, because it could miss them.
      *
      * @param reader takes a page; the next one is fetched when the future that it returns has succeeded
      */

@@ -33,7 +33,7 @@ public final class ReadOptions {
     /**
      * Makes the read see at least all writes that an earlier read or write of the same key saw.
      *
-     * @param context the causal context which that earlier request returned
+     * @param context the one that the earlier request returned
      */
     public ReadOptions withContext(String context) {
         return new ReadOptions(parameters.withHeader("kvorum-context", Checks.context(context)));

@@ -16,9 +16,8 @@ import java.util.Queue;
 import java.util.function.Function;
 
 /**
- * One scan of the cluster's keys, node by node. A node lists only the hash slots whose writes it coordinates at that
- * moment, as their "home". So after each page the scan asks that node whether any slot has got another home, and fails
- * if so, because it could miss keys.
+ * One scan of the cluster's keys, node by node. A node lists only the slots whose home it is at that moment. So after
+ * each page the scan asks that node whether any slot has got another home, and fails if so, because it could miss keys.
  */
 final class Scan {
 

@@ -5,8 +5,8 @@ import java.util.Locale;
 
 /**
  * How many replicas a write waits for, which values it replaces, and under which condition. Immutable. A write whose
- * condition does not hold fails with {@code PRECONDITION_FAILED}. Only the coordinating replica checks the condition,
- * so during a network partition it is not a guarantee.
+ * condition does not hold fails with {@code PRECONDITION_FAILED}. Only the key's home checks the condition, so during a
+ * network partition it is not a guarantee.
  */
 public final class WriteOptions {
 
@@ -38,7 +38,7 @@ public final class WriteOptions {
     }
 
     /**
-     * Replaces only the values known to the earlier request that returned this causal context. Values that were written
+     * Replaces only the values known to the earlier request that returned this context. Values that were written
      * concurrently stay beside the new one, as siblings.
      */
     public WriteOptions withContext(String context) {

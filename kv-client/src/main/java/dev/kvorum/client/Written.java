@@ -7,13 +7,12 @@ import java.util.Objects;
 /**
  * The result of an acknowledged write.
  *
- * @param context a causal context that includes this write; pass it to the next write of the key, or to a read that
- *     must see this one
+ * @param context covers this write; pass it to the next write of the key, or to a read that must see this one
  * @param etag the new version; empty after a deletion
  * @param created whether a value was put where there was none
  * @param replicas how many replicas held the write when it was acknowledged
  * @param zones in how many zones those replicas are
- * @param sloppy whether other nodes took the write in place of unreachable replicas (sloppy quorum)
+ * @param sloppy whether fallbacks took the write in place of unreachable replicas
  */
 public record Written(
         String context, String etag, boolean created, int replicas, int zones, Durability durability, boolean sloppy) {

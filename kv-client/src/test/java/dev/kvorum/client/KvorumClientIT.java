@@ -225,8 +225,8 @@ class KvorumClientIT {
     }
 
     /**
-     * Retries an assertion that holds only while no key gets another coordinating node. A pause of the test host can
-     * cause such a change at any time.
+     * Retries an assertion that holds only while no key gets another home. A pause of the test host can cause such a
+     * change at any time.
      */
     private static void eventually(Runnable assertion) {
         Awaitility.await()

@@ -57,7 +57,7 @@ final class ThreeNodes {
                         servers.stream().allMatch(server -> server.process().liveReplicas(0) == 3));
     }
 
-    /** The index of the node that coordinates the key's writes, according to the last of the three nodes. */
+    /** The index of the key's home, according to the last of the three nodes. */
     int home(Key key) {
         return ids.indexOf(servers.getLast().process().home(Slots.of(key.bytes()) * SHARDS / 16_384));
     }

@@ -5,7 +5,7 @@ import dev.kvorum.operator.node.NodeAdminException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Fakes what the nodes of one cluster agree on by Raft: the latest operator session, and the buckets. Thread-safe. */
+/** Fakes the authority of one cluster: the latest operator session, and the buckets. Thread-safe. */
 final class StandAuthority {
 
     private final List<Bucket> buckets;

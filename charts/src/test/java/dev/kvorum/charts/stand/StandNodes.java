@@ -19,9 +19,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fakes one healthy store node per address. A node is empty until the operator sends it the document that bootstraps
- * its cluster, and ready from then on. Nodes of one cluster see each other alive, and name the first voter as their
- * Raft leader.
+ * Fakes one healthy store node per address. A node is empty until the operator sends it the bootstrap document, and
+ * ready from then on. Nodes of one cluster see each other alive, and name the first voter as the leader.
  */
 final class StandNodes implements NodeAdmin {
 

@@ -132,7 +132,7 @@ public final class StandOperator implements AutoCloseable {
         return new LeaseHealth(leadership).call();
     }
 
-    /** How many reconciliations have succeeded so far. */
+    /** How many passes have succeeded so far. */
     public double passes() {
         return meters.get("kvorum.operator.reconcile.passes")
                 .tag("outcome", "succeeded")

@@ -11,8 +11,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether and how the number of nodes follows the load. If there are as many zones as copies of a shard, the autoscaler
- * keeps the number of nodes a multiple of the number of zones.
+ * Whether and how the number of nodes follows the load. If there are as many zones as replicas of a shard, the
+ * autoscaler keeps the number of nodes a multiple of the number of zones.
  *
  * @param minReplicas the fewest nodes, rounded up to such a multiple
  * @param maxReplicas the most nodes, rounded down to such a multiple

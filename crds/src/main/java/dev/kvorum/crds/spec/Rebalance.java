@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import java.util.Objects;
 
 /**
- * How data moves when shards are assigned to other nodes.
+ * How data moves in a ring change.
  *
  * @param bytesPerSecondPerNode the throttle of each node, such as {@code 50Mi}
  */
@@ -41,7 +41,7 @@ public record Rebalance(
         bytesPerSecondPerNode = Objects.requireNonNullElse(bytesPerSecondPerNode, BYTES_PER_SECOND);
     }
 
-    /** Whether a planned move of data starts by itself, or waits for a person's approval. */
+    /** Whether a planned ring change starts by itself, or waits for a person's approval. */
     public enum Approval {
         @JsonProperty("Auto")
         AUTO,

@@ -9,12 +9,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ring, the table of shards and their replicas, as the nodes report it.
+ * The ring, as the nodes report it.
  *
- * @param hash hash of the table; equal on all nodes that hold the same version of it
+ * @param hash hash of the table; equal on all nodes with the same epoch
  * @param movesRemaining how many shard replicas still have to move to another node
- * @param voters sorted names of the voters of the Raft group that decides the ring
- * @param leader name of that group's present or last known leader; null before the first election
+ * @param voters sorted names of the authority's voters
+ * @param leader name of the authority's present or last known leader; null before the first election
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RingStatus(

@@ -1,8 +1,8 @@
 package dev.kvorum.e2e.ground;
 
 /**
- * A capability that an end-to-end test may need from the Kubernetes cluster on which it runs. A test that needs one
- * that the cluster lacks is skipped.
+ * A capability that an end-to-end test may need from its ground. A test that needs one that the ground lacks is
+ * skipped.
  */
 public enum Ability {
     /** Tests can run {@code ./kvorum up}, {@code status}, {@code put} and the like. */

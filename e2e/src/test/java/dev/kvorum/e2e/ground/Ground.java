@@ -38,7 +38,7 @@ public interface Ground extends AutoCloseable {
         throw lacks(Ability.LOAD_IMAGES);
     }
 
-    /** The example KVCluster manifest that suits this Kubernetes cluster, changed to the given name and size. */
+    /** The example KVCluster manifest that suits this ground, changed to the given name and size. */
     String example(String cluster, int replicas);
 
     default void apply(String manifest, String... options) {

@@ -10,8 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The kinds of Kubernetes cluster on which the end-to-end tests can run. Each kind can tell whether it is available and
- * what it supports without being started.
+ * The kinds of {@link Ground}. Each kind can tell whether it is available and what it supports without being started.
  */
 enum GroundKind {
     STAND_IN("the stand-in") {
@@ -96,8 +95,7 @@ enum GroundKind {
     };
 
     /**
-     * The environment variable that chooses the Kubernetes cluster for a test run: {@code stand-in} (the local one of
-     * {@code ./kvorum up}), {@code real} or {@code k3s}.
+     * The environment variable that chooses the ground for a test run: {@code stand-in}, {@code real} or {@code k3s}.
      */
     static final String CHOICE = "KVORUM_E2E_GROUND";
 
@@ -116,12 +114,12 @@ enum GroundKind {
                         () -> new IllegalArgumentException(CHOICE + " is " + name + "; use stand-in, real or k3s"));
     }
 
-    /** The name of this kind of Kubernetes cluster, as the test report prints it. */
+    /** The name of this kind of ground, as the test report prints it. */
     String label() {
         return label;
     }
 
-    /** Why this kind of Kubernetes cluster cannot be used on this computer; empty if it can. */
+    /** Why this kind of ground cannot be used on this computer; empty if it can. */
     abstract Optional<String> absence();
 
     abstract Set<Ability> abilities();

@@ -3,10 +3,7 @@ package dev.kvorum.e2e.ground;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A Kubernetes cluster on which the tests have installed the operator. The methods delegate to its
- * {@link Installation}.
- */
+/** A ground on which the tests have installed the operator. The methods delegate to its {@link Installation}. */
 interface InstalledGround extends Ground {
 
     Installation installation();

@@ -5,10 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * Declares what a test needs from the Kubernetes cluster on which it runs. If something is missing, the test is skipped
- * with the reason.
- */
+/** Declares what a test needs from its ground. If something is missing, the test is skipped with the reason. */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Needs {

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * Skips tests whose {@link Needs} this run's Kubernetes cluster cannot meet. JUnit asks it for every test of this
- * module, before creating the test.
+ * Skips tests whose {@link Needs} this run's ground cannot meet. JUnit asks it for every test of this module, before
+ * creating the test.
  */
 public final class NeedsCondition implements ExecutionCondition {
 

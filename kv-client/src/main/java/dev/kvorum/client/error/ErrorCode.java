@@ -28,7 +28,7 @@ public enum ErrorCode {
     QUEUE_FULL,
     /** The client was closed. */
     CLOSED,
-    /** Another node began to coordinate some slots during a scan, so the scan could have missed keys. */
+    /** Some slots got another home during a scan, so the scan could have missed keys. */
     HOMES_CHANGED,
     /** The client does not understand the answer. It may be an error that a later release has added. */
     UNEXPECTED;

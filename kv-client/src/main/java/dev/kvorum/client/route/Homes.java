@@ -8,22 +8,19 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The cluster's topology as one node saw it at one moment: all nodes, and for each hash slot the node that coordinates
- * its writes, its "home".
- */
+/** The cluster's topology as one node saw it at one moment: all nodes, and the home of each slot. */
 public record Homes(List<Address> nodes, List<Range> ranges) {
 
     /**
-     * Asks a node for the topology. {@code CLUSTER SLOTS} would not do, because it omits the nodes that coordinate no
-     * hash slot at the moment.
+     * Asks a node for the topology. {@code CLUSTER SLOTS} would not do, because it omits the nodes that are the home of
+     * no slot at the moment.
      */
     public static final Request QUESTION = Request.Resp.of(Request.Purpose.PROBE, "CLUSTER", "NODES");
 
     private static final Pattern LINE = Pattern.compile("\\S+ (\\S+):(\\d+)@\\S+(?: \\S+){6}([-\\d ]*)");
     private static final Pattern RANGE = Pattern.compile("(\\d+)(?:-(\\d+))?");
 
-    /** The hash slots from {@code first} to {@code last}, both included, and the node that coordinates their writes. */
+    /** The slots from {@code first} to {@code last}, both included, and their home. */
     public record Range(int first, int last, Address home) {
 
         public Range {
@@ -57,7 +54,7 @@ public record Homes(List<Address> nodes, List<Range> ranges) {
         return new Homes(List.copyOf(nodes), List.copyOf(ranges));
     }
 
-    /** Whether every hash slot has a node that coordinates its writes. */
+    /** Whether every slot has a home. */
     public boolean isComplete() {
         return ranges.stream()
                         .mapToInt(range -> range.last() - range.first() + 1)

@@ -15,11 +15,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the node for each attempt of a request. It tracks the health of the nodes, and which node coordinates the
- * writes of each hash slot (the slot's "home").
+ * Chooses the node for each attempt of a request. It tracks the health of the nodes, and the home of each slot.
  *
  * <p>A node that gets a request for another node's slot forwards it, and sends no redirect. So the router must poll to
- * learn of new coordinators, and an outdated choice costs one more hop but never a wrong answer.
+ * learn of new homes, and an outdated choice costs one more hop but never a wrong answer.
  */
 final class Router {
 
@@ -68,7 +67,7 @@ final class Router {
         seeds.forEach(seed -> nodes.put(seed, new Node(seed)));
     }
 
-    /** The node that coordinates this hash slot, unless another node is in better health. Null if none is reachable. */
+    /** The slot's home, unless another node is in better health. Null if none is reachable. */
     @Nullable
     Address choose(int slot) {
         Node home = homeOfSlot[slot];
@@ -103,8 +102,8 @@ final class Router {
     }
 
     /**
-     * Polls nodes for their health and the topology, once a second or faster while a coordinator is unhealthy. Each
-     * time it asks one healthy node, in rotation, and all unhealthy ones.
+     * Polls nodes for their health and the topology, once a second or faster while a home is unhealthy. Each time it
+     * asks one healthy node, in rotation, and all unhealthy ones.
      */
     void tick(long nowMs) {
         long earlyMs = isInTrouble() ? PROBE_MS - PROBE_IN_TROUBLE_MS : 0;

@@ -5,10 +5,10 @@ import dev.kvorum.client.wire.Address;
 /** Where a request should go. */
 public sealed interface Target {
 
-    /** The target of a request that any node can answer. It is routed like a key of hash slot 0. */
+    /** The target of a request that any node can answer. It is routed like a key of slot 0. */
     Target ANY = new HomeOf(0);
 
-    /** The node that coordinates the writes of this hash slot, or another node while that one is unhealthy. */
+    /** The slot's home, or another node while that one is unhealthy. */
     record HomeOf(int slot) implements Target {}
 
     /** Sends the request to exactly this node, without failing over to another. */

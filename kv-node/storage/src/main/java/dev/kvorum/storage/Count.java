@@ -2,7 +2,7 @@ package dev.kvorum.storage;
 
 import dev.kvorum.storage.files.Damage;
 
-/** The result of counting the keys in a range of hash slots. */
+/** The result of counting the keys in a range of slots. */
 public sealed interface Count {
 
     record Counted(long keys) implements Count {}

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * The vote, the log and the applied state of one Raft group on disk. The node's single writer thread stores all changes
- * in the order of the calls, and reports each when it is synced. The changes of one call are all there after a crash,
- * or none of them. Used by one thread. {@link #read} and {@link #clear} block; the other methods never do.
+ * The vote, the log and the applied state of one Raft group on disk. The committer stores all changes in the order of
+ * the calls, and reports each when it is synced. The changes of one call are all there after a crash, or none of them.
+ * Used by one thread. {@link #read} and {@link #clear} block; the other methods never do.
  */
 public final class GroupRecords {
 

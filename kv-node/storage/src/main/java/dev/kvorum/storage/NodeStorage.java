@@ -72,8 +72,8 @@ public final class NodeStorage implements AutoCloseable {
 
     /**
      * Replaces a store that has lost or damaged data by an empty one. The old store is moved to {@code store.former}
-     * inside the data directory; an earlier one there is deleted. Only its count of node starts changes, because this
-     * open counts as one more. The new store gets a new volume id, and keeps the node id if any file still has it.
+     * inside the data directory; an earlier one there is deleted. Only its count of starts changes, because this open
+     * counts as one more. The new store gets a new volume id, and keeps the node id if any file still has it.
      *
      * <p>Later opens return {@link Recovery.Clean}. But the cluster must still learn that the old data are gone, so
      * {@link #arrival} reports the replacement until {@link #forgetArrival} is called.
@@ -90,7 +90,7 @@ public final class NodeStorage implements AutoCloseable {
         return open.volume().identity();
     }
 
-    /** Identifies this run of the node on this data directory, so that other nodes can detect an old copy. */
+    /** Identifies this start of the node on this volume, so that other nodes can detect an old copy. */
     public VolumeStarted start() {
         return start;
     }
@@ -149,39 +149,38 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     /**
-     * Remembers the number of the last write batch that another node reports as synced. If that node later reports a
-     * lower number, it runs on an old copy of its data. The highest number is stored with the next batch that is
-     * written anyway. Takes nanoseconds, so it can be called for every network frame.
+     * Remembers the commit number that another node reports as synced. If that node later reports a lower number, it
+     * runs on an old copy of its data. The highest number is stored with the next batch that is written anyway. Takes
+     * nanoseconds, so it can be called for every network frame.
      *
-     * @param volumeId the id of that node's data directory, 32 hex digits; the node must belong to the cluster
+     * @param volumeId the id of that node's volume, 32 hex digits; the node must belong to the cluster
      */
     public void witness(String volumeId, long syncedCommit) {
         open.sink().witnesses().saw(volumeId, syncedCommit);
     }
 
     /**
-     * The highest number of a synced write batch that another node has reported for its data directory; 0 for none.
-     * Kept across restarts. If that node now reports a lower number, it runs on an old copy of its data.
+     * The highest synced commit number that another node has reported for its volume; 0 for none. Kept across restarts.
+     * If that node now reports a lower number, it runs on an old copy of its data.
      */
     public long witnessed(String volumeId) {
         return open.sink().witnesses().highest(volumeId);
     }
 
     /**
-     * Forgets how many write batches another node has reported as synced in a data directory that the cluster no longer
-     * uses. The number served to detect a restart on an old copy of that directory. It is deleted from the disk with
-     * this node's next write batch.
+     * Forgets the commit number that another node has reported for a volume that the cluster no longer uses. It is
+     * deleted from the disk with this node's next write batch.
      */
     public void forgetWitnessed(String volumeId) {
         open.sink().witnesses().forget(volumeId);
     }
 
-    /** Queues a write for the storage's writer thread and returns at once. The result says if it was accepted. */
+    /** Queues a write for the committer and returns at once. The result says if it was accepted. */
     public Submitted submit(WriteOp op) {
         return committer.submit(op);
     }
 
-    /** Queues a write without waking the writer thread, so that writes before {@link #wake} can share a batch. */
+    /** Queues a write without waking the committer, so that writes before {@link #wake} can share a batch. */
     public Submitted queue(WriteOp op) {
         return committer.queue(op);
     }
@@ -203,14 +202,14 @@ public final class NodeStorage implements AutoCloseable {
         reader.each(family, from, to, visitor);
     }
 
-    /** Wakes the storage's writer thread, so that it writes the queued operations. */
+    /** Wakes the committer, so that it writes the queued operations. */
     public void wake() {
         committer.wake();
     }
 
     /**
-     * The number of the last write batch known to be synced. The node tells other nodes this number, so that they
-     * notice if it later restarts on an old copy of its data.
+     * The highest commit number known to be synced. The node tells other nodes this number, so that they notice if it
+     * later restarts on an old copy of its data.
      */
     public long syncedCommit() {
         return open.sink().syncedNumber();
@@ -227,7 +226,7 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     /**
-     * Reads one page of the objects in a range of hash slots; blocks.
+     * Reads one page of the objects in a range of slots; blocks.
      *
      * @param fromSlot start of the range, inclusive
      * @param toSlot end of the range, exclusive; at most {@link StoredKey#SLOTS}
@@ -248,7 +247,7 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     /**
-     * Stores a named metadata value, such as the cluster's initial configuration. Blocks until it is synced.
+     * Stores a named metadata value, such as the bootstrap document. Blocks until it is synced.
      *
      * @throws IOException when it was not written, or when nobody knows whether it was
      */
@@ -257,16 +256,16 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     /**
-     * Reads a named metadata value, such as the cluster's initial configuration, that {@link #putMeta} has stored.
-     * Blocks, and never returns {@link Read.NeedsIo}.
+     * Reads a named metadata value, such as the bootstrap document, that {@link #putMeta} has stored. Blocks, and never
+     * returns {@link Read.NeedsIo}.
      */
     public Read getMeta(String name) {
         return reader.get(Family.META, metaKey(name));
     }
 
     /**
-     * Records that this node has fetched from other replicas the unsynced writes that a kernel restart may have cost
-     * it. The next open can return {@link Recovery.Clean} again. Durable on return.
+     * Records that this node has merged, and so has the unsynced writes that a kernel restart may have cost it. The
+     * next open can return {@link Recovery.Clean} again. Durable on return.
      */
     public void merged() {
         stand(Completeness.COMPLETE);
@@ -290,7 +289,7 @@ public final class NodeStorage implements AutoCloseable {
         }
     }
 
-    /** Whether free disk space is below the configured minimum. Client writes are refused until space is freed. */
+    /** Whether free disk space is below the reserve. Client writes are refused until space is freed. */
     public boolean full() {
         return open.space().full();
     }

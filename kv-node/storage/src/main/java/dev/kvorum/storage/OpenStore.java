@@ -10,8 +10,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * All that a node holds while its data directory is open: the directory's lock, RocksDB and its writer, and the small
- * files beside the database. Also the trackers of damage and free disk space. They are closed together.
+ * All that a node holds while its data directory is open: the directory's lock, RocksDB and the committer, and the
+ * small files beside the database. Also the trackers of damage and free disk space. They are closed together.
  */
 record OpenStore(
         DirectoryLock lock, RocksStore store, VolumeFiles volume, RocksSink sink, DamageLog damages, DiskSpace space)

@@ -70,7 +70,7 @@ final class Opening {
         return locked(lock -> renew(lock, verdict));
     }
 
-    /** Replaces the store of a node that has left the cluster for good by an empty store with a new node id. */
+    /** Replaces the store of a retired node by an empty store with a new node id. */
     Recovery openAsNewNode(Identity retired) throws IOException {
         return locked(lock -> {
             if (!readOwners().told(config.name()).equals(Optional.of(retired))) {

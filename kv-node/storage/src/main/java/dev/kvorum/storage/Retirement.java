@@ -5,13 +5,13 @@ import dev.kvorum.storage.rocks.StoredKey;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Lets the data directory of a node that has left the cluster for good be reused by a new node. All methods block. */
+/** Lets the data directory of a retired node be reused by a new node. All methods block. */
 public final class Retirement {
     private static final String MARK = "retired";
 
     private Retirement() {}
 
-    /** Records durably that this node was taken out of the cluster for good. */
+    /** Records durably that this node is retired. */
     public static void mark(NodeStorage storage) throws IOException {
         storage.putMeta(MARK, new byte[] {1});
     }

@@ -37,8 +37,8 @@ public final class StoreHashes {
     }
 
     /**
-     * Reads all objects of these hash slots, and corrects their leaves in the hash tree; blocks. Must not run twice at
-     * once for a slot.
+     * Reads all objects of these slots, and corrects their leaves in the hash tree; blocks. Must not run twice at once
+     * for a slot.
      *
      * @return how many bytes were read; empty if the store is damaged or closed
      */

@@ -9,9 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Stores the small records ("notes") that replication keeps beside the objects, by name, in the column family {@code
- * hints}. A note is a write kept for an absent replica, or the time up to which a shard's tombstones may have been
- * removed.
+ * Stores the lanes' notes by name in the column family {@code hints}. A note is a small record beside the objects: a
+ * hint, a horizon or the mark of a stray.
  */
 public final class StoreNotes {
     private final NodeStorage storage;
@@ -20,11 +19,7 @@ public final class StoreNotes {
         this.storage = storage;
     }
 
-    /**
-     * Builds one atomic change that stores replication's named records in the column family {@code hints}. Each holds a
-     * write kept for an absent replica, or the time up to which a shard's tombstones may have been removed. A record
-     * with empty content is deleted instead.
-     */
+    /** Builds one atomic change that stores notes. A note with empty content is deleted instead. */
     public static Change change(List<Note> notes) {
         return new Change.Together(notes.stream().map(StoreNotes::change).toList());
     }
@@ -45,10 +40,7 @@ public final class StoreNotes {
                 : new Change.Put(Family.HINTS, note.name(), note.content());
     }
 
-    /**
-     * Reads a range of keys from the column family {@code hints}, in order, until a page limit is reached; blocks. The
-     * results are writes kept for absent replicas, or the times up to which shards' tombstones may have been removed.
-     */
+    /** Reads a range of notes, in order, until a page limit is reached; blocks. */
     public List<Note> read(Note.Range range, PageLimits limits) throws IOException {
         List<Note> notes = new ArrayList<>();
         long[] bytes = new long[1];

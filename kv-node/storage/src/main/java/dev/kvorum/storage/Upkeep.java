@@ -150,7 +150,7 @@ public final class Upkeep {
         }
     }
 
-    /** Marks the data directory with the newest format number, so that older releases refuse it. Durable on return. */
+    /** Marks the volume with the newest format number, so that older releases refuse it. Durable on return. */
     public void raiseFormat() throws IOException {
         if (!gate.enter()) {
             throw new IOException("the storage is closed");
@@ -175,9 +175,9 @@ public final class Upkeep {
     }
 
     /**
-     * Frees the disk space of deleted ranges of hash slots. Without further writes, RocksDB would keep their logs and
-     * tables for ever. Tables that lie within a range go first, because that makes room for compacting the others. A
-     * range that no longer takes space is skipped, so a table file with many of these ranges is rewritten only once.
+     * Frees the disk space of deleted ranges of slots. Without further writes, RocksDB would keep their logs and tables
+     * for ever. Tables that lie within a range go first, because that makes room for compacting the others. A range
+     * that no longer takes space is skipped, so a table file with many of these ranges is rewritten only once.
      *
      * @return how many of the ranges needed a compaction
      * @throws IOException if a range has kept its space; the others were still tried

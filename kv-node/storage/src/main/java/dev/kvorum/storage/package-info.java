@@ -14,7 +14,7 @@
  * </ul>
  *
  * <p>The page {@code docs/internals/storage.md} explains what RocksDB checks by itself and what it does not. Imports
- * {@code core.ring} (node ids), its own sub-packages, and RocksDB.
+ * {@code core} values, its own sub-packages, and RocksDB.
  */
 @NullMarked
 package dev.kvorum.storage;

@@ -32,9 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDBException;
 
 /**
- * Damages every kind of file in a data directory in every way, at several places, and opens the directory. Either the
- * open reports the damage and changes nothing, or a read reports it, or all data and metadata are intact. After a
- * report by the open, an empty store must be able to replace the damaged one.
+ * Damages every kind of file on a volume in every way, at several places, and opens it. Either the open reports the
+ * damage and changes nothing, or a read reports it, or all data and metadata are intact. After a report by the open, an
+ * empty store must be able to replace the damaged one.
  */
 class DamageIT {
 
@@ -95,8 +95,8 @@ class DamageIT {
     private record Case(Path file, Harm harm, long at, long content, String what) {}
 
     /**
-     * Builds the data directory to damage, in three runs of the storage. The first two leave table files, and each is
-     * copied to {@code older} as a source of outdated files. The third leaves an unflushed log.
+     * Builds the volume to damage, in three runs of the storage. The first two leave table files, and each is copied to
+     * {@code older} as a source of outdated files. The third leaves an unflushed log.
      */
     private static void makeTemplate(Volume template, Path older, NodeId node) throws IOException {
         try (NodeStorage storage = open(template)) {
@@ -162,9 +162,8 @@ class DamageIT {
     }
 
     /**
-     * Checks a data directory that opens, but reports that writes may be missing and must be fetched from other
-     * replicas. A lost log or a shortened MANIFEST can cause that. So can an outdated version of the file named {@code
-     * commit}, which records the last acknowledged write batch.
+     * Checks a volume that opens, but reports that writes may be missing, so that the node must merge. A lost log or a
+     * shortened MANIFEST can cause that. So can an outdated version of the file {@code commit}.
      */
     private static void judgeMerging(Volume volume, Case harmed) throws RocksDBException {
         assertThat(kind(harmed.file())).as(harmed.what()).isIn("commit", "log", "MANIFEST");
@@ -276,8 +275,8 @@ class DamageIT {
     }
 
     /**
-     * Finds an outdated version of the file in the earlier copies of the data directory. If none differs, returns
-     * another file of the same kind, or as a last resort the file itself.
+     * Finds an outdated version of the file in the earlier copies of the volume. If none differs, returns another file
+     * of the same kind, or as a last resort the file itself.
      */
     private static Path olderCopy(Path older, Volume template, Path file) throws IOException {
         for (String life : List.of("1", "0")) {
@@ -293,7 +292,7 @@ class DamageIT {
                 .orElse(template.dataDir().resolve(file));
     }
 
-    /** The file of the same name in another data directory, else one of its kind. */
+    /** The file of the same name on another volume, else one of its kind. */
     private static Path counterpart(Path root, Path file) throws IOException {
         Path same = root.resolve(file);
         return Files.exists(same)

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that an open notices a write-ahead log that was copied from another data directory. RocksDB alone would not: it
- * checks a log's number, size and sequence numbers, which are equal in two directories that took the same batches.
+ * Tests that an open notices a write-ahead log that was copied from another volume. RocksDB alone would not: it checks
+ * a log's number, size and sequence numbers, which are equal in two volumes that took the same batches.
  */
 class ForeignLogIT {
 
@@ -44,8 +44,8 @@ class ForeignLogIT {
     }
 
     /**
-     * Creates a data directory with several write-ahead logs. Each flush of the objects' memtable begins a new log, and
-     * the old logs stay because the other column families were not flushed.
+     * Creates a volume with several write-ahead logs. Each flush of the objects' memtable begins a new log, and the old
+     * logs stay because the other column families were not flushed.
      */
     private Volume filled(String name) throws IOException {
         Volume volume = new Volume(directory.resolve(name));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.RocksDBException;
 
-/** Tests that a data directory of a newer release is refused and left unchanged, so that release can still use it. */
+/** Tests that a volume of a newer release is refused and left unchanged, so that release can still use it. */
 class FormatIT {
 
     private final Volume volume;

@@ -41,7 +41,7 @@ class RenewalIT {
         this.former = Identity.mint("nobody");
     }
 
-    /** Prepares a damaged data directory: it is opened twice, and then RocksDB's file {@code CURRENT} is deleted. */
+    /** Prepares a damaged volume: it is opened twice, and then RocksDB's file {@code CURRENT} is deleted. */
     @BeforeEach
     void damage() throws IOException {
         volume.open().close();

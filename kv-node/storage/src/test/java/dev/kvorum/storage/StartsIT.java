@@ -120,8 +120,8 @@ class StartsIT {
     }
 
     /**
-     * An old copy of a whole data directory looks intact, and only other nodes can recognise it. It repeats a count of
-     * node starts that was already registered, and its last batch number is lower than the one that they remember.
+     * An old copy of a whole volume looks intact, and only other nodes can recognise it. It repeats a count of starts
+     * that was already registered, and its commit number is lower than the one that they remember.
      */
     @Test
     void anOlderCopyOfTheWholeDirectoryIsBehindWhatOthersHeard(@TempDir Path elsewhere) throws IOException {

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests how the storage keeps facts that it learns from other nodes. These are the id by which the cluster knows this
- * node, and reports that this node has lost data. It also keeps how far each other node has written its own disk, to
- * recognise one that returns on an old backup.
+ * node, and reports that this node has lost data. It also keeps each other node's commit number, to recognise one that
+ * returns on an old backup.
  */
 class TrustIT {
 

@@ -21,7 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/** A data directory for tests, with a fake kernel boot id and mount, so that reboots and remounts can be simulated. */
+/** A volume for tests, with a fake kernel boot id and mount, so that reboots and remounts can be simulated. */
 final class Volume {
 
     static final StorageConfig.Memory SMALL = new StorageConfig.Memory(8 << 20, 6 << 20, 8 << 20);
@@ -80,7 +80,7 @@ final class Volume {
         show("mount", String.valueOf(PageCache.UNKNOWN));
     }
 
-    /** Copies the data directory as it is now. The copy has the same simulated boot id. */
+    /** Copies the volume as it is now. The copy has the same simulated boot id. */
     Volume copy(String name) {
         try {
             Path copy = directory.resolve(name);
@@ -129,7 +129,7 @@ final class Volume {
         }
     }
 
-    /** Opens the data directory, and simulates a crash right after the given step. */
+    /** Opens the volume, and simulates a crash right after the given step. */
     Recovery recoverUntil(Passage.Step last) {
         try {
             return new Opening(config(), cutOffAfter(last)).open();
@@ -163,7 +163,7 @@ final class Volume {
         };
     }
 
-    /** Opens the data directory, and fails the test unless that yields a usable storage. */
+    /** Opens the volume, and fails the test unless that yields a usable storage. */
     NodeStorage open() {
         return storage(recover());
     }

@@ -37,9 +37,9 @@ import java.util.Set;
 import org.jboss.logging.Logger;
 
 /**
- * Carries out the planned actions of one reconciliation, in order, while this operator is the leader. It stops at the
- * first action that fails, and the next reconciliation plans again. As an exception, it goes on with the later actions
- * if a node refuses a setting, a bucket or a scaling request.
+ * Carries out the planned actions of one pass, in order, while this operator is the leader. It stops at the first
+ * action that fails, and the next pass plans again. As an exception, it goes on with the later actions if a node
+ * refuses a setting, a bucket or a scaling request.
  */
 @Singleton
 public class Actor {
@@ -52,8 +52,8 @@ public class Actor {
     private static final int TOO_MANY = 429;
 
     /**
-     * HTTP codes of a refused eviction that do not fail the reconciliation. The pod is gone, was replaced, or is
-     * protected by the disruption budget until another pod is back. A later reconciliation tries again.
+     * HTTP codes of a refused eviction that do not fail the pass. The pod is gone, was replaced, or is protected by the
+     * disruption budget until another pod is back. A later pass tries again.
      */
     private static final Set<Integer> IN_ITS_TIME = Set.of(NOT_FOUND, CONFLICT, TOO_MANY);
 
@@ -206,8 +206,8 @@ public class Actor {
     }
 
     /**
-     * The number of this operator's session with the cluster, a fencing token that is sent with each change. The plan
-     * cannot carry the number, because an earlier action of the same plan may have opened the session.
+     * The number of this operator's session, which is sent with each change. The plan cannot carry the number, because
+     * an earlier action of the same plan may have opened the session.
      */
     private long number(String clusterId) {
         return switch (sessions.of(clusterId)) {
@@ -263,8 +263,8 @@ public class Actor {
 
     /**
      * The reason that the Kubernetes Event for this action shows. There is no event for {@code OpenSession}, by which
-     * each new operator process gets its fencing token from the cluster. That concerns no user, and would show up at
-     * each restart of the operator.
+     * each new operator process opens its session. That concerns no user, and would show up at each restart of the
+     * operator.
      */
     private static Optional<Reason> reason(Action action) {
         return switch (action) {

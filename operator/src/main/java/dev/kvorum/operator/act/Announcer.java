@@ -34,8 +34,7 @@ public class Announcer {
     }
 
     /**
-     * Shows this status in the metrics. Called after every pass (reconciliation), even if the status did not change and
-     * is not written.
+     * Shows this status in the metrics. Called after every pass, even if the status did not change and is not written.
      */
     public void measure(KVCluster resource, KVClusterStatus status) {
         meter.show(resource, status);

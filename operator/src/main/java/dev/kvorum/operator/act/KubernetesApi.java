@@ -32,7 +32,7 @@ public class KubernetesApi implements Api {
 
     /**
      * A client without retries, used for evictions. If a disruption budget refuses an eviction, the normal client would
-     * retry for minutes and block the reconciliation.
+     * retry for minutes and block the pass.
      */
     private final KubernetesClient impatient;
 

@@ -1,9 +1,6 @@
 package dev.kvorum.operator.act;
 
-/**
- * A write was not sent because this operator is not the leader, and another operator may be acting. The pass
- * (reconciliation) ends.
- */
+/** A write was not sent because this operator is not the leader, and another operator may be acting. The pass ends. */
 public final class NotLeadingException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

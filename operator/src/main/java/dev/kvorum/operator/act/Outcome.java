@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of the actions of one reconciliation.
+ * The result of the actions of one pass.
  *
  * @param deeds the actions that succeeded, to be reported in {@code status.journal} and as Kubernetes Events
  * @param failure why an action failed, if one did; most failures also keep the later actions from being tried

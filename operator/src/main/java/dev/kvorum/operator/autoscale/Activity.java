@@ -9,9 +9,6 @@ public enum Activity {
     STEADY,
     /** The number of nodes is changing: new pods start, shards move, or emptied nodes are removed. */
     RESIZING,
-    /**
-     * A node copies lost data from other replicas, or a rolling restart runs. Reported instead of {@link #RESIZING} if
-     * both apply.
-     */
+    /** A node rebuilds, or a rolling restart runs. Reported instead of {@link #RESIZING} if both apply. */
     REPAIRING
 }

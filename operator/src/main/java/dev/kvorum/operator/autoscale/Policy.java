@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of a cluster that the autoscaler needs. They may change from one sample of the load to the next.
  *
- * @param round the step in which nodes are added or removed: one node per zone if there are as many zones as copies of
- *     a shard, else 1
- * @param fewest the fewest nodes that can hold all copies of a shard and leave no zone empty
+ * @param round the step in which nodes are added or removed: one node per zone if there are as many zones as replicas
+ *     of a shard, else 1
+ * @param fewest the fewest nodes that can hold all replicas of a shard and leave no zone empty
  * @param cpuCores {@code requests.cpu} of a node, or else its limit; 0 if neither is set, which counts as one core
  */
 public record Policy(Autoscaling spec, int round, int fewest, int shards, double cpuCores) {
@@ -22,18 +22,18 @@ public record Policy(Autoscaling spec, int round, int fewest, int shards, double
             throw new IllegalArgumentException("round, fewest and shards must be at least 1");
         }
         cpuCores = cpuCores > 0 ? cpuCores : 1;
-        // Scale in steps of one node if no multiple of the step size (round) lies within the allowed numbers of nodes.
+        // Scale in steps of one node if no multiple of the round lies within the allowed numbers of nodes.
         if (Math.ceilDiv(lowerLimit(spec, fewest), round) > upperLimit(spec) / round) {
             round = 1;
         }
     }
 
-    /** The fewest nodes that the autoscaler may choose, rounded up to a multiple of the step in which it scales. */
+    /** The fewest nodes that the autoscaler may choose, rounded up to a multiple of the round. */
     public int min() {
         return wholeRounds(lowerLimit(spec, fewest));
     }
 
-    /** The most nodes that the autoscaler may choose, rounded down to a multiple of the step in which it scales. */
+    /** The most nodes that the autoscaler may choose, rounded down to a multiple of the round. */
     public int max() {
         return Math.max(min(), upperLimit(spec) / round * round);
     }

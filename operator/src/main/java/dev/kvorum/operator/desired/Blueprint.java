@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param zoneSettings the settings from which the pods are made, by zone
  * @param formerFiles settings files that pods of an earlier pod template still mount, by their key in the ConfigMap
  * @param topology how many nodes run, or are to run, in each zone
- * @param factor the number of copies of each shard
- * @param document the JSON document that tells the first nodes how to form the cluster; empty until it is made
+ * @param factor the number of replicas of each shard
+ * @param document the bootstrap document as JSON; empty until it is made
  * @param live settings that running nodes have accepted without a restart, and that nodes must also get when they
  *     start; a null value means the default
  * @param site the operator's own namespace and the nodes' admin port

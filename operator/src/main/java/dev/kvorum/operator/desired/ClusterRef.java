@@ -51,8 +51,8 @@ public record ClusterRef(String namespace, String name, String uid) {
     public static final String REPLACE = "kvorum.dev/replace";
 
     /**
-     * Annotation with which a person approves a planned move of shards, if {@code rebalance.approval} is Manual. Its
-     * value is the name of the plan, which the KVCluster's status shows.
+     * Annotation with which a person approves a planned ring change, if {@code rebalance.approval} is Manual. Its value
+     * is the name of the plan, which the KVCluster's status shows.
      */
     public static final String APPROVED_PLAN = "kvorum.dev/approved-plan";
 

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 
 /**
  * The ConfigMap of a KVCluster. It holds the nodes' settings files, which the pods mount. The operator also keeps its
- * own records there: the settings from which each zone's pods were made, the last valid spec, and the document that
- * bootstraps the cluster.
+ * own records there: the settings from which each zone's pods were made, the last valid spec, and the bootstrap
+ * document.
  */
 public final class NodeConfigMap {
 
@@ -20,8 +20,8 @@ public final class NodeConfigMap {
      */
     public static final String SETTINGS = "kv-node.yaml";
     /**
-     * ConfigMap key of the bootstrap document, which tells the first nodes how to form the cluster. It is stored before
-     * any node gets it, so that a restarted operator sends the same one.
+     * ConfigMap key of the bootstrap document. It is stored before any node gets it, so that a restarted operator sends
+     * the same one.
      */
     public static final String DOCUMENT = "bootstrap.json";
     /**

@@ -29,9 +29,9 @@ public final class Placement {
     }
 
     /**
-     * Asks the scheduler to put each node on a host of its own. If there are at least as many zones as copies of a
-     * shard, this is only a preference, because the zones keep the copies apart. With fewer zones it is a requirement,
-     * because two copies could otherwise share a host. Affinity from the spec is added.
+     * Asks the scheduler to put each node on a host of its own. If there are at least as many zones as replicas of a
+     * shard, this is only a preference, because the zones keep the replicas apart. With fewer zones it is a
+     * requirement, because two replicas could otherwise share a host. Affinity from the spec is added.
      */
     static Affinity affinity(Blueprint blueprint, Zone zone) {
         Map<String, Object> asked = Objects.requireNonNullElse(

@@ -29,8 +29,8 @@ import org.jboss.logging.Logger;
  * take over at once.
  *
  * <p>An operator that loses the Lease writes nothing more and ends its process at once, because another may act from
- * then on. An operator that is asked to stop first ends its passes (reconciliations) and then releases the Lease. If
- * its service account may not use the Lease, an operator keeps trying and reports which permission it lacks.
+ * then on. An operator that is asked to stop first ends its passes and then releases the Lease. If its service account
+ * may not use the Lease, an operator keeps trying and reports which permission it lacks.
  */
 @Singleton
 public final class Leadership implements Fence {
@@ -113,14 +113,14 @@ public final class Leadership implements Fence {
     }
 
     /**
-     * Records that the operator is shutting down, before the Java Operator SDK stops its reconciliations. The Lease is
-     * still renewed until they have ended.
+     * Records that the operator is shutting down, before the Java Operator SDK stops its passes. The Lease is still
+     * renewed until they have ended.
      */
     public void onStop(@Observes @Priority(1) ShutdownEvent event) {
         isStopping = true;
     }
 
-    /** Releases the Lease at shutdown, after the Java Operator SDK has stopped its reconciliations. */
+    /** Releases the Lease at shutdown, after the Java Operator SDK has stopped its passes. */
     public void onStopped(@Observes @Priority(Interceptor.Priority.LIBRARY_AFTER + 200) ShutdownEvent event) {
         if (!settings.leaderElection()) {
             return;

@@ -15,7 +15,7 @@ import java.util.List;
  * @param read number of replicas that a read waits for: {@code one}, {@code quorum}, {@code all} or a number
  * @param write number of replicas that a write waits for, spelled as for {@code read}
  * @param nodes the first nodes, sorted by zone, then pod ordinal
- * @param voters ids of the first voters of the cluster's Raft group, which assigns shards to nodes
+ * @param voters ids of the first voters of the authority
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -76,8 +76,8 @@ public record BootstrapDocument(
     public record Ports(int http, int resp, int peer, int membership, int admin) {}
 
     /**
-     * A bucket: a named key space with its settings. {@code read} and {@code write} say how many replicas a request
-     * waits for: {@code one}, {@code quorum}, {@code all} or a number.
+     * A bucket with its settings. {@code read} and {@code write} say how many replicas a request waits for:
+     * {@code one}, {@code quorum}, {@code all} or a number.
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Bucket(String name, String mode, String conflict, Object read, Object write, boolean sloppy) {}

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * left out, so two reports differ only if the member's state changed.
  *
  * @param state {@code alive}, {@code suspect}, {@code dead} or {@code left}
- * @param votes whether the member is a voter of the cluster's Raft group
- * @param leads whether the member leads that group, as far as the node that was asked knows
+ * @param votes whether the member is a voter of the authority
+ * @param leads whether the member leads the authority, as far as the node that was asked knows
  * @param unlinked whether the member is alive, but the node has had no link to it for some seconds; older nodes
  *     do not say
  * @param authority the member's state in the authority, such as {@code active} or {@code lost}; null if it has none

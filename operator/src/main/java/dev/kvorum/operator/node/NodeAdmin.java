@@ -28,18 +28,15 @@ public interface NodeAdmin {
     RingAdmin resizing();
 
     /**
-     * Opens a session with the cluster's Raft group, to fence off earlier operator processes. From then on the group
-     * refuses changes that are sent under an earlier session, whichever operator opened it.
+     * Opens a session with the authority, to fence off earlier operator processes. From then on the authority refuses
+     * changes that are sent under an earlier session, whichever operator opened it.
      *
      * @param operator name of this operator
      * @return the number of the session, to be sent with each change
      */
     long openSession(Door door, String operator);
 
-    /**
-     * Creates a bucket (a named key space) in the cluster. Does nothing if a bucket with the same name and settings
-     * exists already.
-     */
+    /** Creates a bucket in the cluster. Does nothing if a bucket with the same name and settings exists already. */
     void declareBucket(Door door, long session, BootstrapDocument.Bucket bucket);
 
     /**
@@ -55,8 +52,8 @@ public interface NodeAdmin {
     void changeSettings(Door door, Map<String, @Nullable String> settings);
 
     /**
-     * Sends an empty node the document that makes it a member of a new cluster. When this returns, the node has the
-     * document on disk. The same document may be sent again.
+     * Sends an empty node the bootstrap document. When this returns, the node has the document on disk. The same
+     * document may be sent again.
      */
     void found(Door door, BootstrapDocument document);
 

@@ -25,17 +25,14 @@ public final class NodeAdminException extends RuntimeException {
         this.code = code;
     }
 
-    /**
-     * Whether the cluster refused the request because another operator has opened a later session, and with it taken
-     * over the right to change the cluster.
-     */
+    /** Whether the cluster refused the request because another operator has opened a later session. */
     public boolean isSuperseded() {
         return code.equals(SUPERSEDED);
     }
 
     /**
-     * Whether the cluster's Raft group refused the request because it does not know the operator's session. This
-     * happens after a forced recovery of the group has lost its latest log entries.
+     * Whether the authority refused the request because it does not know the operator's session. This happens after a
+     * recovery by force has lost its latest log entries.
      */
     public boolean isSessionUnknown() {
         return code.equals(UNKNOWN);
@@ -55,7 +52,7 @@ public final class NodeAdminException extends RuntimeException {
 
     /**
      * Whether the node refused only because the request came too early or was based on outdated state, such as removing
-     * a node that still holds shards. This is not reported as a failure, and a later reconciliation tries again.
+     * a node that still holds shards. This is not reported as a failure, and a later pass tries again.
      */
     public boolean isUntimely() {
         return List.of("node_votes", "node_owns_shards", "change_running", "stale")

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param id 40 hex digits, generated when the node first starts on an empty volume
  * @param reason why the node does not serve, as text for the status of the KVCluster
  * @param clusterId id of the node's cluster; null if it belongs to none yet
- * @param epoch version of the node's ring, the table of shards and their replicas; 0 if it has none
+ * @param epoch of the node's ring; 0 if it has none
  * @param ringHash hash of that ring; null if the node has none
- * @param buckets the cluster's key spaces, in the format in which the operator sends them to nodes
- * @param nodes ids of the nodes in the document from which the cluster was created
+ * @param buckets those of the cluster, in the format in which the operator sends them to nodes
+ * @param nodes ids of the nodes in the bootstrap document
  * @param steady false for some seconds after the node's process started or stalled; null from an old node that does not
  *     report it
  * @param full whether the node stores no writes, because its disk is full; older nodes do not say
@@ -52,8 +52,8 @@ public record NodeReport(
     }
 
     /**
-     * Whether the node's process has run for a while since its start or its last long stall, so that it may coordinate
-     * writes again. In a rolling restart, the operator waits for this before it restarts the next node.
+     * Whether the node is steady, so that it may be a home again. In a rolling restart, the operator waits for this
+     * before it restarts the next node.
      */
     public boolean isSteady() {
         return !Boolean.FALSE.equals(steady);
@@ -73,8 +73,8 @@ public record NodeReport(
     }
 
     /**
-     * Whether both reports show the same state, version, buckets and settings. The epoch and hash of the node's shard
-     * table are ignored, because they keep changing while shards move.
+     * Whether both reports show the same state, version, buckets and settings. The epoch and hash of the node's ring
+     * are ignored, because they keep changing while shards move.
      */
     public boolean isLike(NodeReport other) {
         return state == other.state
@@ -98,8 +98,8 @@ public record NodeReport(
         @JsonProperty("fenced")
         FENCED,
         /**
-         * The node reports itself unready because it is about to leave. A node that the cluster has already removed
-         * ({@code retired}) maps to this state too, because neither becomes ready again without a restart.
+         * The node reports itself unready because it is about to leave. A {@code retired} node maps to this state too,
+         * because neither becomes ready again without a restart.
          */
         @JsonProperty("draining")
         @JsonAlias("retired")

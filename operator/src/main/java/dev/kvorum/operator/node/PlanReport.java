@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
 
 /**
- * The cost of a proposed redistribution of shards over nodes, as the cluster computes it ({@code POST
- * /admin/v1/ring/plans}). Bytes and seconds are estimates.
+ * The cost of a proposed ring change, as the cluster computes it ({@code POST /admin/v1/ring/plans}). Bytes and seconds
+ * are estimates.
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record PlanReport(

@@ -11,20 +11,18 @@ public interface RingAdmin {
     /** The load of a node and the space on its volume ({@code GET /admin/v1/stats}). */
     JsonNode stats(Door door);
 
-    /**
-     * Asks how many moves and bytes this redistribution of shards would take. This is a dry run that changes nothing.
-     */
+    /** Asks how many moves and bytes this ring change would take. This is a dry run that changes nothing. */
     PlanReport plan(Door door, RingOrder.Change change);
 
     /**
-     * Makes an empty node join the cluster: fetches an invitation document from a node that is a member, and posts it
-     * to the empty node.
+     * Makes an empty node join the cluster: fetches an invitation from a node that is a member, and posts it to the
+     * empty node.
      */
     void join(Door member, Door empty);
 
     /**
-     * Makes a node fail its readiness probe until it restarts, so that it gets no new clients. It still serves the
-     * clients that are connected.
+     * Drains a node: it fails its readiness probe until it restarts, so that it gets no new clients. It still serves
+     * the clients that are connected.
      */
     void drain(Door door);
 

@@ -6,22 +6,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to the cluster's Raft group about shards or members, such as to move shards or to remove a node. Each is
- * safe to repeat.
+ * A request to the authority about shards or members, such as to move shards or to retire a node. Each is safe to
+ * repeat.
  */
 public sealed interface RingOrder {
     /**
-     * Redistributes all shards over these nodes.
+     * Begins a ring change to these nodes.
      *
-     * @param supersedes id of the running redistribution that this one replaces; null if none runs
+     * @param supersedes id of the running change that this one replaces; null if none runs
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Change(List<Share> nodes, @Nullable String supersedes) implements RingOrder {}
 
-    /**
-     * Removes a node from the cluster for good. The cluster refuses while the node holds shards or is a voter of its
-     * Raft group.
-     */
+    /** Retires a node. The cluster refuses while the node holds shards or is a voter. */
     record Retire(String id) implements RingOrder {}
 
     /**

@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ring, the table of shards and their replicas, as one node holds it ({@code GET /admin/v1/ring}).
+ * The ring as one node holds it ({@code GET /admin/v1/ring}).
  *
- * @param hash hash of the table; equal on all nodes that hold the same version ({@code epoch}) of it
+ * @param hash hash of the table; equal on all nodes with the same epoch
  * @param nodes sorted by zone, then pod ordinal
  * @param table the replicas of each shard, sorted by shard number
  */

@@ -1,9 +1,9 @@
 package dev.kvorum.operator.node;
 
 /**
- * This operator's session with the Raft group of one cluster, which works as a fencing token. The group accepts changes
- * only from the operator that opened the latest session. So two installations of the operator cannot keep undoing each
- * other's changes.
+ * This operator's session with the authority of one cluster, which works as a fencing token. The authority accepts
+ * changes only from the operator that opened the latest session. So two installations of the operator cannot keep
+ * undoing each other's changes.
  */
 public sealed interface Session {
 
@@ -11,8 +11,8 @@ public sealed interface Session {
     record None() implements Session {}
 
     /**
-     * The cluster's Raft group has given this operator {@code number} as a fencing token. The operator sends it with
-     * each request that changes the cluster, and the group refuses the request if it has since issued a newer one.
+     * The authority has given this operator the session {@code number}. The operator sends it with each request that
+     * changes the cluster, and the authority refuses the request if it has since opened a newer one.
      */
     record Open(long number) implements Session {}
 

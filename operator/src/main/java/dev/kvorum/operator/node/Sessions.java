@@ -27,9 +27,7 @@ public class Sessions {
         byCluster.putIfAbsent(clusterId, new Session.Open(number));
     }
 
-    /**
-     * Forgets a session that the cluster's Raft group no longer knows, so that the next reconciliation opens a new one.
-     */
+    /** Forgets a session that the authority no longer knows, so that the next pass opens a new one. */
     public void forgotten(String clusterId) {
         byCluster.remove(clusterId);
     }

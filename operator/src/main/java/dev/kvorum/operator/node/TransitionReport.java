@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * A node's report on which nodes are to hold the shards, and on the progress of moving shards there ({@code GET
  * /admin/v1/transitions}).
  *
- * @param owners the nodes that hold the shards; during a redistribution, those that will hold them at its end
- * @param change the running redistribution; null if none runs
+ * @param owners the nodes that hold the shards; during a ring change, those that will hold them at its end
+ * @param change the running ring change; null if none runs
  * @param moves the moves that have begun and not ended
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -36,8 +36,8 @@ public record TransitionReport(
     }
 
     /**
-     * Whether both reports name the same shard owners, settings and running redistribution of shards. The progress of
-     * that redistribution and the version of the shard table (epoch) may differ.
+     * Whether both reports name the same owners, settings and running ring change. The progress of that change and the
+     * epoch may differ.
      */
     public boolean isLike(TransitionReport other) {
         return owners.equals(other.owners)
@@ -49,7 +49,7 @@ public record TransitionReport(
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Owner(String id, String name, String zone, int weight) {}
 
-    /** A running redistribution of shards over nodes, with its progress. Bytes and seconds are estimates. */
+    /** A running ring change, with its progress. Bytes and seconds are estimates. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Change(
             String id,

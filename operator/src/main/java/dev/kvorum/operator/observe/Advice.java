@@ -12,22 +12,20 @@ import java.util.Set;
  *
  * @param approved name of the plan for moving shards that a person has approved by an annotation; empty if there is
  *     none
- * @param estimate the cost of the redistribution of shards that could start now; empty if none could
+ * @param estimate the cost of the ring change that could start now; empty if none could
  * @param autoscaler the autoscaler's present decision; empty if autoscaling is off, or this process has not decided yet
  * @param full ids of the nodes that are to copy a shard, but whose disk is full
  */
 public record Advice(String approved, Optional<Estimate> estimate, Optional<Decision> autoscaler, Set<String> full) {
     public static final Advice NONE = new Advice("", Optional.empty(), Optional.empty(), Set.of());
 
-    /** The result of asking the cluster what a proposed redistribution of shards would cost. */
+    /** The result of asking the cluster what a proposed ring change would cost. */
     public sealed interface Estimate {
-        /**
-         * The cluster's plan for moving shards, and the volume of each node that would receive data.
-         */
+        /** The cluster's plan for a ring change, and the volume of each node that would receive data. */
         record Made(PlanReport plan, Map<String, DiskUse> disks) implements Estimate {}
 
         /**
-         * The cluster gave no plan for moving shards, for example because a node did not answer. {@code why} is text
+         * The cluster gave no plan for the ring change, for example because a node did not answer. {@code why} is text
          * for the KVCluster's status.
          */
         record Missing(String why) implements Estimate {}

@@ -83,8 +83,8 @@ public class Advisor {
     }
 
     /**
-     * Adds the cost of this redistribution of shards to the observed state. It asks the nodes now and waits for them,
-     * because shards must not start moving on the basis of outdated figures.
+     * Adds the cost of this ring change to the observed state. It asks the nodes now and waits for them, because shards
+     * must not start moving on the basis of outdated figures.
      */
     Observed estimate(Observed seen, RingOrder.Change change) {
         return seen.advised(new Advice(

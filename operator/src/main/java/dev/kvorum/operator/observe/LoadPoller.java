@@ -23,8 +23,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Samples the load of each cluster in the background and passes it to the cluster's autoscaler. The load differs with
- * every sample, so a reconciliation is triggered only when the decided size or its reason changes.
+ * Samples the load of each cluster in the background and hands it to the cluster's autoscaler. The load differs with
+ * every sample, so a pass is triggered only when the decided size or its reason changes.
  */
 @Singleton
 public class LoadPoller {
@@ -43,14 +43,14 @@ public class LoadPoller {
     private volatile long tickedAtMs;
 
     /**
-     * The input that each reconciliation leaves for the background thread that samples a cluster's load.
+     * The input that each pass leaves for the background thread that samples a cluster's load.
      *
      * @param situation the cluster's size, scaling policy and running operations, which the autoscaler needs besides
      *     the load
      * @param doors the admin API address of each node, by pod
      * @param claimBytes the size of each volume claim, by pod
-     * @param told the autoscaler's decision that the reconciliation has followed and written to the status. Sampling
-     *     pauses until this is the latest decision, so that an outdated cluster size cannot undo it
+     * @param told the autoscaler's decision that the pass has followed and written to the status. Sampling pauses until
+     *     this is the latest decision, so that an outdated cluster size cannot undo it
      */
     record Task(Situation situation, Map<String, Door> doors, Map<String, Long> claimBytes, Optional<Decision> told) {}
 
@@ -60,7 +60,7 @@ public class LoadPoller {
     }
 
     /**
-     * Starts sampling the load in the background. {@code wake} is called to trigger a reconciliation of a cluster whose
+     * Starts sampling the load in the background. {@code wake} is called to trigger a pass of a cluster whose
      * autoscaler has made a new decision.
      */
     public void start(Consumer<ClusterRef> wake) {
@@ -82,7 +82,7 @@ public class LoadPoller {
      * For each cluster that is due, fetches the load of its nodes and passes it to its autoscaler. Each cluster is a
      * task of its own on the executor, so a silent node delays no other cluster.
      *
-     * @param wake triggers a reconciliation of a cluster whose autoscaler has made a new decision
+     * @param wake triggers a pass of a cluster whose autoscaler has made a new decision
      */
     public void tick(long nowMs, Executor executor, Consumer<ClusterRef> wake) {
         tickedAtMs = nowMs;
@@ -158,8 +158,8 @@ public class LoadPoller {
         }
 
         /**
-         * Whether to take the next sample now. Sampling pauses until a reconciliation has acted on the autoscaler's
-         * last decision. Before that, a sample would still show the former cluster size, and could undo the decision.
+         * Whether to take the next sample now. Sampling pauses until a pass has acted on the autoscaler's last
+         * decision. Before that, a sample would still show the former cluster size, and could undo the decision.
          */
         boolean isDue(long nowMs) {
             return nowMs >= dueAtMs && task.told().equals(decision);

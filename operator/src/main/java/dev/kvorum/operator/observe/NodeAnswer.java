@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The last answer of the node in a pod to the operator's polling. It holds no counters except the progress of copying
- * or moving shards. So the answers of a healthy node stay equal, and trigger no reconciliation.
+ * or moving shards. So the answers of a healthy node stay equal, and trigger no pass.
  */
 public sealed interface NodeAnswer {
 
@@ -31,7 +31,7 @@ public sealed interface NodeAnswer {
      * @param members the cluster's members as the node sees them; empty while the node belongs to no cluster
      * @param copying the progress of copying its shards from other replicas; null unless it does so
      * @param transitions which nodes are to hold the shards; null if the node is in no cluster, is too old to move
-     *     shards, or has stopped serving because its data is in doubt
+     *     shards, or is fenced
      */
     record Answered(
             NodeReport report,
@@ -45,7 +45,7 @@ public sealed interface NodeAnswer {
             members = List.copyOf(members);
         }
 
-        /** Whether the node says that it is the leader of the cluster's Raft group. */
+        /** Whether the node says that it is the authority's leader. */
         public boolean leads() {
             return members.stream()
                     .anyMatch(member -> member.leads() && member.id().equals(report.id()));

@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Polls the admin API of each node on a virtual thread of its own and keeps the last answer. When an answer differs
- * from the previous one, a reconciliation of the node's KVCluster is triggered.
+ * from the previous one, a pass of the node's KVCluster is triggered.
  *
- * <p>Each reconciliation names the pods to poll ({@link #watch}), and polling of the KVCluster's other pods ends. A
- * deleted KVCluster is not reconciled any more, so polling of its pods ends ten minutes after the last call.
+ * <p>Each pass names the pods to poll ({@link #watch}), and polling of the KVCluster's other pods ends. A deleted
+ * KVCluster is not reconciled any more, so polling of its pods ends ten minutes after the last call.
  */
 @Singleton
 public class NodePoller implements NodeWatch {
@@ -44,7 +44,7 @@ public class NodePoller implements NodeWatch {
 
     /**
      * The progress of copying or moving shards is refreshed only this often. It differs at each poll, and each
-     * difference costs a reconciliation and a write of the KVCluster's status.
+     * difference costs a pass and a write of the KVCluster's status.
      */
     private static final Duration PROGRESS_PAUSE = Duration.ofSeconds(5);
 
@@ -75,8 +75,8 @@ public class NodePoller implements NodeWatch {
     }
 
     /**
-     * Sets the listener that is called when a node's answer differs from its previous one. The listener triggers a
-     * reconciliation of the node's KVCluster.
+     * Sets the listener that is called when a node's answer differs from its previous one. The listener triggers a pass
+     * of the node's KVCluster.
      */
     public void onNews(Consumer<ClusterRef> listener) {
         this.wake = listener;
@@ -163,10 +163,10 @@ public class NodePoller implements NodeWatch {
     }
 
     /**
-     * Asks a node that belongs to a cluster for its members, its shard table and the progress of moving shards. While
-     * shards move, every poll brings a different answer, which would trigger a reconciliation each time. So an answer
-     * that differs only in that progress is replaced by the node's previous one. As an exception, the Raft leader's new
-     * answer is passed on every five seconds, to keep the status current.
+     * Asks a node that belongs to a cluster for its members, its ring and the progress of a ring change. While shards
+     * move, every poll brings a different answer, which would trigger a pass each time. So an answer that differs only
+     * in that progress is replaced by the node's previous one. As an exception, the new answer of the authority's
+     * leader is passed on every five seconds, to keep the status current.
      */
     private Answered askMember(Door door, Asked node, NodeReport report) {
         var answer = new Answered(
@@ -190,8 +190,8 @@ public class NodePoller implements NodeWatch {
     }
 
     /**
-     * Looks for the shard table (ring) whose hash this report names among the tables already fetched from nodes. The
-     * table lists the replicas of every shard and is large, so the operator keeps only one copy.
+     * Looks for the ring whose hash this report names among those already fetched from nodes. A ring is large, so the
+     * operator keeps only one copy.
      */
     private Optional<RingReport> knownRing(NodeReport report) {
         return asked.values().stream()

@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
  *     others that have a name that the KVCluster needs
  * @param pods sorted by name
  * @param claims the volume claims that are not being deleted, sorted by name
- * @param ring the newest table of shards and their replicas that a node has reported
- * @param session this operator's session with the cluster's Raft group
+ * @param ring the newest ring that a node has reported
+ * @param session this operator's session with the authority
  * @param refusals why a StatefulSet cannot create its missing pods, by the name of the StatefulSet
  */
 public record Observed(
@@ -93,7 +93,7 @@ public record Observed(
                         && object.getMetadata().getName().equals(ClusterRef.claimOf(pod)));
     }
 
-    /** The member with this id as the leader of the authority sees it; empty if gossip has forgotten the member. */
+    /** The member with this id as the authority's leader sees it; empty if gossip has forgotten the member. */
     public Optional<MemberReport> member(String id) {
         return leader().stream()
                 .flatMap(pod -> ((Answered) pod.answer()).members().stream())
@@ -121,8 +121,8 @@ public record Observed(
     }
 
     /**
-     * The pod whose node says that it leads the cluster's Raft group. If there is none, the observed members and shard
-     * assignments may be out of date.
+     * The pod whose node says that it leads the authority. If there is none, the observed members and ring may be out
+     * of date.
      */
     public Optional<PodSeen> leader() {
         return pods.stream()
@@ -309,9 +309,7 @@ public record Observed(
         }
     }
 
-    /**
-     * The JSON document with which the first nodes were told to form the cluster, exactly as stored in the ConfigMap.
-     */
+    /** The bootstrap document as JSON, exactly as stored in the ConfigMap. */
     public Optional<String> documentText() {
         return contents(NodeConfigMap.DOCUMENT);
     }

@@ -88,16 +88,14 @@ public class Observer {
     }
 
     /**
-     * Gives the autoscaler the cluster's size and settings at the end of a reconciliation. If {@code situation} is
-     * empty, sampling of the cluster's load stops.
+     * Gives the autoscaler the cluster's size and settings at the end of a pass. If {@code situation} is empty,
+     * sampling of the cluster's load stops.
      */
     public void sample(Observed seen, Optional<Situation> situation) {
         advisor.sample(seen, situation);
     }
 
-    /**
-     * Adds to the observed state what this redistribution of shards would cost. Blocks until the nodes have answered.
-     */
+    /** Adds to the observed state what this ring change would cost. Blocks until the nodes have answered. */
     public Observed estimate(Observed seen, RingOrder.Change change) {
         return advisor.estimate(seen, change);
     }
@@ -167,8 +165,8 @@ public class Observer {
 
     private static Pace pace(@Nullable KVClusterStatus status) {
         if (status != null && !status.rebuilds().isEmpty()) {
-            // Poll slowly while a node copies its shards. Each copied shard raises the version of the shard table,
-            // which the KVCluster's status shows, so frequent polls would cause frequent status writes.
+            // Poll slowly while a node copies its shards. Each copied shard raises the ring's epoch, which the
+            // KVCluster's status shows, so frequent polls would cause frequent status writes.
             return Pace.AT_REST;
         }
         return Stream.ofNullable(status)
@@ -180,9 +178,9 @@ public class Observer {
     }
 
     /**
-     * This operator's session with the cluster's Raft group, which holds its fencing token for changes. It is looked up
-     * by the cluster id found on the nodes, on the volume claims or in the KVCluster's status. If these ids differ, the
-     * first is used; the operator then changes nothing anyway.
+     * This operator's session with the authority. It is looked up by the cluster id found on the nodes, on the volume
+     * claims or in the KVCluster's status. If these ids differ, the first is used; the operator then changes nothing
+     * anyway.
      */
     private Session session(@Nullable KVClusterStatus status, List<PodSeen> pods, List<ClaimSeen> claims) {
         Stream<@Nullable String> named = Stream.of(

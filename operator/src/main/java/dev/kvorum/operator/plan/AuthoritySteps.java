@@ -20,17 +20,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The steps of a reconciliation that involve the cluster's Raft group, called the authority. The operator opens a
- * session with the group, and creates or changes buckets under that session. It stops when another operator has opened
- * a later session.
+ * The steps of a pass that involve the authority. The operator opens a session, and creates or changes buckets under
+ * it. It stops when another operator has opened a later session.
  */
 final class AuthoritySteps {
 
     private AuthoritySteps() {}
 
     /**
-     * Blocks all steps of the reconciliation if another operator has opened a later session with the cluster. Otherwise
-     * the two operators would work against each other.
+     * Blocks all steps of the pass if another operator has opened a later session with the cluster. Otherwise the two
+     * operators would work against each other.
      */
     static Step check(Observed seen, DesiredState desired) {
         return switch (seen.session()) {
@@ -45,8 +44,8 @@ final class AuthoritySteps {
     }
 
     /**
-     * Opens a session with the cluster's Raft group, unless this process has done so before. From then on the group
-     * refuses requests that an earlier operator process still has under way.
+     * Opens a session with the authority, unless this process has done so before. From then on the authority refuses
+     * requests that an earlier operator process still has under way.
      */
     static Step open(Observed seen, DesiredState desired) {
         return switch (seen.session()) {
@@ -60,7 +59,7 @@ final class AuthoritySteps {
         return door(seen).map(node -> new Action.OpenSession(node.name(), address(node), clusterId(node)));
     }
 
-    /** Creates the buckets (named key spaces) that are new in the spec, and changes the settings of existing ones. */
+    /** Creates the buckets that are new in the spec, and changes the settings of existing ones. */
     static Step declareBuckets(Observed seen, DesiredState desired) {
         List<Bucket> fresh = Buckets.fresh(seen);
         List<Bucket> altered = Buckets.altered(seen);
@@ -88,8 +87,8 @@ final class AuthoritySteps {
     }
 
     /**
-     * Whether the cluster's Raft group has lost its leader: some nodes serve, but none of them knows a leader. False
-     * before the first election, when it is normal that there is none.
+     * Whether the authority has lost its leader: some nodes serve, but none of them knows a leader. False before the
+     * first election, when it is normal that there is none.
      */
     static boolean lostLeader(Observed seen) {
         KVClusterStatus status = seen.status();
@@ -101,8 +100,8 @@ final class AuthoritySteps {
     }
 
     /**
-     * A node that serves and knows the leader of the cluster's Raft group. The operator sends its requests there, and
-     * the node forwards them to the leader.
+     * A node that serves and knows the authority's leader. The operator sends its requests there, and the node forwards
+     * them to the leader.
      */
     static Optional<PodSeen> door(Observed seen) {
         return serving(seen)

@@ -23,9 +23,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The desired state of a KVCluster for one reconciliation: its Kubernetes objects, and the decisions from which they
- * are built. Once the nodes hold data, the spec is not applied directly. Every member of the cluster keeps its pod
- * until it has left, and a changed pod template reaches one zone after the other.
+ * The desired state of a KVCluster for one pass: its Kubernetes objects, and the decisions from which they are built.
+ * Once the nodes hold data, the spec is not applied directly. Every member of the cluster keeps its pod until it has
+ * left, and a changed pod template reaches one zone after the other.
  *
  * @param wantedSettings the pod settings that the spec asks for
  * @param objects the desired objects, in the order in which they must be created
@@ -164,9 +164,9 @@ record DesiredState(
     }
 
     /**
-     * The bootstrap document, which tells the first nodes to form the cluster. It is made once, when every node of a
-     * new cluster has answered that it is empty, and then read from the ConfigMap. It is made again only if it names
-     * the wrong nodes and none has accepted it. That happens when a node loses its volume, and with it its id.
+     * The bootstrap document. It is made once, when every node of a new cluster has answered that it is empty, and then
+     * read from the ConfigMap. It is made again only if it names the wrong nodes and none has accepted it. That happens
+     * when a node loses its volume, and with it its id.
      */
     private static Optional<BootstrapDocument> document(Observed seen, Identity identity, Topology running, Site site) {
         return switch (identity) {
@@ -210,8 +210,8 @@ record DesiredState(
     }
 
     /**
-     * The number of copies of each shard. An existing cluster keeps the number with which it was created, whatever the
-     * spec says now.
+     * The number of replicas of each shard. An existing cluster keeps the number with which it was created, whatever
+     * the spec says now.
      */
     private static int factor(Observed seen, Optional<BootstrapDocument> document) {
         return document.map(BootstrapDocument::factor)

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 
 /**
  * Collects two kinds of reports for the conditions of a KVCluster: problems with nodes, and changes of the spec that
- * have not taken effect. A reconciliation step that waits or is blocked reports its own reason separately.
+ * have not taken effect. A step that waits or is blocked reports its own reason separately.
  */
 final class Findings {
 

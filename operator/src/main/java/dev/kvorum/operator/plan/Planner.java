@@ -30,7 +30,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Plans one pass (reconciliation): the steps from the observed state to the desired one. */
+/** Plans one pass: the steps from the observed state to the desired one. */
 public final class Planner {
 
     /** The steps of a plan, in order. If a step waits or is blocked, the later ones do not run. */
@@ -58,12 +58,12 @@ public final class Planner {
      */
     private static final List<BiFunction<Observed, DesiredState, Step>> WHILE_PAUSED = List.of(Planner::freeHosts);
 
-    /** Time until the next reconciliation while pods are missing or nodes are being restarted. */
+    /** Time until the next pass while pods are missing or nodes are being restarted. */
     private static final Duration PODS_PATIENCE = Duration.ofSeconds(5);
 
     /**
-     * Time until the next reconciliation while a resize or a split of shards is under way or held up. It may be waiting
-     * for an approval or for free disk space, and neither triggers a reconciliation by itself.
+     * Time until the next pass while a resize or a split of shards is under way or held up. It may be waiting for an
+     * approval or for free disk space, and neither triggers a pass by itself.
      */
     private static final Duration RING_PATIENCE = Duration.ofSeconds(5);
 
@@ -78,8 +78,8 @@ public final class Planner {
     }
 
     /**
-     * The redistribution of shards that could start now, if any. It is needed before planning, so that the nodes can be
-     * asked what it would cost.
+     * The ring change that could start now, if any. It is needed before planning, so that the nodes can be asked what
+     * it would cost.
      */
     public Optional<RingOrder.Change> dueChange(Observed seen) {
         FollowedSpec followed = FollowedSpec.of(seen);
@@ -89,8 +89,8 @@ public final class Planner {
     }
 
     /**
-     * The cluster's size, settings and background work, for the autoscaler to use until the next reconciliation. Empty
-     * if the autoscaler is not to run.
+     * The cluster's size, settings and background work, for the autoscaler to use until the next pass. Empty if the
+     * autoscaler is not to run.
      */
     public Optional<Situation> situation(Observed seen, Plan plan) {
         FollowedSpec followed = FollowedSpec.of(seen);
@@ -122,9 +122,8 @@ public final class Planner {
     }
 
     /**
-     * Time until the next reconciliation, unless an event triggers one earlier; empty if the periodic one is enough.
-     * Some states must be checked on a timer, such as a pod that stays unscheduled or a StatefulSet that cannot create
-     * its pods.
+     * Time until the next pass, unless an event triggers one earlier; empty if the periodic one is enough. Some states
+     * must be checked on a timer, such as a pod that stays unscheduled or a StatefulSet that cannot create its pods.
      */
     private static Optional<Duration> lookAgain(Observed seen, DesiredState desired) {
         boolean lacksPods = desired.running().pods(seen.cluster()).stream()
@@ -301,12 +300,11 @@ public final class Planner {
     }
 
     /**
-     * Actions that send the bootstrap document to the empty nodes whose ids it names, which makes them members of the
-     * cluster.
+     * Actions that send the bootstrap document to the empty nodes whose ids it names.
      *
      * <p>A node that has lost its volume has a new id, and normally rejoins with an invitation from a member. If the
      * members are too old to issue one, the node gets the document instead, provided that this names its pod. The
-     * cluster's Raft group then decides whether the node may take its former place.
+     * authority then decides whether the node may take its former place.
      */
     private static List<Action> sendTo(Observed seen, DesiredState desired, BootstrapDocument document) {
         boolean isOld = desired.roster().hasOldNodes();

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A proposed redistribution of shards, with its estimated cost. It may start if the data fits on the receiving nodes'
- * volumes and, if the spec requires that, a person has approved it.
+ * A proposed ring change, with its estimated cost. It may start if the data fits on the receiving nodes' volumes and,
+ * if the spec requires that, a person has approved it.
  */
 record Proposal(Observed seen, Roster roster, RingOrder.Change change, Advice.Estimate.Made estimate) {
     private static final long MIB = 1 << 20;
@@ -77,7 +77,7 @@ record Proposal(Observed seen, Roster roster, RingOrder.Change change, Advice.Es
     }
 
     /**
-     * A finding for the status if the spec requires manual approval for moving shards and nobody has approved this
+     * A finding for the status if the spec requires manual approval for a ring change and nobody has approved this
      * plan. An approval names a hash of the nodes that hold shards before and after the move, so it cannot apply to a
      * different plan.
      */

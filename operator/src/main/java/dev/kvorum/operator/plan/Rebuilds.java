@@ -16,16 +16,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the nodes that must copy their data from other replicas before they serve. Such a node has lost its volume, or
- * may have lost unsynced writes when its host rebooted.
+ * Finds the nodes that must rebuild or merge before they serve. Such a node has lost its volume, or may have lost
+ * unsynced writes when its host rebooted.
  */
 record Rebuilds(Observed seen, DesiredState desired, Instant now) {
 
     private static final String CAME_BACK_EMPTY = " came back with an empty volume: ";
 
     /**
-     * The report for the condition Degraded on nodes that must copy their data from other replicas; empty if there are
-     * none. The message has no progress figures, so the condition does not change during the copy.
+     * The report for the condition Degraded on nodes that must rebuild or merge; empty if there are none. The message
+     * has no progress figures, so the condition does not change during the copy.
      */
     Optional<Finding> finding() {
         List<PodSeen> pods = seen.pods().stream().filter(this::includes).toList();
@@ -44,8 +44,8 @@ record Rebuilds(Observed seen, DesiredState desired, Instant now) {
     }
 
     /**
-     * Whether every needed node is either ready or busy copying its data from other replicas. If so, the KVCluster's
-     * condition Degraded does not report any node as down.
+     * Whether every needed node is ready, rebuilding or merging. If so, the KVCluster's condition Degraded does not
+     * report any node as down.
      */
     boolean explainAllMissing() {
         return desired.running().pods(seen.cluster()).stream()

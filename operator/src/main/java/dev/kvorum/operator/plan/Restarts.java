@@ -142,8 +142,8 @@ final class Restarts {
     }
 
     /**
-     * Whether this reconciliation changes the pod template of a zone. The rolling update is under way from then on,
-     * although no pod counts as outdated until the StatefulSet controller has seen the change.
+     * Whether this pass changes the pod template of a zone. The rolling update is under way from then on, although no
+     * pod counts as outdated until the StatefulSet controller has seen the change.
      */
     private static boolean isBeingChanged(Observed seen, DesiredState desired) {
         return desired.blueprint().zoneSettings().entrySet().stream()

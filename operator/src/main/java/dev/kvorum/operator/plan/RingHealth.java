@@ -100,10 +100,7 @@ public final class RingHealth {
                         running.pods(seen.cluster()).contains(pod.name()) && pod.answer() instanceof NodeAnswer.Silent);
     }
 
-    /**
-     * Whether all answering nodes have the same version of the ring, the table of shards and their replicas. Nodes
-     * without a ring are ignored.
-     */
+    /** Whether all answering nodes have the same ring. Nodes without a ring are ignored. */
     public boolean agrees() {
         return reports()
                         .filter(report -> report.ringHash() != null)
@@ -113,10 +110,7 @@ public final class RingHealth {
                 <= 1;
     }
 
-    /**
-     * Text for the KVCluster's status that lists each node with the version and hash of its ring, the table of shards
-     * and their replicas.
-     */
+    /** Text for the KVCluster's status that lists each node with the epoch and hash of its ring. */
     public String differences() {
         return reports()
                 .filter(report -> report.ringHash() != null)
@@ -144,8 +138,8 @@ public final class RingHealth {
     }
 
     /**
-     * The reports of the nodes that are meant to run. Nodes that were removed from the cluster are left out, because
-     * they report outdated shard assignments until their pods are gone.
+     * The reports of the nodes that are meant to run. Retired nodes are left out, because they report an outdated ring
+     * until their pods are gone.
      */
     private Stream<NodeReport> reports() {
         return seen.pods().stream()

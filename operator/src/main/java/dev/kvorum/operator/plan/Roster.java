@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which pods must run. Once the cluster holds data, every member keeps its pod until the cluster's Raft group
- * has removed that member, whatever the spec says. The nodes that the spec or the autoscaler asks for run in addition.
+ * Decides which pods must run. Once the cluster holds data, every member keeps its pod until the authority has retired
+ * that member, whatever the spec says. The nodes that the spec or the autoscaler asks for run in addition.
  */
 final class Roster {
     private static final Topology NONE = new Topology(List.of());
@@ -69,9 +69,7 @@ final class Roster {
         return members().stream().filter(node -> node.name().equals(pod)).findFirst();
     }
 
-    /**
-     * The members that hold the shards. During a redistribution of shards, the members that will hold them at its end.
-     */
+    /** The members that hold the shards. During a ring change, the members that will hold them at its end. */
     List<Node> owners() {
         return seen.transitions()
                 .map(report -> members().stream()
@@ -102,7 +100,7 @@ final class Roster {
 
     /**
      * Whether the node holds no shards and is leaving the cluster. Either the operator has drained it before a
-     * scale-down, so that Services send it no new clients, or the cluster has already removed it.
+     * scale-down, so that Services send it no new clients, or the cluster has already retired it.
      */
     boolean isOnItsWayOut(PodSeen pod) {
         return !isNeeded(pod.name()) && is(pod, NodeReport.State.DRAINING);
@@ -117,7 +115,7 @@ final class Roster {
     }
 
     /**
-     * A member from which the operator can fetch the invitation document that an empty node needs to join. The Raft
+     * A member from which the operator can fetch the invitation that an empty node needs to join. The authority's
      * leader is preferred.
      */
     Optional<PodSeen> inviter() {
@@ -169,8 +167,8 @@ final class Roster {
 
     /**
      * How many pods are to run in each zone, once the cluster has been formed. Normally this is the union of its
-     * present members and the nodes that the spec or the autoscaler asks for. While no Raft leader answers, the list of
-     * members may be outdated, so no StatefulSet shrinks and no scale-up begins.
+     * present members and the nodes that the spec or the autoscaler asks for. While the authority has no leader that
+     * answers, the list of members may be outdated, so no StatefulSet shrinks and no scale-up begins.
      */
     Topology running() {
         Topology members = topology(members());

@@ -49,7 +49,7 @@ record Scaling(Observed seen, Roster roster) {
 
     /**
      * Plans the next actions of a resize, and updates the rate limit for moving shards. This step never blocks the
-     * later steps of the reconciliation, because a stuck resize may need one of them, such as a restart of nodes.
+     * later steps of the pass, because a stuck resize may need one of them, such as a restart of nodes.
      */
     static Step step(Observed seen, DesiredState desired) {
         var scaling = new Scaling(seen, desired.roster());
@@ -74,8 +74,8 @@ record Scaling(Observed seen, Roster roster) {
     }
 
     /**
-     * The request that redistributes the shards over the wanted nodes. Empty if none is needed, or if it cannot be sent
-     * yet, for example because a new node does not serve.
+     * The request that begins a ring change to the wanted nodes. Empty if none is needed, or if it cannot be sent yet,
+     * for example because a new node does not serve.
      */
     Optional<RingOrder.Change> dueChange() {
         if (!mayOrder()
@@ -111,7 +111,7 @@ record Scaling(Observed seen, Roster roster) {
     }
 
     /**
-     * The pods whose nodes must still join the cluster or become ready before shards are redistributed. If shards are
+     * The pods whose nodes must still join the cluster or become ready before a ring change begins. If shards are
      * already moving, nodes that hold or receive shards are left out. One of them may be down, and the user may have
      * changed the cluster's size for that very reason.
      */
@@ -182,8 +182,8 @@ record Scaling(Observed seen, Roster roster) {
     }
 
     /**
-     * Removes the members that are no longer wanted, after their shards have moved away. A removed node refuses
-     * clients. So each is first made unready, and removed from the cluster only when Services no longer route to it.
+     * Retires the members that are no longer wanted, after their shards have moved away. A retired node refuses
+     * clients. So each is first drained, and retired only when Services no longer route to it.
      */
     private Optional<Turn> leaving() {
         List<String> wanted = roster.wantedPods();

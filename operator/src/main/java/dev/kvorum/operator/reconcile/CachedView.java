@@ -33,8 +33,7 @@ final class CachedView implements ClusterView {
     }
 
     /**
-     * Events only explain in the status why pods are missing. If they cannot be read, the pass (reconciliation) goes on
-     * without them.
+     * Events only explain in the status why pods are missing. If they cannot be read, the pass goes on without them.
      */
     @Override
     public List<Event> events(HasMetadata about) {

@@ -7,9 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The informer caches from which reconciliations read Kubernetes objects. A cache that was never filled looks as if
- * there were no objects. An operator that trusted it could, for example, create a new cluster although there are
- * volumes with data.
+ * The informer caches from which passes read Kubernetes objects. A cache that was never filled looks as if there were
+ * no objects. An operator that trusted it could, for example, create a new cluster although there are volumes with
+ * data.
  */
 final class Caches {
 
@@ -20,8 +20,7 @@ final class Caches {
     }
 
     /**
-     * Throws if some informer cache has never been filled, so that no reconciliation mistakes it for an absence of
-     * objects.
+     * Throws if some informer cache has never been filled, so that no pass mistakes it for an absence of objects.
      *
      * @throws PassFailedException with the names of the resources, and a hint to check the operator's permissions
      */

@@ -25,10 +25,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Runs one pass, that is one reconciliation of one KVCluster. Two passes over the same KVCluster never run at the same
- * time.
- */
+/** Runs one pass over one KVCluster. Two passes over the same KVCluster never run at the same time. */
 public final class ClusterLoop {
 
     private final Observer observer;
@@ -48,8 +45,8 @@ public final class ClusterLoop {
     /**
      * Reconciles the KVCluster once: observes it, plans, carries out the plan, and writes status and events.
      *
-     * @return time until the next reconciliation, unless an event triggers one earlier
-     * @throws PassFailedException if an action failed; the status says so, and the reconciliation must be repeated
+     * @return time until the next pass, unless an event triggers one earlier
+     * @throws PassFailedException if an action failed; the status says so, and the pass must be repeated
      */
     public Optional<Duration> pass(KVCluster resource, ClusterView view) {
         if (resource.getMetadata().getDeletionTimestamp() != null) {
@@ -58,7 +55,7 @@ public final class ClusterLoop {
         Observed seen = observer.observe(resource, view);
         if (seen.pods().stream().anyMatch(pod -> pod.answer() instanceof NodeAnswer.NotAsked)) {
             // Some node has not been polled yet, so nothing can be decided. Its first answer usually triggers the next
-            // reconciliation before this delay is over.
+            // pass before this delay is over.
             return Optional.of(Duration.ofSeconds(1));
         }
         Draft draft = planner.draft(seen);
@@ -78,9 +75,9 @@ public final class ClusterLoop {
     }
 
     /**
-     * Reports in the status that a read from the API server failed, and returns the exception that fails the
-     * reconciliation. The read was to check whether objects that the cache lacks really do not exist. Without that
-     * answer, nothing is created.
+     * Reports in the status that a read from the API server failed, and returns the exception that fails the pass. The
+     * read was to check whether objects that the cache lacks really do not exist. Without that answer, nothing is
+     * created.
      */
     private PassFailedException unread(KVCluster resource, Observed seen, Draft draft, KubernetesClientException e) {
         String why = "looking for what the caches lack: " + ServerWords.of(e);

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * Connects {@link ClusterLoop} to the Java Operator SDK. It defines which events trigger a reconciliation of a
- * KVCluster, and from which caches a reconciliation reads.
+ * Connects {@link ClusterLoop} to the Java Operator SDK. It defines which events trigger a pass of a KVCluster, and
+ * from which caches a pass reads.
  */
 @ControllerConfiguration(
         name = KVClusterReconciler.NAME,

@@ -14,9 +14,9 @@ import java.util.Map;
 import org.jspecify.annotations.NullUnmarked;
 
 /**
- * Counts and times reconciliations. It replaces the Micrometer metrics of the Java Operator SDK, which register one
- * name with different tags. Prometheus then throws inside the SDK's timer thread, after which no failed reconciliation
- * is ever retried. The metrics here have fixed tags and are registered at start.
+ * Counts and times the operator's passes. It replaces the Micrometer metrics of the Java Operator SDK, which register
+ * one name with different tags. Prometheus then throws inside the SDK's timer thread, after which no failed pass is
+ * ever retried. The metrics here have fixed tags and are registered at start.
  */
 @Singleton
 @NullUnmarked

@@ -1,6 +1,6 @@
 package dev.kvorum.operator.reconcile;
 
-/** A pass (reconciliation) failed. The Java Operator SDK repeats it. */
+/** A pass failed. The Java Operator SDK repeats it. */
 public final class PassFailedException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

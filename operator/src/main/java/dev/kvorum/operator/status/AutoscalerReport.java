@@ -23,8 +23,8 @@ public final class AutoscalerReport {
     private AutoscalerReport() {}
 
     /**
-     * If the autoscaler's decision differs from the one in the status, adds it to the list of what this reconciliation
-     * did. It then gets a Kubernetes Event and a line in {@code status.journal}.
+     * If the autoscaler's decision differs from the one in the status, adds it to the list of what this pass did. It
+     * then gets a Kubernetes Event and a line in {@code status.journal}.
      */
     public static Outcome addTo(Outcome outcome, Observed seen) {
         String verb = seen.spec().autoscaling().mode() == Autoscaling.Mode.AUTO ? "wants " : "recommends ";

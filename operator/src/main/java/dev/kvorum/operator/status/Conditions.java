@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the conditions for the status of a KVCluster in one pass (reconciliation), one condition of each type. */
+/** Collects the conditions for the status of a KVCluster in one pass, one condition of each type. */
 final class Conditions {
 
     private static final int MAX_MESSAGE = 1024;

@@ -31,8 +31,8 @@ public final class Journal {
     }
 
     /**
-     * What to report as Kubernetes Events and in the journal: first what the operator did in this pass
-     * (reconciliation), then the conditions that changed since the last status.
+     * What to report as Kubernetes Events and in the journal: first what the operator did in this pass, then the
+     * conditions that changed since the last status.
      */
     public static List<News> news(@Nullable KVClusterStatus before, List<Condition> conditions, List<Deed> deeds) {
         Stream<News> done = deeds.stream().map(deed -> new News(deed.reason().word(), deed.text(), News.Tone.NORMAL));

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the status of a KVCluster after one pass (reconciliation). */
+/** Builds the status of a KVCluster after one pass. */
 public final class StatusReport {
 
     private static final int MOST_ZONES = 9;
@@ -242,7 +242,7 @@ public final class StatusReport {
 
     /**
      * Builds {@code status.ring} from the nodes' reports on shards, members and moves. A value that no node reports at
-     * the moment, such as the Raft leader, is kept from the last status.
+     * the moment, such as the authority's leader, is kept from the last status.
      */
     private @Nullable RingStatus ringStatus() {
         Optional<TransitionReport.Change> change = seen.transitions().map(TransitionReport::change);

@@ -7,7 +7,7 @@ import dev.kvorum.operator.node.RingOrder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Fakes the cluster's Raft group, which holds the metadata, with its rules for operator sessions and buckets. */
+/** Fakes the authority, with its rules for operator sessions and buckets. */
 public final class FakeAuthority {
 
     private final List<Bucket> buckets;
@@ -84,7 +84,7 @@ public final class FakeAuthority {
         }
     }
 
-    /** Forgets all operator sessions, as the Raft group would after a forced recovery from an older state. */
+    /** Forgets all operator sessions, as the authority would after a recovery by force from an older state. */
     public void forgetSessions() {
         operators.clear();
     }
@@ -107,7 +107,7 @@ public final class FakeAuthority {
         buckets.add(bucket);
     }
 
-    /** Makes all requests to the fake Raft group time out, as if most of its voters were down. */
+    /** Makes all requests to the fake authority time out, as if most of its voters were down. */
     public void fallSilent() {
         isSilent = true;
     }

@@ -77,7 +77,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
         volume(address).copying = progress;
     }
 
-    /** Makes the nodes of every cluster report that their Raft group has no leader. */
+    /** Makes the nodes of every cluster report that their authority has no leader. */
     public void loseLeaders() {
         isLed = false;
     }
@@ -114,7 +114,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
         return documents;
     }
 
-    /** How often the last pass (reconciliation) wanted the nodes to be polled. */
+    /** How often the last pass wanted the nodes to be polled. */
     public Pace pace() {
         return pace;
     }
@@ -235,7 +235,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
         authority(door).declare(session, bucket);
     }
 
-    /** The fake Raft group that holds the operator sessions and buckets. For tests that have only one cluster. */
+    /** The fake authority, for tests that have only one cluster. */
     public FakeAuthority authority() {
         return authorities.values().stream().findFirst().orElseThrow();
     }
@@ -287,8 +287,8 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     }
 
     /**
-     * Simulates a restart of the node on this volume. A node that the operator had made unready becomes ready again. A
-     * node that was removed from the cluster starts empty, under a new id.
+     * Simulates a restart of the node on this volume. A drained node becomes ready again. A retired node starts empty,
+     * under a new id.
      */
     void restart(String claimUid) {
         Volume volume = volumes.get(claimUid);

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fakes how the cluster's Raft group adds and removes members and redistributes shards. A redistribution ends at once,
- * unless the test has called {@link #hold}.
+ * Fakes how the authority adds and retires members and changes the ring. A ring change ends at once, unless the test
+ * has called {@link #hold}.
  */
 public final class FakeRing {
     private final BootstrapDocument founding;
@@ -156,7 +156,7 @@ public final class FakeRing {
         }
     }
 
-    /** A fixed cost estimate for a redistribution of shards, in which each of the requested nodes receives 1 GiB. */
+    /** A fixed cost estimate for a ring change, in which each of the requested nodes receives 1 GiB. */
     PlanReport plan(RingOrder.Change change) {
         return new PlanReport(
                 24,

@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 
 /**
  * A test fixture: a fake Kubernetes with the KVCluster {@code demo}, and an operator. Tests run the operator one pass
- * (reconciliation) at a time, and can crash and restart it.
+ * at a time, and can crash and restart it.
  */
 public final class Ground {
 
@@ -211,8 +211,8 @@ public final class Ground {
     }
 
     /**
-     * Runs the fake Kubernetes controllers and the operator's reconciliation in turn, until neither changes anything.
-     * An operator that crashes is restarted.
+     * Runs the fake Kubernetes controllers and a pass of the operator in turn, until neither changes anything. An
+     * operator that crashes is restarted.
      */
     public Ground runUntilIdle() {
         for (int pass = 0; pass < MANY_PASSES; pass++) {
@@ -234,15 +234,15 @@ public final class Ground {
     }
 
     /**
-     * Runs the fake Kubernetes controllers once, and then one reconciliation. Returns false if the reconciliation
-     * failed or the operator crashed.
+     * Runs the fake Kubernetes controllers once, and then one pass. Returns false if the pass failed or the operator
+     * crashed.
      */
     public boolean runOnce() {
         controllers.step();
         return passOnce();
     }
 
-    /** Reconciles each KVCluster once. Returns false if a reconciliation failed or the operator crashed. */
+    /** Reconciles each KVCluster once. Returns false if a pass failed or the operator crashed. */
     public boolean passOnce() {
         now = now.plus(Duration.ofSeconds(1));
         try {
@@ -272,8 +272,8 @@ public final class Ground {
     }
 
     /**
-     * Lets the autoscaler sample the load for this many simulated seconds. Each new decision triggers reconciliations
-     * until nothing changes. Returns the number of such decisions.
+     * Lets the autoscaler sample the load for this many simulated seconds. Each new decision triggers passes until
+     * nothing changes. Returns the number of such decisions.
      */
     public int sample(int seconds) {
         var wakes = new AtomicInteger();

@@ -1,4 +1,4 @@
-/** Tests the parts of the operator that plan a reconciliation without any I/O. */
+/** Tests the parts of the operator that plan a pass without any I/O. */
 @NullMarked
 package dev.kvorum.operator.plan;
 

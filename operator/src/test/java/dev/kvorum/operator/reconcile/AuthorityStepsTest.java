@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the operator's requests to the cluster's Raft group, and how the operator stops when another one takes over the
- * cluster.
+ * Tests the operator's requests to the authority, and how the operator stops when another one takes over the cluster.
  */
 @Tag("slow")
 class AuthorityStepsTest {

@@ -18,7 +18,7 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests whole reconciliations: how a cluster is created, and what its status and events say. */
+/** Tests whole passes: how a cluster is created, and what its status and events say. */
 class ClusterLoopTest {
 
     @Test

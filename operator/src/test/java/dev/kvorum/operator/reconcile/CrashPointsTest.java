@@ -175,8 +175,8 @@ class CrashPointsTest {
     }
 
     /**
-     * The operator must store the document that bootstraps the cluster before it sends it to any node. Otherwise it
-     * could send a different one to the remaining nodes after a crash.
+     * The operator must store the bootstrap document before it sends it to any node. Otherwise it could send a
+     * different one to the remaining nodes after a crash.
      */
     @Test
     void documentIsWrittenDownBeforeTheFirstNodeGetsIt() {

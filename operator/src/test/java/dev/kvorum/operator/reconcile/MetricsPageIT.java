@@ -63,8 +63,8 @@ class MetricsPageIT {
     }
 
     /**
-     * The metric names that the pattern finds in the text. The {@code _max} series that Micrometer adds to the
-     * reconciliation timer is left out.
+     * The metric names that the pattern finds in the text. The {@code _max} series that Micrometer adds to the pass
+     * timer is left out.
      */
     private static SortedSet<String> names(Pattern pattern, String text) {
         var names = new TreeSet<String>();

@@ -9,7 +9,7 @@ import dev.kvorum.operator.observe.NodeWatch.Pace;
 import dev.kvorum.operator.plan.step.ConditionType;
 import org.junit.jupiter.api.Test;
 
-/** Tests what the KVCluster's status says while a node copies its data from other replicas. */
+/** Tests what the KVCluster's status says while a node rebuilds. */
 class RebuildStatusTest {
     private static final String POD = "demo-zone-b-0";
 

@@ -15,16 +15,15 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that a failed pass (reconciliation) is retried for ever. The operator is wired as in production, Prometheus
- * included, and the API server refuses its writes.
+ * Tests that a failed pass is retried for ever. The operator is wired as in production, Prometheus included, and the
+ * API server refuses its writes.
  */
 @QuarkusTest
 @QuarkusTestResource(RefusingServer.class)
 class RetryIT {
 
     /**
-     * The number of attempts after which the Java Operator SDK gives up by default: the first reconciliation and five
-     * retries.
+     * The number of attempts after which the Java Operator SDK gives up by default: the first pass and five retries.
      */
     private static final int GIVEN_UP = 1 + 5;
 

@@ -8,7 +8,7 @@ import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.Pod;
 import org.junit.jupiter.api.Test;
 
-/** Tests how a bucket's flag {@code sloppy}, which turns on sloppy quorums, gets from the spec to the nodes. */
+/** Tests how a bucket's flag {@code sloppy} gets from the spec to the nodes. */
 class SloppyTest {
     private static final String SLOPPY = "buckets: [{name: default, sloppy: true}]";
 

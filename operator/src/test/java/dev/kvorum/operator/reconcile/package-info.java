@@ -1,4 +1,4 @@
-/** Tests whole reconciliations on a fake Kubernetes, and the wiring of the Operator SDK. */
+/** Tests whole passes on a fake Kubernetes, and the wiring of the Operator SDK. */
 @NullMarked
 package dev.kvorum.operator.reconcile;
 

@@ -9,15 +9,15 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * Models how a cluster of nodes with one core each responds to traffic, with rates like those in {@code
- * docs/performance.md}. A joining node costs money at once, but serves only when the resize has ended. A leaving node
- * stops serving at once, but costs money until the resize has ended.
+ * Models how a cluster of nodes with one core each responds to traffic, with rates of the order of those in
+ * {@code docs/performance.md}. A joining node costs money at once, but serves only when the resize has ended. A leaving
+ * node stops serving at once, but costs money until the resize has ended.
  */
 final class Cluster {
 
     /**
-     * CPU time of an average request, with nine reads to one write. Two cores serve 118,000 reads or 23,600 writes a
-     * second.
+     * CPU time of an average request, with nine reads to one write. The model takes two cores to serve 118,000 reads or
+     * 23,600 writes a second.
      */
     static final double SECONDS_PER_REQUEST = 0.9 * 2 / 118_000 + 0.1 * 2 / 23_600;
 

@@ -23,7 +23,7 @@ final class ClassArchive {
     private final Path work;
 
     /**
-     * Prepares to write class data sharing (CDS) archives.
+     * Prepares to write CDS archives.
      *
      * @param java the {@code java} executable of the image; the JVM that reads an archive must also have written it
      * @param work a directory for the temporary list of classes
@@ -34,8 +34,8 @@ final class ClassArchive {
     }
 
     /**
-     * Writes a class data sharing (CDS) archive that holds the given classes. The directory {@code home} must hold the
-     * program's jars exactly as the image will, because the JVM uses the archive only with the same jars.
+     * Writes a CDS archive that holds the given classes. The directory {@code home} must hold the program's jars
+     * exactly as the image will, because the JVM uses the archive only with the same jars.
      */
     void make(List<String> classes, ProgramFiles files, Path home, Path archive)
             throws BuildFailedException, IOException, InterruptedException {

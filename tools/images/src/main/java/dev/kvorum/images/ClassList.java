@@ -11,16 +11,15 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The classes that a program loads at start, which go into its class data sharing (CDS) archive. The list is a
- * committed resource file. It is not recorded at each build, because the loaded classes vary with thread timing, and
- * the image would not be reproducible. An outdated list only slows the start, by a few milliseconds per hundred missing
- * classes.
+ * The classes that a program loads at start, which go into its CDS archive. The list is a committed resource file. It
+ * is not recorded at each build, because the loaded classes vary with thread timing, and the image would not be
+ * reproducible. An outdated list only slows the start, by a few milliseconds per hundred missing classes.
  */
 final class ClassList {
 
     private ClassList() {}
 
-    /** The classes for the program's class data sharing (CDS) archive, sorted, in the form {@code java/lang/String}. */
+    /** The classes for the program's CDS archive, sorted, in the form {@code java/lang/String}. */
     static List<String> of(Program program) {
         String name = fileName(program);
         try (InputStream list = Objects.requireNonNull(ClassList.class.getResourceAsStream(name), name)) {
@@ -37,8 +36,8 @@ final class ClassList {
     }
 
     /**
-     * Asks a running JVM with {@code jcmd} which classes it has loaded, to renew the list for the class data sharing
-     * (CDS) archive. Classes generated at run time are left out.
+     * Asks a running JVM with {@code jcmd} which classes it has loaded, to renew the list for the CDS archive. Classes
+     * generated at run time are left out.
      */
     static SortedSet<String> learn(ProcessHandle process)
             throws BuildFailedException, IOException, InterruptedException {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * Lists the lambdas of a class in the format that {@code -XX:DumpLoadedClassList} writes in JDK 25. Given these lines,
- * the JVM adds the lambdas' classes to a class data sharing (CDS) archive, and need not generate them at each start.
+ * the JVM adds the lambdas' classes to a CDS archive, and need not generate them at each start.
  */
 final class Lambdas {
 

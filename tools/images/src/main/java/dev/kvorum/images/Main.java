@@ -9,7 +9,7 @@ import java.util.TreeSet;
 /**
  * The command {@code ./kvorum images [--learn]}. It builds the container images of node and operator, and prints the
  * path of each tar file. With {@code --learn} it instead records which classes the running local nodes and operator
- * have loaded. Those lists are committed, and go into the images' class data sharing (CDS) archives.
+ * have loaded. Those lists are committed, and go into the images' CDS archives.
  */
 public final class Main {
 

@@ -16,8 +16,8 @@ enum Program {
     OPERATOR("operator", "The operator of Kvorum: runs KVClusters", "operator/target/quarkus-app", "quarkus-run[.]jar");
 
     /**
-     * JVM flags that must be the same when the class data sharing (CDS) archive is written and when the program starts.
-     * Otherwise the JVM can use the archive only partly or not at all.
+     * JVM flags that must be the same when the CDS archive is written and when the program starts. Otherwise the JVM
+     * can use the archive only partly or not at all.
      */
     private static final List<String> SHAPE = List.of(
             "-XX:+UseSerialGC",
@@ -81,7 +81,7 @@ enum Program {
         return "/opt/" + programName;
     }
 
-    /** The JVM flags that writing the class data sharing (CDS) archive and running the program must have in common. */
+    /** The JVM flags that writing the CDS archive and running the program must have in common. */
     static List<String> shape() {
         return SHAPE;
     }

@@ -32,8 +32,8 @@ record ProgramFiles(Path jar, List<String> needed, String version) {
     static final String NATIVE = "native";
 
     /**
-     * The modification time of every file in an image. It is fixed, because the JVM refuses its class data sharing
-     * (CDS) archive if the times of the jars have changed.
+     * The modification time of every file in an image. It is fixed, because the JVM refuses its CDS archive if the
+     * times of the jars have changed.
      */
     static final Instant TIME = Instant.ofEpochSecond(1);
 

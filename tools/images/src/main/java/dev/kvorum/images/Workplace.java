@@ -11,8 +11,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 
 /**
  * The locked working directory in which container images are built. Its path is the same on every computer, because the
- * JVM records paths in the image's class data sharing (CDS) archive. With varying paths the image would not be
- * reproducible. One build at a time uses the directory, and leaves it empty.
+ * JVM records paths in the image's CDS archive. With varying paths the image would not be reproducible. One build at a
+ * time uses the directory, and leaves it empty.
  *
  * @param root the directory, empty at first
  * @param turn the locked file that makes other builds wait

@@ -3,8 +3,8 @@
  * package holds its entry point.
  *
  * <p>Each subpackage may import only those before it in this list: json, wire, schema, cel, resources, store, patch,
- * ownership, objects, tables, api, controllers, kubelet, launch. docs/internals/local.md describes how they work
- * together.
+ * ownership, objects, tables, api, controllers, kubelet, launch. {@code docs/internals/tools.md} describes how they
+ * work together.
  */
 @NullMarked
 package dev.kvorum.local;

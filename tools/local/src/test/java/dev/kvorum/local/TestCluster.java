@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A test fixture that runs the local Kubernetes emulation in this JVM on a free port, and runs kubectl against it. Its
- * pods run {@link FakeNode} in place of the real node.
+ * A test fixture that runs the stand-in in this JVM on a free port, and runs kubectl against it. Its pods run
+ * {@link FakeNode} in place of the real node.
  */
 final class TestCluster implements AutoCloseable {
 

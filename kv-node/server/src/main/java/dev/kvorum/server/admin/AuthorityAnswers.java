@@ -12,7 +12,7 @@ import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpServerRequest;
 
-/** Turns decisions of the authority (the cluster's Raft group) into HTTP answers. */
+/** Turns decisions of the authority into HTTP answers. */
 final class AuthorityAnswers {
 
     private static final int RETRY_MS = 1_000;
@@ -30,8 +30,8 @@ final class AuthorityAnswers {
     }
 
     /**
-     * Answers 503 when this node cannot submit commands to the cluster's Raft group, because it has not joined a
-     * cluster yet or is shutting down.
+     * Answers 503 when this node cannot submit commands to the authority, because it has not joined a cluster yet or is
+     * shutting down.
      */
     static void failed(HttpServerRequest request, Throwable failure) {
         Answers.problem(
@@ -45,8 +45,8 @@ final class AuthorityAnswers {
     }
 
     /**
-     * Returns the Raft group's answer if the command was carried out. Throws {@link Refused} if the command was
-     * rejected or got no answer.
+     * Returns the authority's answer if the command was carried out. Throws {@link Refused} if the command was rejected
+     * or got no answer.
      */
     static Decision.Answered accepted(Decision decision) {
         return switch (decision) {
@@ -79,8 +79,8 @@ final class AuthorityAnswers {
     }
 
     /**
-     * The HTTP status for a command that the cluster's Raft group has rejected. Most rejections are conflicts with the
-     * cluster's present state, and get 409.
+     * The HTTP status for a command that the authority has rejected. Most rejections are conflicts with the cluster's
+     * present state, and get 409.
      */
     private static int statusOf(RefusalCode code) {
         if (code == RefusalCode.BAD_REQUEST) {

@@ -9,10 +9,7 @@ import dev.kvorum.server.door.Reading;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Figures of the authority (the cluster's Raft group) as one node sees it: leader, progress of the log, nodes and
- * shards.
- */
+/** Figures of the authority as one node sees it: leader, progress of the log, nodes and shards. */
 final class AuthorityReadings {
 
     private AuthorityReadings() {}

@@ -9,10 +9,7 @@ import dev.kvorum.core.ring.change.RingChange;
 import dev.kvorum.core.ring.change.Weights;
 import dev.kvorum.server.json.JsonText;
 
-/**
- * Writes the JSON that describes ring changes, which redistribute the shards among nodes: the running change and the
- * past ones.
- */
+/** Writes the JSON that describes ring changes: the running change and the past ones. */
 record ChangeDocuments(AuthorityState state) {
 
     byte[] history() {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class MoveTimes {
     /**
      * The approximate fixed cost of moving one shard, however small: each stage of the move must be committed to the
-     * cluster's Raft log.
+     * authority's log.
      */
     private static final int ROUNDS_MS = 200;
 

@@ -87,8 +87,8 @@ final class NodeDocuments {
     }
 
     /**
-     * The bucket settings from this node's copy of the Raft-replicated cluster state. They may be newer than those with
-     * which the node serves requests.
+     * The bucket settings from this node's copy of the authority's state. They may be newer than those with which the
+     * node serves requests.
      */
     private List<BucketSettings> buckets(@Nullable CurrentRing founded) {
         if (founded == null) {
@@ -111,7 +111,7 @@ final class NodeDocuments {
 
     /**
      * The JSON of {@code GET /admin/v1/ring}: the ring that this node routes by, and the latest status of each shard
-     * from the cluster's Raft group.
+     * from the authority.
      */
     byte[] ring(Ring ring) {
         return RingDocument.of(ring, authority.authority());

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the JSON of {@code GET /admin/v1/ring}: the replicas of each shard in the ring that this node uses. Adds each
- * shard's status from the cluster's Raft group, such as replicas that lack data or a move in progress.
+ * shard's status from the authority, such as replicas that lack data or a move in progress.
  */
 final class RingDocument {
 

@@ -31,16 +31,16 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * Carries out one admin request that changes the ring, by submitting commands to the cluster's Raft group. Each
- * returned future gives the JSON of the answer. It fails with {@link Refused}, or with {@link IllegalArgumentException}
- * if the request's list of nodes is invalid.
+ * Carries out one admin request that changes the ring, by submitting commands to the authority. Each returned future
+ * gives the JSON of the answer. It fails with {@link Refused}, or with {@link IllegalArgumentException} if the
+ * request's list of nodes is invalid.
  */
 record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
     private static final int LOOK_MS = 10;
     private static final int MOST_LOOKS = 300;
 
     /**
-     * A no-op Raft command that serves as a read barrier. Once this node has applied it, its copy of the cluster state
+     * A no-op command that serves as a read barrier. Once this node has applied it, its copy of the authority's state
      * includes everything that was committed before the admin request arrived.
      */
     private static final Command NOTHING = new Command.RaiseFeatureLevel(0);
@@ -80,8 +80,8 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
     }
 
     /**
-     * Changes cluster settings, with one Raft command for each. All commands are validated first, so that one invalid
-     * value does not leave the request half applied.
+     * Changes cluster settings, with one command for each. All commands are validated first, so that one invalid value
+     * does not leave the request half applied.
      */
     Future<byte[]> set(List<Command> settings) {
         Future<AuthorityView> last = decide(NOTHING).compose(now -> rehearse(now, settings));
@@ -98,8 +98,8 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
                     VolumeId known = entry == null || entry.registered() == null
                             ? Seat.FOUNDING
                             : entry.registered().volume();
-                    // Do not wait until this node has applied the command: a node that retires itself leaves the Raft
-                    // group, and may never receive it.
+                    // Do not wait until this node has applied the command: a node that retires itself leaves the
+                    // authority, and may never receive it.
                     return submit(new Command.Retire(node, volume.orElse(known)));
                 })
                 .map(answered -> AuthorityAnswers.document(answered.index(), answered.answer()));
@@ -131,8 +131,8 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
     }
 
     /**
-     * Tries the commands on this node's copy of the cluster state, without committing them. Fails if the cluster's Raft
-     * group would reject one of them.
+     * Tries the commands on this node's copy of the authority's state, without committing them. Fails if the authority
+     * would reject one of them.
      */
     private Future<AuthorityView> rehearse(AuthorityView now, List<Command> commands) {
         return onWorker(() -> {
@@ -156,8 +156,8 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
     }
 
     /**
-     * Submits a command to the cluster's Raft group. Completes only when this node has applied it too, so that the
-     * administrator's next read from this node shows the result.
+     * Submits a command to the authority. Completes only when this node has applied it too, so that the administrator's
+     * next read from this node shows the result.
      */
     private Future<AuthorityView> decide(Command command) {
         return submit(command).compose(answered -> applied(answered.index(), MOST_LOOKS));
@@ -184,9 +184,8 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
     }
 
     /**
-     * Builds the JSON answer to a request to redistribute the shards among {@code nodes}, or to cancel a
-     * redistribution. The answer holds the id of the latest redistribution to those nodes, even if an earlier request
-     * started it.
+     * Builds the JSON answer to a request to begin a ring change to {@code nodes}, or to cancel one. The answer holds
+     * the id of the latest change to those nodes, even if an earlier request started it.
      *
      * @param otherwise the id to answer with if there is none: that of the computed plan, or of the cancelled change
      */

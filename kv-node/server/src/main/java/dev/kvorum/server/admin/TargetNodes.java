@@ -16,17 +16,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The nodes that shall hold the shards after a ring change, resolved from an admin request against the cluster state.
- * For a dry run, the request may also name nodes that have not joined yet.
+ * The nodes that shall hold the shards after a ring change, resolved from an admin request against the authority's
+ * state. For a dry run, the request may also name nodes that have not joined yet.
  *
- * @param state the cluster state, with placeholders added for the nodes that have not joined
+ * @param state the authority's state, with placeholders added for the nodes that have not joined
  * @param imagined the ids of those placeholders
  */
 record TargetNodes(AuthorityState state, Weights weights, Set<NodeId> imagined) {
 
     /**
      * Looks up, by id or name, each node that an administrator wants to hold shards. For an unknown node given with
-     * name and zone, a placeholder is added to a copy of the cluster state. A dry run can thus plan with nodes that
+     * name and zone, a placeholder is added to a copy of the authority's state. A dry run can thus plan with nodes that
      * have not joined yet.
      *
      * @throws IllegalArgumentException if any other node is unknown, or if a node is named twice, or has a wrong zone

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds a node's current timeouts and limits for client requests, as a {@link DoorConfig}. An administrator can change
- * some of them while the node runs, so the HTTP and RESP servers read them here each time. May be used from any thread.
+ * some of them while the node runs, so the HTTP and RESP doors read them here each time. May be used from any thread.
  */
 public final class DoorSettings {
 

@@ -43,10 +43,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs this node's member of the authority, the Raft group that decides the cluster's nodes, shards and buckets. The
- * Raft logic is a state machine without I/O. This class feeds it timer ticks, packets and completed disk writes, and
- * performs the sends and writes that it asks for. Runs on the control event loop; only {@link #view()} and {@link
- * #decide} may be called from other threads.
+ * Runs this node's member of the authority. It feeds the machine ticks, packets and completed disk writes, and carries
+ * out its effects. Runs on the control loop; only {@link #view()} and {@link #decide} may be called from other threads.
  */
 final class AuthorityShell implements CommitListener {
 
@@ -54,50 +52,47 @@ final class AuthorityShell implements CommitListener {
     private static final long NOBODY_WAITS = -1;
 
     /**
-     * Callbacks through which the rest of the node learns what the cluster's Raft group has decided, and of failures in
-     * this node's Raft member.
+     * Callbacks through which the rest of the node learns what the authority has decided, and of failures in this
+     * node's member of it.
      */
     interface Node {
-        /** The cluster's Raft group has committed this new ring and cluster state. The node uses them from now on. */
+        /** The authority has committed this new ring and state. The node uses them from now on. */
         void adopt(Ring ring, AuthorityState state);
 
-        /** This node has become the leader of the cluster's Raft group. */
+        /** This node has become the authority's leader. */
         void onLeads();
 
         /**
-         * The cluster's Raft group has accepted the registration that each process sends at startup. The answer says
-         * under which node id.
+         * The authority has accepted the registration that each process sends at startup. The answer says under which
+         * node id.
          */
         void onRegistered(Answer.Registered answer);
 
-        /**
-         * The cluster's Raft group has rejected this process's request to register as a member. Asking again would not
-         * help.
-         */
+        /** The authority has rejected this process's request to register as a member. Asking again would not help. */
         void onRefused(RefusalCode code, String detail);
 
         /**
-         * This node's disk has lost a Raft vote, log entries or other Raft records that the node had acknowledged as
-         * stored.
+         * This node's disk has lost a Raft vote, log entries or other records of the authority that the node had
+         * acknowledged as stored.
          */
         void onForgotten(String what);
 
         /**
-         * The cluster's Raft group cannot register this process as a member yet, for example because another process
-         * uses the same node id.
+         * The authority cannot register this process as a member yet, for example because another process uses the same
+         * node id.
          */
         void onWaits(RefusalCode code, String reason);
 
         /**
-         * This node's Raft state machine has hit a bug, or a write of its records has failed. Its state can no longer
-         * be trusted, so the process must exit.
+         * The authority's machine on this node has hit a bug, or a write of its records has failed. Its state can no
+         * longer be trusted, so the process must exit.
          */
         void onBug();
     }
 
     /**
-     * Everything needed to run this node's member of the cluster's Raft group: the state machine, access to its records
-     * on disk, and their content at startup.
+     * Everything needed to run this node's member of the authority: the machine, access to its records on disk, and
+     * their content at startup.
      */
     record Parts(
             AuthorityGroup group,
@@ -135,7 +130,7 @@ final class AuthorityShell implements CommitListener {
         this.view = look();
     }
 
-    /** Starts this node's Raft state machine with the log and state that were on disk at startup. */
+    /** Starts the machine with the log and state that were on disk at startup. */
     void begin(GroupWrites.Found found) {
         if (!thread.isThis()) {
             return;
@@ -149,8 +144,8 @@ final class AuthorityShell implements CommitListener {
     }
 
     /**
-     * The Raft-replicated cluster state as far as it is on this node's disk, which is what a restart would find. Called
-     * on the control event loop.
+     * The authority's state as far as it is on this node's disk, which is what a restart would find. Called on the
+     * control loop.
      */
     StateForm.Snapshot durable() {
         return group.authority().durable();
@@ -160,16 +155,12 @@ final class AuthorityShell implements CommitListener {
         return view;
     }
 
-    /**
-     * How often this node has seen the leader of the cluster's Raft group change or vanish since the process started.
-     */
+    /** How often this node has seen the authority's leader change or vanish since the process started. */
     long leaderChanges() {
         return leaderChanges;
     }
 
-    /**
-     * Submits a command to the cluster's Raft group, from any thread. The future completes on the control event loop.
-     */
+    /** Submits a command to the authority, from any thread. The future completes on the control loop. */
     Future<Decision> decide(long session, Command command) {
         Promise<Decision> decision = Promise.promise();
         context.runOnContext(here -> {
@@ -188,10 +179,7 @@ final class AuthorityShell implements CommitListener {
         step(new AuthorityGroupInput.MembersChanged(new AuthorityInput.MembersChanged(alive)));
     }
 
-    /**
-     * Stops this node's Raft state machine. Commands that still wait for an answer are answered with an unknown
-     * outcome.
-     */
+    /** Stops the machine. Commands that still wait for an answer are answered with an unknown outcome. */
     void end() {
         ended = true;
         waiting.values()
@@ -203,8 +191,8 @@ final class AuthorityShell implements CommitListener {
     // ---- the machine
 
     /**
-     * Passes one input to the Raft state machine, and performs the actions that it asks for. The state machine is not
-     * reentrant, so an input that such an action causes is queued until the current one is handled.
+     * Passes one input to the machine, and carries out its effects. The machine is not reentrant, so an input that an
+     * effect causes is queued until the current one is handled.
      */
     void step(AuthorityGroupInput input) {
         if (ended || !thread.isThis()) {
@@ -261,8 +249,8 @@ final class AuthorityShell implements CommitListener {
     }
 
     /**
-     * Stops this node's Raft member if the store has refused one of its writes. That happens only when the store is
-     * closing or has failed, so the process is about to exit. To other nodes, the member seems to have crashed already.
+     * Stops the machine if the store has refused one of its writes. That happens only when the store is closing or has
+     * failed, so the process is about to exit. To other nodes, this member seems to have crashed already.
      */
     private void require(Submitted submitted) {
         if (submitted != Submitted.ACCEPTED) {

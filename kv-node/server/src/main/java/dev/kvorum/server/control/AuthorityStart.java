@@ -38,11 +38,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Builds this node's member of the cluster's Raft group from the configuration, the stored data and the document that
- * bootstrapped the cluster.
+ * Builds this node's member of the authority from the configuration, the stored data and the bootstrap document.
  *
- * @param generation which Raft group to take part in. The number grows each time an administrator replaces a group that
- *     has lost its majority
+ * @param generation the generation of the authority to take part in
  */
 record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.Kept kept, long generation) {
 
@@ -51,8 +49,8 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
     private static final String GENERATION = "generation";
 
     /**
-     * Reads from the store which Raft group this node takes part in: the one it first joined, or a later one from a
-     * forced recovery. Blocks on the disk.
+     * Reads from the store which generation of the authority this node takes part in: the one it first joined, or a
+     * later one from a recovery by force. Blocks on the disk.
      *
      * @throws IOException when the store cannot be read
      */
@@ -68,8 +66,8 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
     }
 
     /**
-     * Records that this node switches at its next start to the Raft group with this generation number, which a forced
-     * recovery has created. Blocks until the record is synced.
+     * Records that this node switches at its next start to this generation of the authority, which a recovery by force
+     * has created. Blocks until the record is synced.
      */
     static void keepGeneration(NodeStorage store, long generation) throws IOException {
         store.putMeta(GENERATION, new WireWriter().putVar(generation).toBytes());
@@ -84,9 +82,8 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
     }
 
     /**
-     * Identifies this process to other nodes: the id of its data directory, how often that was opened, and a random
-     * nonce. Includes the number of the last synced write batch, by which they can detect an outdated copy of the
-     * directory.
+     * Identifies this process to other nodes: its volume id, the count of starts, and a random nonce. Includes the
+     * synced commit number, by which they can detect an old copy of the volume.
      */
     VolumeStart volume() {
         VolumeStarted started = store.start();
@@ -98,18 +95,18 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
     }
 
     /**
-     * Whether the data directory still holds everything that this node has stored. False if the directory is new, for
-     * example because it replaces a lost one.
+     * Whether the volume still holds everything that this node has stored. False if the volume is new, for example
+     * because it replaces a lost one.
      */
     boolean keepsContent() {
         return arrival() instanceof Arrival.Kept;
     }
 
     /**
-     * The registration that this process sends to the cluster's Raft group, which says whether the node still has its
-     * data. A node that has discarded its data could identify itself by the id and start count of its former data
-     * directory. It does not, because any copy of that directory could do the same. The Raft leader verifies the node
-     * instead by calling back at its registered address.
+     * The registration that this process sends to the authority, which says whether the node still has its data. A node
+     * that has discarded its data could identify itself by the id and start count of its former volume. It does not,
+     * because any copy of that volume could do the same. The authority's leader verifies the node instead by calling
+     * back at its registered address.
      */
     Arrival arrival() {
         VolumeStarted started = store.start();
@@ -127,7 +124,7 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
 
     /**
      * Whether the cluster's bootstrap document lists this node's name, but not its id. That happens when a founding
-     * node has lost its data directory, and its id with it.
+     * node has lost its volume, and its id with it.
      */
     private boolean isNamedUnderAnotherId() {
         String name = store.identity().name();
@@ -138,8 +135,8 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
     }
 
     /**
-     * This node's id in the cluster's Raft group. It depends on the data directory, so a node that has lost its disk,
-     * and with it its votes, counts as a new member.
+     * This node's seat in the authority. It depends on the volume, so a node that has lost its disk, and with it its
+     * votes, counts as a new member.
      */
     ReplicaId replica() {
         return AuthorityGroup.replica(new Seat(id(), kept.founder() ? Seat.FOUNDING : volumeId()));
@@ -163,7 +160,7 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
     }
 
     /**
-     * Reads the Raft log and the replicated state from the store, and creates this node's Raft state machine. Blocks.
+     * Reads the authority's log and state from the store, and creates the machine. Blocks.
      *
      * @throws IOException when the store cannot be read
      */
@@ -186,10 +183,10 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
     }
 
     /**
-     * Stores a new Raft group with this node as its only member, to recover a cluster that has lost most of its voters.
-     * The node takes part in the new group after its next restart.
+     * Stores a new generation of the authority with this node as its only member, to recover a cluster that has lost
+     * most of its voters. The node takes part in it after its next restart.
      *
-     * @param durable the initial state of the new group: everything that this node has applied from the old one
+     * @param durable the initial state of the new generation: everything that this node has applied from the old one
      */
     CompletableFuture<Void> beginGeneration(long next, StateForm.Snapshot durable) {
         Mark mark = new Mark(new Position(durable.index(), durable.term()), Configuration.ofVoters(List.of(replica())));

@@ -41,15 +41,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link Enrolment} state machine, which decides whether this process may serve as a cluster member, must
- * wait, or must restart. This class feeds it the answers of the cluster's Raft group and the handshakes of other nodes,
- * and carries out its decisions. Runs on the control event loop.
+ * Runs the {@link Enrolment} machine, which decides whether this process may serve as a cluster member, must wait, or
+ * must restart. This class feeds it the answers of the authority and the greetings of other nodes, and carries out its
+ * decisions. Runs on the control loop.
  */
 public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node {
 
     private static final Logger LOG = LoggerFactory.getLogger(EnrolmentShell.class);
 
-    /** The reasons for which this node can reject another node's handshake. Each has a counter in the metrics. */
+    /** The reasons for which this node can reject another node's greeting. Each has a counter in the metrics. */
     private static final List<RefusalCode> REFUSALS = List.of(
             RefusalCode.FOREIGN_CLUSTER,
             RefusalCode.FOREIGN_GENERATION,
@@ -63,13 +63,10 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
      * cluster.
      */
     public interface Node extends NodeView {
-        /**
-         * The node may now serve as a cluster member: it starts gossip and replication with this ring and cluster
-         * state.
-         */
+        /** The node may now serve as a cluster member: it starts membership and the lanes with this ring and state. */
         void join(Greetings greetings, CurrentRing founded);
 
-        /** Makes the node serve requests with this newer ring and cluster state from now on. */
+        /** Makes the node serve requests with this newer ring and state from now on. */
         void adopt(CurrentRing founded);
 
         /**
@@ -78,10 +75,7 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
          */
         void take(NodeInput input);
 
-        /**
-         * The node has been removed from the cluster for good: it finishes the requests in flight, and stops talking to
-         * other nodes.
-         */
+        /** The node is retired: it finishes the requests in flight, and stops talking to other nodes. */
         void retire();
 
         /** Passes on a message about scans, because the roll call before a discard uses them too. */
@@ -131,8 +125,8 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
     }
 
     /**
-     * The document that an empty node needs to join this cluster; null unless this node is itself a registered member.
-     * May be called on any thread.
+     * The invitation that an empty node needs to join this cluster; null unless this node is itself a registered
+     * member. May be called on any thread.
      */
     @Nullable
     Invitation invitation() {
@@ -204,10 +198,10 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
     }
 
     /**
-     * Called when the cluster rejects this process for good. There are three cases. If the node was removed from the
-     * cluster while this process was a member, the process records the removal and keeps running. If the node was
-     * removed before this process registered, the process exits, to restart as a new, empty node. Any other rejection
-     * is logged, and needs an administrator.
+     * Called when the cluster rejects this process for good. There are three cases. If the node was retired while this
+     * process was a member, the process records the retirement and keeps running. If the node was retired before this
+     * process registered, the process exits, to restart as a new, empty node. Any other rejection is logged, and needs
+     * an administrator.
      */
     private void stayOut() {
         if (!retired) {
@@ -250,8 +244,8 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
     }
 
     /**
-     * Replaces the cluster's Raft group by a new one with this node as its only voter, after most of the voters were
-     * lost. May be called on any thread. Completes when the new group is stored, just before this process exits.
+     * Begins a new generation of the authority with this node as its only voter, after most of the voters were lost.
+     * May be called on any thread. Completes when the new generation is stored, just before this process exits.
      */
     Future<ClusterControl.Recovery> recover(String clusterId, long generation) {
         Promise<ClusterControl.Recovery> answer = Promise.promise();

@@ -12,8 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The records of the Raft groups in which this node took part before a recovery by force. They say which shards the
- * node holds, and stay on the disk until it has recorded how that differs from the new ring. All methods block.
+ * The records of those generations of the authority in which this node took part before a recovery by force. They say
+ * which shards the node holds, and stay on the disk until it has recorded how that differs from the new ring. All
+ * methods block.
  */
 final class FormerGenerations {
 

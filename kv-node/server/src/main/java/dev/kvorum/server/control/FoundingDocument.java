@@ -39,8 +39,8 @@ final class FoundingDocument {
 
     /**
      * A second format number for the stored bootstrap document, whose layout is the same as with {@link #FORM}. It is
-     * written only to prevent a downgrade. Kvorum's first release does not check the data directory's format version,
-     * but does refuse a document with this number.
+     * written only to prevent a downgrade. Kvorum's first release does not check the volume's format number, but does
+     * refuse a document with this number.
      */
     private static final int LATER_FORM = 2;
 
@@ -49,10 +49,10 @@ final class FoundingDocument {
     private @Nullable Kept kept;
 
     /**
-     * The bootstrap document that this node has accepted, which describes the cluster's first nodes and settings.
+     * The bootstrap document that this node has accepted.
      *
-     * @param founder whether the document lists this node, and the node still has its original data directory. A
-     *     founder's Raft log begins with the document's voters; any other node joins the Raft group as a new member
+     * @param founder whether the document lists this node, and the node still has its original volume. A founder's log
+     *     begins with the document's voters; any other node joins the authority as a new member
      * @param invitation the invitation to a running cluster that contained the document; null if the document was sent
      *     by itself
      */
@@ -157,8 +157,8 @@ final class FoundingDocument {
 
     /**
      * Prevents a downgrade to Kvorum's first release, by raising the format number of the stored bootstrap document.
-     * Called before the node stores Raft state that supports moving shards. That release would mistake such state for
-     * damage; now it refuses to start instead.
+     * Called before the node stores a state of the authority that supports moving shards. That release would mistake
+     * such state for damage; now it refuses to start instead.
      */
     void raiseForm() throws IOException {
         byte[] bytes = stored(NAME);

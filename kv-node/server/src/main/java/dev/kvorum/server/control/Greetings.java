@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds and checks greetings: the handshake messages in which two nodes tell each other their cluster, id and data
- * directory when they connect. May be used from any thread.
+ * Builds and checks greetings: the messages in which two nodes tell each other their cluster, id and volume when they
+ * connect. May be used from any thread.
  */
 public final class Greetings implements PeerLinks.Self {
 
@@ -36,15 +36,15 @@ public final class Greetings implements PeerLinks.Self {
     private volatile List<RingNode> neighbours = List.of();
 
     /**
-     * For each other node, the process whose handshake was accepted last. If the same process opens another connection,
-     * it is recognised and gets only a shorter check.
+     * For each other node, the process whose greeting was accepted last. If the same process opens another link, it is
+     * recognised and gets only a shorter check.
      */
     private final Map<NodeId, VolumeStart> welcomed = new ConcurrentHashMap<>();
 
     /**
-     * Creates the builder and checker of this node's handshakes.
+     * Creates the builder and checker of this node's greetings.
      *
-     * @param aboutSelf called when another node's handshake reveals a problem of this node, such as a loss of data
+     * @param aboutSelf called when another node's greeting reveals a problem of this node, such as a loss of data
      */
     Greetings(AuthorityStart start, Consumer<GreetingVerdict> aboutSelf) {
         this.start = start;
@@ -69,16 +69,16 @@ public final class Greetings implements PeerLinks.Self {
 
     /**
      * Remembers node addresses that a peer has sent, or that came with the admin request to join the cluster. They let
-     * this node reach nodes that its own copy of the cluster state does not list yet.
+     * this node reach nodes that its own copy of the authority's state does not list yet.
      */
     void meet(List<RingNode> nodes) {
         neighbours = nodes;
     }
 
     /**
-     * An extra message for a connecting node that may be unable to catch up through Raft; null if it needs none. A node
-     * that was removed from the cluster is told so. A node with an outdated ring gets the addresses of the present
-     * nodes, so that it can find the leader.
+     * An extra message for a connecting node that may be unable to catch up through Raft; null if it needs none. A
+     * retired node is told so. A node with an outdated ring gets the addresses of the present nodes, so that it can
+     * find the leader.
      */
     @Nullable
     ControlMessage newsFor(Greeting other) {
@@ -89,8 +89,8 @@ public final class Greetings implements PeerLinks.Self {
         if (isRetired(other.node())) {
             return new ControlMessage.Retired(other.node());
         }
-        // A lagging peer needs addresses to find the Raft leader only once the ring's nodes have been changed. Such a
-        // change requires all nodes to be upgraded; before it, the peer might be unable to parse this message.
+        // A lagging peer needs addresses to find the leader only once the ring's nodes have been changed. Such a change
+        // requires all nodes to be upgraded; before it, the peer might be unable to parse this message.
         boolean hasChanged = !now.state().history().changes().isEmpty();
         return hasChanged && other.epoch() < now.ring().epoch()
                 ? new ControlMessage.Neighbours(now.ring().nodes())
@@ -179,9 +179,9 @@ public final class Greetings implements PeerLinks.Self {
     }
 
     /**
-     * The address of another node, from the cluster state. Failing that, it is taken from the addresses that this node
-     * was given when it founded or joined the cluster, or later by a peer. Null if the node is unknown or was removed.
-     * Also null if it is registered at this node's own address, because this node would connect to itself.
+     * The address of another node, from the authority's state. Failing that, it is taken from the addresses that this
+     * node was given when it founded or joined the cluster, or later by a peer. Null if the node is unknown or is
+     * retired. Also null if it is registered at this node's own address, because this node would connect to itself.
      */
     @Nullable
     RingNode place(NodeId node) {

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the log, votes and replicated state of the cluster's Raft group into records of the store, and back. */
+/** Converts the log, votes and replicated state of the authority into records of the store, and back. */
 final class GroupWrites {
 
     private GroupWrites() {}
@@ -65,16 +65,16 @@ final class GroupWrites {
     }
 
     /**
-     * The Raft log, vote and replicated state that the store held when the process started.
+     * The authority's log, vote and state that the store held when the process started.
      *
      * @param damage describes stored records that are corrupt; null if all are intact
      */
     record Found(Saved saved, StoredState state, @Nullable Damage damage) {}
 
     /**
-     * Decodes the Raft log, vote and replicated state that were read from the store at startup.
+     * Decodes the authority's log, vote and state that were read from the store at startup.
      *
-     * @param founding the members with which the Raft group begins if nothing is stored
+     * @param founding the members with which the authority begins if nothing is stored
      */
     static Found read(GroupContent content, Configuration founding) {
         try {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Converts the gossip protocol's view of the cluster into the member list that the admin API and the {@code CLUSTER}
- * commands show.
+ * Converts membership's view of the cluster into the member list that the admin API and the {@code CLUSTER} commands
+ * show.
  */
 public final class MemberRows {
 

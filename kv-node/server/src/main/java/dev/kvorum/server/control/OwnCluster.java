@@ -29,10 +29,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ties this node to its cluster, and gives the admin API access to the cluster's Raft group. An administrator or the
- * operator sends an empty node either a bootstrap document, to found a new cluster, or an invitation, to join a running
- * one. Once the node has accepted either, it belongs to that cluster for good. Methods may be called on any thread,
- * unless their comments say otherwise.
+ * Ties this node to its cluster, and gives the admin API access to the authority. An administrator or the operator
+ * sends an empty node either a bootstrap document, to found a new cluster, or an invitation, to join a running one.
+ * Once the node has accepted either, it belongs to that cluster for good. Methods may be called on any thread, unless
+ * their comments say otherwise.
  */
 public final class OwnCluster implements AuthorityControl {
 
@@ -57,7 +57,7 @@ public final class OwnCluster implements AuthorityControl {
     /**
      * Prepares to track which cluster this node belongs to. That stays unknown until {@link #load} has read the store.
      *
-     * @param context the event loop on which this node's Raft member is to run
+     * @param context the event loop on which this node's member of the authority is to run
      */
     public OwnCluster(
             ServerConfig config,
@@ -76,7 +76,7 @@ public final class OwnCluster implements AuthorityControl {
 
     /**
      * Checks whether the store holds a bootstrap document, which means that this node already belongs to a cluster. If
-     * so, starts this node's Raft member and completes with true.
+     * so, starts this node's member of the authority and completes with true.
      */
     public Future<Boolean> load(NodeStorage opened) {
         FoundingDocument kept = new FoundingDocument(opened);
@@ -91,8 +91,8 @@ public final class OwnCluster implements AuthorityControl {
     }
 
     /**
-     * Starts this node's member of the cluster's Raft group, unless it is running already. The node serves clients only
-     * after that member has supplied a ring.
+     * Starts this node's member of the authority, unless it is running already. The node serves clients only after that
+     * member has supplied a ring.
      */
     private Future<Void> enrol(NodeStorage opened, FoundingDocument.Kept kept) {
         if (!enrolling.compareAndSet(false, true)) {
@@ -151,8 +151,8 @@ public final class OwnCluster implements AuthorityControl {
     }
 
     /**
-     * Passes the node addresses in an invitation to this node's Raft member. This helps a node that was down for so
-     * long that it knows none of the cluster's present nodes: a new invitation lets it find them.
+     * Passes the node addresses in an invitation to this node's member of the authority. This helps a node that was
+     * down for so long that it knows none of the cluster's present nodes: a new invitation lets it find them.
      */
     private void introduce(Invitation invitation) {
         EnrolmentShell begun = enrolment;
@@ -185,7 +185,7 @@ public final class OwnCluster implements AuthorityControl {
         return begun == null ? Future.failedFuture(NO_CLUSTER) : begun.shell().decide(session, command);
     }
 
-    /** Completes when this node learns that it has been removed from the cluster for good. */
+    /** Completes when this node learns that it is retired. */
     public Future<Void> retired() {
         return processEnd.retired();
     }
@@ -206,10 +206,7 @@ public final class OwnCluster implements AuthorityControl {
         return readings;
     }
 
-    /**
-     * Passes an event to this node's Raft state machine, if the node belongs to a cluster. Called on the control event
-     * loop.
-     */
+    /** Passes an input to the authority's machine, if the node belongs to a cluster. Called on the control loop. */
     public void tellAuthority(AuthorityGroupInput input) {
         EnrolmentShell begun = enrolment;
         if (begun != null) {
@@ -218,8 +215,8 @@ public final class OwnCluster implements AuthorityControl {
     }
 
     /**
-     * Stops this node's Raft member and closes its connections. The other members are not told; they just stop hearing
-     * from it. Called on the control event loop.
+     * Stops this node's member of the authority and closes its links. The other members are not told; they just stop
+     * hearing from it. Called on the control loop.
      */
     public Future<Void> close() {
         EnrolmentShell begun = enrolment;

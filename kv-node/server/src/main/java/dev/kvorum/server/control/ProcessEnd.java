@@ -61,8 +61,8 @@ public final class ProcessEnd {
     }
 
     /**
-     * Records that a forced recovery has replaced the cluster's Raft group by one with this generation number, and ends
-     * the process. After the restart, the node joins the new group.
+     * Records that a recovery by force has begun this generation of the authority, and ends the process. After the
+     * restart, the node joins that generation.
      */
     void supersede(long generation) {
         endAfter(
@@ -79,16 +79,16 @@ public final class ProcessEnd {
     }
 
     /**
-     * Records that the cluster has registered this node's new data directory, so that later starts need not announce it
-     * as new. The process keeps running.
+     * Records that the cluster has registered this node's new volume, so that later starts need not announce it as new.
+     * The process keeps running.
      */
     void forgetArrival() {
         write(() -> store.get().forgetArrival(), () -> {});
     }
 
     /**
-     * Records that the node has been removed from the cluster, so that it begins as a new, empty node after a restart.
-     * The process keeps running.
+     * Records that the node is retired, so that it begins as a new, empty node after a restart. The process keeps
+     * running.
      */
     void retire() {
         retired.tryComplete();
@@ -99,10 +99,7 @@ public final class ProcessEnd {
         return retired.future();
     }
 
-    /**
-     * Records that the node has been removed from the cluster, and ends the process. After the restart, it begins as a
-     * new, empty node.
-     */
+    /** Records that the node is retired, and ends the process. After the restart, it begins as a new, empty node. */
     void startOver() {
         endAfter(() -> Retirement.mark(store.get()), "the node is retired; the next start is that of a new one");
     }

@@ -81,7 +81,7 @@ final class ShardSizes {
                 .filter(entry -> entry.slot() < end)
                 .mapToLong(entry -> (long) entry.key().length + entry.value().length)
                 .sum();
-        // Extrapolate the shard's size from the hash slots that were read in full. If there is none, use file sizes.
+        // Extrapolate the shard's size from the slots that were read in full. If there is none, use file sizes.
         return bytes == 0 && page.cursor() != null
                 ? opened.upkeep().sizeBytes(slots)
                 : bytes * slots.size() / (end - slots.first());

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * Raises the format version of the data directory before the node first stores Raft state that may contain ring
+ * Raises the volume's format number before the node first stores a state of the authority that may contain ring
  * changes. An older release then refuses to start. Otherwise it would mistake that state for damage, and discard the
  * node's data.
  */
@@ -22,9 +22,9 @@ final class VolumeFormat {
     }
 
     /**
-     * Raises the data directory's format version if this write of Raft state is the first that older releases cannot
-     * read. In that case it blocks until the version is on disk, so that the new state is never stored under the old
-     * version.
+     * Raises the volume's format number if this write of the authority's state is the first that older releases cannot
+     * read. In that case it blocks until the number is on disk, so that the new state is never stored under the old
+     * number.
      */
     void before(AuthorityGroupWrite write, AuthorityState applied) {
         if (!raised && stateAfter(write, applied).features().contains(Feature.RING_CHANGES)) {

@@ -17,10 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/**
- * Creates and starts a node's replication state machines. The shards are divided into fixed groups, called lanes, and
- * each group has one state machine.
- */
+/** Creates and starts the machine of each lane. */
 public final class LaneMachines {
 
     private LaneMachines() {}
@@ -39,8 +36,8 @@ public final class LaneMachines {
     }
 
     /**
-     * Starts each replication state machine on its event loop, and gives it the first ring. Each loop gets an equal
-     * part of {@code cacheBytes} for its object cache.
+     * Starts each lane on its event loop, and gives it the first ring. Each loop gets an equal part of
+     * {@code cacheBytes} for its object cache.
      */
     public static Future<?> begin(
             List<Loop> loops, List<Replication> machines, NodeStorage store, long cacheBytes, CurrentRing first) {

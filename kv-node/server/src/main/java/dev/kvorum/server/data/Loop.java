@@ -49,9 +49,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One of the event loops that serve clients and replicate data. Its {@link LaneLoop} holds the replication state
- * machines for a part of the shards, and does no I/O. This class feeds it client requests, messages and time, and
- * performs its disk accesses and sends. Everything runs on the loop's thread unless a comment says otherwise.
+ * One of the event loops that serve clients and replicate data. Its {@link LaneLoop} holds the machines of some lanes,
+ * and does no I/O. This class feeds it client requests, messages and time, and performs its disk accesses and sends.
+ * Everything runs on the loop's thread unless a comment says otherwise.
  */
 public final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLoop.Shell {
 
@@ -71,25 +71,21 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         void hand(int loop, LoopInput input);
 
         /**
-         * Reports that one of the node's replication state machines has recovered from a host crash. It has fetched
-         * from other replicas any writes to its shards that were not synced and may have been lost. When all state
-         * machines have reported this, the node counts in read quorums again.
+         * Reports that a lane has recovered from a host crash. It has fetched from other replicas any writes to its
+         * shards that were not synced and may have been lost. When all lanes have reported this, the node votes again.
          */
         void onMerged();
 
-        /**
-         * The replication state machine number {@code lane} has switched to the ring of this epoch, and has finished
-         * all work that it began under older rings.
-         */
+        /** The lane has adopted this epoch and finished all earlier work. */
         void onSettled(int lane, long epoch);
 
         /**
          * This node has finished copying a shard that it lacked, or deleting one that has moved away. {@code epoch} is
-         * the version of the shard's placement for which it did so.
+         * that of the shard's entry for which it did so.
          */
         void onRebuilt(int shard, long epoch);
 
-        /** A replication state machine has hit a bug. Its state can no longer be trusted, so the process must exit. */
+        /** A lane has hit a bug. Its state can no longer be trusted, so the process must exit. */
         void onBug(Throwable bug);
 
         /** The store cannot read something that it acknowledged, or accepts no more writes. */
@@ -138,9 +134,9 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     }
 
     /**
-     * Starts this loop's replication state machines, which carry out client requests from now on.
+     * Starts this loop's lanes, which carry out client requests from now on.
      *
-     * @param machines returns the state machine for a lane, that is, for one group of shards
+     * @param machines returns the machine of a lane
      */
     void begin(Lanes lanes, IntFunction<Replication> machines, NodeStorage storage, long cacheBytes) {
         data = new LaneLoop(number, lanes, machines, this);
@@ -160,7 +156,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         });
     }
 
-    /** Passes an event, such as a completed disk read, to the replication state machines of this loop. */
+    /** Passes an input, such as a completed disk read, to the lanes of this loop. */
     public void take(ReplicationInput input) {
         step(input);
     }
@@ -188,8 +184,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     // ---- figures, for any thread, which may see slightly old values
 
     /**
-     * The write coordinators and the numbers of reachable replicas for one group of shards. Null until this loop has
-     * started replication.
+     * The home and the number of live replicas of each shard of a lane. Null until this loop has started replication.
      */
     @Nullable
     ShardOutlook outlook(int lane) {
@@ -197,7 +192,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         return begun == null ? null : begun.outlook(lane);
     }
 
-    /** The replication state machines that run on this event loop; empty until the node has joined a cluster. */
+    /** The lanes that run on this event loop; empty until the node has joined a cluster. */
     public List<Replication> machines() {
         LaneLoop begun = data;
         return begun == null ? List.of() : begun.machines();
@@ -252,8 +247,8 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     }
 
     /**
-     * Ends the process after a replication state machine has thrown. The exception may have left its state half
-     * updated, so going on could corrupt data.
+     * Ends the process after a lane has thrown. The exception may have left its state half updated, so going on could
+     * corrupt data.
      */
     private void onBug(Object input, Throwable bug) {
         LOG.error("a replication machine stopped at {}: the process ends and restarts", input, bug);
@@ -324,8 +319,8 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     }
 
     /**
-     * Logs a warning if this event loop was paused for long. Each of its state machines reports the same pause, so the
-     * warning is logged here, once for all of them.
+     * Logs a warning if this event loop was paused for long. Each of its lanes reports the same pause, so the warning
+     * is logged here, once for all of them.
      */
     private void sayFalls() {
         long now = count(Event.STOOD_STILL);
@@ -401,7 +396,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         return Objects.requireNonNull(store, "no store yet");
     }
 
-    /** Makes this loop's replication state machines use a new ring and new bucket settings. */
+    /** Makes this loop's lanes use a new ring and new bucket settings. */
     public void adopt(CurrentRing founded) {
         step(Rows.of(founded.ring(), founded.state()));
     }

@@ -17,11 +17,7 @@ import io.vertx.core.Vertx;
 import java.util.Arrays;
 import java.util.function.LongFunction;
 
-/**
- * Reads and writes the small records, called notes, that the replication logic of one event loop keeps on disk beside
- * the data. A note is either a hint for hinted handoff, or the time up to which a shard's tombstones may have been
- * purged.
- */
+/** Reads and writes the notes of one event loop's lanes, such as hints and horizons. */
 final class NoteAccess implements CommitListener {
     /**
      * Limits how many stored hints are read at once. It is small because each hint becomes a write to a replica that

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells which node coordinates the writes of each shard, and how many of its replicas are alive, as seen by the event
- * loop that serves the shard. May be used from any thread, which may see slightly old values.
+ * Tells each shard's home, and how many of its replicas are alive, as seen by the event loop that serves the shard. May
+ * be used from any thread, which may see slightly old values.
  */
 public record Outlooks(List<Loop> loops, Lanes lanes) {
 
@@ -33,7 +33,7 @@ public record Outlooks(List<Loop> loops, Lanes lanes) {
         return outlook == null || loops.stream().anyMatch(Loop::isCatchingUp) ? 0 : outlook.liveReplicas(shard);
     }
 
-    /** Whether all event loops that serve data have run for a while without a long pause. */
+    /** Whether all event loops that serve data are steady. */
     public boolean areSteady() {
         return loops.stream().allMatch(Loop::isSteady);
     }

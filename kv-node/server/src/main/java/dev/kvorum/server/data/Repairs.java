@@ -10,8 +10,8 @@ import io.vertx.core.Future;
 import java.util.List;
 
 /**
- * Sums up the progress of anti-entropy and shard copying over all event loops of a node, and starts a check of the hash
- * tree on all of them.
+ * Sums up the progress of anti-entropy and shard copying over all event loops of a node, and starts a full check on all
+ * of them.
  */
 public record Repairs(List<Loop> loops) implements RepairControl {
 

@@ -36,8 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads and writes objects for the replication logic of one event loop, through the loop's object cache and {@link
- * NodeStorage}.
+ * Reads and writes objects for the lanes of one event loop, through the loop's object cache and {@link NodeStorage}.
  */
 final class StoreAccess {
     private static final Logger LOG = LoggerFactory.getLogger(StoreAccess.class);
@@ -66,8 +65,8 @@ final class StoreAccess {
     }
 
     /**
-     * Queues a write, and puts the object into the cache. The store's writer thread is woken only once per iteration of
-     * the event loop, so that all writes of that iteration share one sync.
+     * Queues a write, and puts the object into the cache. The committer is woken only once per iteration of the event
+     * loop, so that all writes of that iteration share one sync.
      */
     void submit(ReplicationEffect.Store write) {
         byte[] key = stored(write.key());
@@ -132,8 +131,8 @@ final class StoreAccess {
     }
 
     /**
-     * Decodes a stored object and hands it to the replication logic. A damaged object is reported as a failed read,
-     * because reporting the key as absent would hide the loss.
+     * Decodes a stored object and hands it to its lane. A damaged object is reported as a failed read, because
+     * reporting the key as absent would hide the loss.
      */
     private void loaded(long loadId, byte[] value) {
         sizes.note(value.length);

@@ -8,33 +8,29 @@ import dev.kvorum.core.request.Outcome;
 import io.vertx.core.Future;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The admin API's access to the authority, the Raft group that decides the cluster's nodes, shards and buckets. Called
- * on the admin API's thread; futures may complete on any thread.
- */
+/** The admin door's access to the authority. Called on the door's thread; futures may complete on any thread. */
 public interface AuthorityControl {
 
     /**
-     * Submits a command to the leader of the cluster's Raft group, which may be another node. The answer comes within
-     * some seconds.
+     * Submits a command to the authority's leader, which may be another node. The answer comes within some seconds.
      *
-     * @param session the fencing token of the Kubernetes operator that sends the command; 0 for a human administrator
+     * @param session that of the operator that sends the command; 0 for a human administrator
      */
     Future<Decision> decide(long session, Command command);
 
-    /** This node's current view of the cluster's Raft group: leader, voters, log positions and the replicated state. */
+    /** This node's current view of the authority: leader, voters, log positions and the replicated state. */
     AuthorityView authority();
 
     /**
-     * The document that an empty node needs to join this cluster. Null while this node itself is not a registered
+     * The invitation that an empty node needs to join this cluster. Null while this node itself is not a registered
      * member.
      */
     @Nullable
     Invitation invitation();
 
     /**
-     * Makes this node join a running cluster: stores the invitation on disk, and begins to register with the cluster's
-     * Raft group. Fails if the store cannot be written now.
+     * Makes this node join a running cluster: stores the invitation on disk, and begins to register with the authority.
+     * Fails if the store cannot be written now.
      */
     Future<Joining> join(Invitation invitation);
 
@@ -56,10 +52,10 @@ public interface AuthorityControl {
         record Conflict(String detail) implements Joining {}
     }
 
-    /** The result of submitting a command to the cluster's Raft group. */
+    /** The result of submitting a command to the authority. */
     sealed interface Decision {
 
-        /** The cluster's Raft group has processed the command, and has either carried it out or rejected it. */
+        /** The authority has processed the command, and has either carried it out or rejected it. */
         record Answered(long index, Answer answer) implements Decision {}
 
         /** No answer came in time. The outcome says whether the command may still have been applied. */

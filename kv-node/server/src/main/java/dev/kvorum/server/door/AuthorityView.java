@@ -7,14 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's view of the authority, the Raft group that decides the cluster's nodes, shards and buckets.
+ * This node's view of the authority.
  *
  * @param state the replicated state, as far as this node has applied it and written it to disk
  * @param leader null if this node knows of none
  * @param role this node's Raft role
  * @param applied index of the last log entry that {@code state} contains
  * @param committed index of the last log entry that this node knows to be committed
- * @param voters the current voting members of the group
+ * @param voters the present voters
  */
 public record AuthorityView(
         AuthorityState state,

@@ -6,7 +6,7 @@ import io.vertx.core.Future;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What an administrator can make a node do. Called on the admin API's thread; answers on any thread. */
+/** What an administrator can make a node do. Called on the admin door's thread; answers on any thread. */
 public interface ClusterControl {
 
     /**
@@ -16,9 +16,8 @@ public interface ClusterControl {
     Future<Founding> found(Bootstrap document);
 
     /**
-     * Prepares this node for a stop: other replicas take over coordinating writes to its shards, and it forwards
-     * further requests to them. Completes when no request is in flight, or after {@code stopGraceMs}. Only a restart
-     * undoes it.
+     * Drains this node: other replicas become the homes of its shards, and it forwards further requests to them.
+     * Completes when no request is in flight, or after {@code stopGraceMs}. Only a restart undoes it.
      */
     Future<Void> drain();
 
@@ -33,23 +32,23 @@ public interface ClusterControl {
     void change(Map<String, @Nullable String> settings);
 
     /**
-     * Recovers a cluster whose Raft group has lost most of its voters for good, by founding a new group on the state
-     * that this node has applied. All nodes that hear of the new group switch to it. The answer comes when the new
-     * group is synced to disk; then this process exits, and the restarted node leads the group.
+     * Recovers a cluster whose authority has lost most of its voters for good, by founding a new generation on the
+     * state that this node has applied. All nodes that hear of the new generation switch to it. The answer comes when
+     * it is synced to disk; then this process exits, and the restarted node leads the authority.
      *
-     * @param generation the number of the new group. It must be one above the present one, so that a repeated request
-     *     does not recover twice
+     * @param generation the number of the new generation. It must be one above the present one, so that a repeated
+     *     request does not recover twice
      */
     Future<Recovery> recover(String clusterId, long generation);
 
-    /** The answer to a request to replace a Raft group that has lost its majority. */
+    /** The answer to a request for a recovery by force. */
     sealed interface Recovery {
 
         /**
-         * The forced recovery has begun: this node has stored a new Raft group for the cluster.
+         * The recovery by force has begun: this node has stored a new generation of the authority.
          *
-         * @param applied index of the last Raft log entry that survives. Later entries, which only the lost nodes held,
-         *     are gone
+         * @param applied index of the last log entry that survives. Later entries, which only the lost nodes held, are
+         *     gone
          */
         record Begun(long generation, long applied) implements Recovery {}
 
@@ -57,7 +56,7 @@ public interface ClusterControl {
         record Refused(String detail) implements Recovery {}
     }
 
-    /** A node's answer to the bootstrap document, which describes a new cluster and its first nodes. */
+    /** A node's answer to the bootstrap document. */
     sealed interface Founding {
 
         /**

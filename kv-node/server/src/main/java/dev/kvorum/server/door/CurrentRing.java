@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The ring and the buckets by which a node serves requests once it belongs to a cluster. Immutable; replaced as a whole
- * when the cluster's Raft group has committed a change.
+ * when the authority has committed a change.
  */
 public final class CurrentRing {
 
@@ -25,7 +25,7 @@ public final class CurrentRing {
     private final Durability durability;
 
     /**
-     * A bucket, which is a named key space, with the defaults that the HTTP and RESP APIs apply to its requests.
+     * A bucket, with the defaults that the HTTP and RESP doors apply to its requests.
      *
      * @param number identifies the bucket in a {@link dev.kvorum.core.ring.Key}: its position among all buckets
      * @param levels the read and write quorums and the durability for requests that do not choose their own
@@ -57,7 +57,7 @@ public final class CurrentRing {
         this.defaultBucket = found;
     }
 
-    /** The cluster's Raft-replicated state, as far as this node has written it to disk. */
+    /** The authority's state, as far as this node has written it to disk. */
     public AuthorityState state() {
         return state;
     }

@@ -6,9 +6,9 @@ import dev.kvorum.core.overload.GateConfig;
 import dev.kvorum.core.request.ClientRequest;
 
 /**
- * Applies admission control to the client requests of one event loop: passes on those that the {@link Gate} admits, and
- * refuses the others as overload. Each request counts as one waiting client. The RESP server asks the gate directly
- * instead, because it admits a multi-key command as a whole.
+ * Passes on the client requests of one event loop that the {@link Gate} admits, and sheds the others. Each request
+ * counts as one waiting client. The RESP door asks the gate directly instead, because it admits a multi-key command as
+ * a whole.
  *
  * @param admitted carries out the admitted requests
  */
@@ -18,10 +18,7 @@ public record GatedRequests(Gate gate, Requests admitted) implements Requests {
         this(new Gate(config, nowMs()), admitted);
     }
 
-    /**
-     * The current time to pass to a {@link Gate}, the admission control of an event loop: {@link System#nanoTime} in
-     * milliseconds.
-     */
+    /** Monotonic time for the gate, in milliseconds. */
     public static long nowMs() {
         return System.nanoTime() / 1_000_000;
     }

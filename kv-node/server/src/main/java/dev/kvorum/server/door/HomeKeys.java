@@ -6,9 +6,9 @@ import io.vertx.core.Future;
 import java.util.List;
 
 /**
- * Lists and counts the keys of the hash slots whose writes this node coordinates, for {@code DBSIZE}, {@code INFO} and
- * the Java client's {@code SCAN}. Deleted and expired keys are left out. Called on an event loop, on which the futures
- * also complete. Another thread reads the local store, so other requests are not delayed.
+ * Lists and counts the keys of the slots whose home this node is, for {@code DBSIZE}, {@code INFO} and the Java
+ * client's {@code SCAN}. Deleted and expired keys are left out. Called on an event loop, on which the futures also
+ * complete. Another thread reads the local store, so other requests are not delayed.
  */
 public interface HomeKeys {
 
@@ -18,8 +18,7 @@ public interface HomeKeys {
     long START = 0;
 
     /**
-     * The highest valid cursor of {@code SCAN}. A cursor has 14 bits for the hash slot and 34 for the position within
-     * it.
+     * The highest valid cursor of {@code SCAN}. A cursor has 14 bits for the slot and 34 for the position within it.
      */
     long CURSOR_MOST = (1L << 48) - 1;
 
@@ -29,7 +28,7 @@ public interface HomeKeys {
      * returned at most once.
      *
      * @param most the wanted number of keys. A page may have more, because it usually includes all keys of its last
-     *     hash slot
+     *     slot
      */
     Future<Answer> page(int bucket, long cursor, int most, Wanted wanted);
 
@@ -58,7 +57,7 @@ public interface HomeKeys {
         record Page(List<byte[]> keys, long cursor) implements Answer {}
 
         /**
-         * The number of live keys in the requested bucket and hash slots, as far as this node coordinates their writes.
+         * The number of live keys in the requested bucket and slots, as far as this node is their home.
          *
          * @param expiring how many of them have an expiry
          */

@@ -3,7 +3,7 @@ package dev.kvorum.server.door;
 import dev.kvorum.core.ring.NodeId;
 
 /**
- * One member of the cluster as this node's gossip-based failure detector sees it.
+ * One member of the cluster as this node's membership sees it.
  *
  * @param state {@code alive}, {@code suspect}, {@code dead} or {@code left}
  * @param incarnation grows when the member refutes the suspicion that it has failed

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Read-only access to the node's state for the HTTP, RESP and admin APIs. May be called from any thread, never blocks,
- * and may return slightly old values.
+ * Read-only access to the node's state for the doors. May be called from any thread, never blocks, and may return
+ * slightly old values.
  */
 public interface NodeView {
 
@@ -16,7 +16,7 @@ public interface NodeView {
 
     NodeStanding standing();
 
-    /** The ids of this node and of its data directory; null until the store is open. */
+    /** The ids of this node and of its volume; null until the store is open. */
     @Nullable
     Identity identity();
 
@@ -25,22 +25,18 @@ public interface NodeView {
     CurrentRing founded();
 
     /**
-     * The node that coordinates writes to {@code shard}, as this node sees it. The candidates are the shard's replicas,
-     * in ring order, that are reachable and hold all its data. The first candidate without a recent long pause is
-     * chosen, or the first candidate if all have had one. Without candidates, the result is the shard's first replica.
-     * Called only when {@link #founded} is not null.
+     * The home of {@code shard}, as this node sees it. The candidates are the shard's replicas, in ring order, that are
+     * live and complete. The first steady candidate is chosen, or the first candidate if none is steady. Without
+     * candidates, the result is the shard's first replica. Called only when {@link #founded} is not null.
      */
     NodeId home(int shard);
 
-    /**
-     * Whether the node has run for a while without long pauses. Until it has, the cluster prefers other replicas as the
-     * write coordinators of its shards.
-     */
+    /** Whether the node is steady. Until it is, the cluster prefers other replicas as the homes of its shards. */
     boolean isSteady();
 
     /**
-     * How many replicas of {@code shard} are reachable and hold all its data, this node included. Returns 0 for a
-     * moment after this process was paused, because the node then refuses requests.
+     * How many replicas of {@code shard} are live and complete, this node included. Returns 0 for a moment after this
+     * process was paused, because the node then refuses requests.
      */
     int liveReplicas(int shard);
 
@@ -53,7 +49,7 @@ public interface NodeView {
     /** Whether the process has just started, and waits for a second clock to confirm {@link #clusterMs}. */
     boolean doubtsTime();
 
-    /** Lists and counts the keys whose writes this node coordinates. Called only when {@link #founded} is not null. */
+    /** Lists and counts the keys whose home this node is. Called only when {@link #founded} is not null. */
     HomeKeys homeKeys();
 
     /**
@@ -75,8 +71,8 @@ public interface NodeView {
     long stillForMs();
 
     /**
-     * The metrics of storage, queues, replication and the connections to other nodes. Client requests are not included:
-     * the HTTP and RESP servers count those.
+     * The metrics of storage, queues, replication and the links to other nodes. Client requests are not included: the
+     * HTTP and RESP doors count those.
      */
     List<Reading> readings();
 }

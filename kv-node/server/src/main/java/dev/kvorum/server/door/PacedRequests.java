@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Lets admitted requests wait in line while those in flight may fill the heap with stored objects. A request of a few
- * bytes loads its key with all siblings, up to 512 KiB, which admission control cannot know. While objects are small,
- * nothing waits. Used by the thread of one event loop.
+ * bytes loads its key with all siblings, up to 512 KiB, which the gate cannot know. While objects are small, nothing
+ * waits. Used by the thread of one event loop.
  */
 public final class PacedRequests implements Requests {
 

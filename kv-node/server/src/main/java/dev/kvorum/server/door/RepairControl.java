@@ -4,8 +4,8 @@ import dev.kvorum.core.repair.RepairProgress;
 import io.vertx.core.Future;
 
 /**
- * Lets the admin API watch a node's anti-entropy and shard copying, and start a check of its hash tree. May be used
- * from any thread.
+ * Lets the admin API watch a node's anti-entropy and shard copying, and start a full check. May be used from any
+ * thread.
  */
 public interface RepairControl {
 
@@ -15,8 +15,7 @@ public interface RepairControl {
     long repairedKeys();
 
     /**
-     * Starts to recompute this node's anti-entropy hash tree from all stored objects. Completes as soon as {@link
-     * #progress} shows that the work has begun, not when it is done.
+     * Starts a full check. Completes as soon as {@link #progress} shows that the work has begun, not when it is done.
      */
     Future<Void> check();
 }

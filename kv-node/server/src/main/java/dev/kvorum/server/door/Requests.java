@@ -3,7 +3,7 @@ package dev.kvorum.server.door;
 import dev.kvorum.core.request.ClientRequest;
 
 /**
- * Carries out the reads and writes of keys that the HTTP and RESP servers of one event loop have parsed. Used by that
+ * Carries out the reads and writes of keys that the HTTP and RESP doors of one event loop have parsed. Used by that
  * loop's thread only.
  */
 public interface Requests {

@@ -11,8 +11,8 @@ final class Accepts {
     private Accepts() {}
 
     /**
-     * Whether several concurrent values are sent as JSON rather than multipart: if JSON has the higher weight, or the
-     * same weight and is named in the header.
+     * Whether siblings are sent as JSON rather than multipart: if JSON has the higher weight, or the same weight and is
+     * named in the header.
      */
     static boolean json(@Nullable String accept) {
         if (accept == null) {

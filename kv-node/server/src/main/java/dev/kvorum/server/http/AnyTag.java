@@ -9,10 +9,9 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * Carries out a conditional write whose {@code If-Match} header lists several ETags, although the node that coordinates
- * the write can check only one. The write is first sent with the first ETag. If the condition fails and the key's
- * current ETag is also in the list, the write is sent again with that one. A replaced version never comes back, so each
- * ETag is tried at most once.
+ * Carries out a conditional write whose {@code If-Match} header lists several ETags, although the home can check only
+ * one. The write is first sent with the first ETag. If the condition fails and the key's current ETag is also in the
+ * list, the write is sent again with that one. A replaced version never comes back, so each ETag is tried at most once.
  */
 final class AnyTag implements ReplySink {
 

@@ -9,7 +9,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 
 /**
- * The HTTP server for clients on one event loop. Every loop runs one on the same port, and Vert.x distributes new
+ * The HTTP door for clients on one event loop. Every loop runs one on the same port, and Vert.x distributes new
  * connections among them in turn. Runs on the loop's thread; only {@link #leave} and {@link #close} may be called from
  * others.
  */
@@ -18,9 +18,9 @@ public final class HttpDoor {
     private final WebServer server;
 
     /**
-     * Creates the server of one event loop, without listening yet.
+     * Creates the door of one event loop, without listening yet.
      *
-     * @param requests carries out the reads and writes that this server has parsed
+     * @param requests carries out the reads and writes that this door has parsed
      * @param meter counts the requests; must not be shared with another loop
      */
     public HttpDoor(Vertx vertx, DoorSettings config, Requests requests, NodeView node, RequestMeter meter) {

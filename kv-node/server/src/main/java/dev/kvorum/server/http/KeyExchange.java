@@ -97,8 +97,8 @@ final class KeyExchange implements ReplySink {
     }
 
     /**
-     * The values to show. In a bucket where the last write wins, concurrent values stay stored until the next write,
-     * but clients get only the newest.
+     * The values to show. In a bucket where the last write wins, siblings stay stored until the next write, but clients
+     * get only the newest.
      */
     private List<Sibling> values(KvObject object, long nowMs) {
         if (target.bucket().settings().conflict() == BucketSettings.Conflict.SIBLINGS) {

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parsed headers of an HTTP request for a key.
  *
- * @param context the causal context from {@code Kvorum-Context}, which the client got with an earlier answer; null if
- *     none was sent
+ * @param context the value of {@code Kvorum-Context}, which the client got with an earlier answer; null if none was
+ *     sent
  * @param tags all ETags that {@code If-Match} lists; {@code condition} contains only the first
  * @param ifNoneMatch the {@code If-None-Match} of a read; null if none was sent
  */
@@ -31,8 +31,8 @@ record KeyHeaders(
     private static final String LATER = " is not supported in this release";
 
     /**
-     * Parses and validates the headers. The causal context in {@code Kvorum-Context} is refused if it was issued for
-     * another key than {@code key}.
+     * Parses and validates the headers. The context in {@code Kvorum-Context} is refused if it was issued for another
+     * key than {@code key}.
      */
     static KeyHeaders of(HttpServerRequest request, CurrentRing.Bucket bucket, byte[] key) {
         MultiMap headers = request.headers();

@@ -31,9 +31,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simple JSON API under {@code /api/v1}, for clients that do not track versions. It uses the bucket {@code
- * default}. A write replaces all values of the key that the coordinating node knows. If a key has concurrent values, a
- * read returns the newest.
+ * The simple JSON API under {@code /api/v1}, for clients that do not track versions. It uses the bucket
+ * {@code default}. A write replaces all values of the key that the home knows. If a key has siblings, a read returns
+ * the newest.
  */
 final class PlainApi {
 

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The body of an answer with several concurrent values, the newest first. */
+/** The body of an answer with siblings, the newest first. */
 @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
 record SiblingsBody(String contentType, byte[] bytes) {
 
@@ -26,7 +26,7 @@ record SiblingsBody(String contentType, byte[] bytes) {
         return new SiblingsBody("application/json", json.endArray().toBytes());
     }
 
-    /** A {@code multipart/mixed} body with one part for each concurrent value, each with its own content type. */
+    /** A {@code multipart/mixed} body with one part for each sibling, each with its own content type. */
     static SiblingsBody multipart(List<Sibling> siblings, long digest) {
         String boundary = boundary(siblings, digest);
         ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -1,6 +1,6 @@
 /**
- * The HTTP API for clients. It reads and writes values by bucket and key, with causal contexts, ETags and consistency
- * levels. It also has a simple JSON API without versions, and shows the ring.
+ * The HTTP door for clients. It reads and writes values by bucket and key, with contexts, ETags and consistency levels.
+ * It also has a simple JSON API without versions, and shows the ring.
  *
  * <p>Requests are routed by comparing strings, and the paths of single keys are tried first. An unknown parameter,
  * {@code Kvorum-*} header, method or path gets an error that names it, and is never ignored. The size limit of a body

@@ -12,15 +12,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Reads and writes the JSON of the bootstrap document, which describes a new cluster: its nodes, shards and buckets.
- * Every field is required, exactly once, and no other is allowed.
+ * Reads and writes the JSON of the bootstrap document. Every field is required, exactly once, and no other is allowed.
  */
 public final class BootstrapJson {
 
     private BootstrapJson() {}
 
     /**
-     * Parses a bootstrap document, which gives the first nodes of a new cluster its members, shards and buckets.
+     * Parses a bootstrap document.
      *
      * @throws InvalidJson naming the field that is unknown, missing, of the wrong type or out of range
      */
@@ -109,10 +108,7 @@ public final class BootstrapJson {
         return json.endObject().toBytes();
     }
 
-    /**
-     * Reads an invitation, the document with which an empty node joins a running cluster. Throws {@link InvalidJson} as
-     * {@link #read} does.
-     */
+    /** Reads an invitation. Throws {@link InvalidJson} as {@link #read} does. */
     public static Invitation readInvitation(byte[] json) {
         return CommandJson.read(
                 json,

@@ -14,9 +14,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the administrators' commands to the authority (the cluster's Raft group). Every field is required, exactly
- * once, and no other is allowed; each reader throws {@link InvalidJson} naming the field that is unknown, missing, of
- * the wrong type or out of range.
+ * Reads the administrators' commands to the authority. Every field is required, exactly once, and no other is allowed;
+ * each reader throws {@link InvalidJson} naming the field that is unknown, missing, of the wrong type or out of range.
  */
 public final class CommandJson {
 
@@ -24,10 +23,7 @@ public final class CommandJson {
 
     private CommandJson() {}
 
-    /**
-     * Reads {@code {"operator":"…"}}, with which an instance of the Kubernetes operator asks for the right to change
-     * the cluster. Its new session locks out earlier instances.
-     */
+    /** Reads {@code {"operator":"…"}}, with which an instance of the operator opens a session. */
     public static OpenSession openSession(byte[] json) {
         return read(json, fields -> new OpenSession(name(fields)));
     }
@@ -63,27 +59,23 @@ public final class CommandJson {
 
     /**
      * Reads {@code {"epoch":12}}, with which an administrator accepts that a shard may have lost acknowledged writes.
-     * The epoch is the version of the shard's placement that the administrator saw, so the consent does not cover a
-     * later loss.
+     * The epoch is that of the shard's entry that the administrator saw, so the consent does not cover a later loss.
      */
     public static AcceptLoss acceptLoss(int shard, byte[] json) {
         return read(json, fields -> new AcceptLoss(shard, fields.number("epoch")));
     }
 
-    /** Reads {@code {"volumeId":"…"}}, which declares that the node's data directory with this id is lost for good. */
+    /** Reads {@code {"volumeId":"…"}}, which declares that the node's volume with this id is lost for good. */
     public static DeclareLost declareLost(NodeId node, Cause cause, byte[] json) {
         return read(json, fields -> new DeclareLost(node, fields.parsed("volumeId", VolumeId::parse), cause));
     }
 
-    /**
-     * The body of {@code POST /admin/v1/recover}, which replaces the cluster's Raft group by a new one after most of
-     * its voters were lost.
-     */
+    /** The body of {@code POST /admin/v1/recover}, which asks for a recovery by force. */
     public record Recover(String clusterId, long generation) {}
 
     /**
-     * Reads {@code {"clusterId":"…","generation":2}}, the request to replace a Raft group that has lost its majority.
-     * The generation is the number of the new group, one above that of the old.
+     * Reads {@code {"clusterId":"…","generation":2}}, the request for a recovery by force. The generation is the new
+     * one, one above the present.
      */
     public static Recover recover(byte[] json) {
         return read(json, fields -> new Recover(fields.text("clusterId"), fields.number("generation")));

@@ -68,8 +68,8 @@ public final class RingChangeJson {
     }
 
     /**
-     * Reads {@code {"volumeId":"…"}}, the body of a request to remove a node from the cluster for good. The id names
-     * that node's data directory. The result is empty if the field or the whole body is left out.
+     * Reads {@code {"volumeId":"…"}}, the body of a request to retire a node. The result is empty if the field or the
+     * whole body is left out.
      */
     public static Optional<VolumeId> volume(byte[] json) {
         return json.length == 0
@@ -81,10 +81,7 @@ public final class RingChangeJson {
                                 : Optional.empty());
     }
 
-    /**
-     * Reads a JSON object with new values for some cluster-wide settings, and returns one Raft command for each of
-     * them.
-     */
+    /** Reads a JSON object with new values for some cluster-wide settings, and returns one command for each of them. */
     public static List<Command> settings(byte[] json) {
         return CommandJson.read(json, fields -> {
             List<Command> commands = new ArrayList<>();

@@ -33,7 +33,7 @@ public final class RingJson {
 
     /**
      * Appends the number of a shard. Once the cluster has split its shards, clients can no longer compute a shard's
-     * hash slots from its number, so its first slot is appended too.
+     * slots from its number, so its first slot is appended too.
      */
     public static void shard(Ring ring, int shard, JsonText json) {
         json.field("shard", shard);

@@ -6,7 +6,7 @@ package dev.kvorum.server.memory;
  */
 public final class ObjectSize {
 
-    /** Objects up to this size count as 0, because admission control charges each request that much anyway. */
+    /** Objects up to this size count as 0, because the gate charges each request that much anyway. */
     private static final int SMALL_BYTES = 1_024;
 
     private volatile int expectedBytes;

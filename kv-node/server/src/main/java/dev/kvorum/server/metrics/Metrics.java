@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * All metrics of a process. Created once at startup; the HTTP and RESP servers of each event loop then get a request
+ * All metrics of a process. Created once at startup; the HTTP and RESP doors of each event loop then get a request
  * meter of their own from it. The JVM's metrics are registered here, and Vert.x and other libraries add theirs to
  * {@link #registry}.
  */
@@ -53,7 +53,7 @@ public final class Metrics implements AutoCloseable {
         return meter;
     }
 
-    /** A new meter that counts the requests of one event loop by hash slot. */
+    /** A new meter that counts the requests of one event loop by slot. */
     public SlotMeter slotMeter() {
         SlotMeter meter = new SlotMeter();
         slotMeters.add(meter);
@@ -82,8 +82,7 @@ public final class Metrics implements AutoCloseable {
     }
 
     /**
-     * The request counts and p99 latencies of the HTTP and RESP servers since the start, for {@code GET
-     * /admin/v1/stats}.
+     * The request counts and p99 latencies of the HTTP and RESP doors since the start, for {@code GET /admin/v1/stats}.
      */
     public List<Reading> requestReadings() {
         return RequestSummary.of(List.copyOf(meters));

@@ -8,9 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
-/**
- * The metrics of admission control and of the request queues, summed over all event loops. May be used from any thread.
- */
+/** The metrics of the gates and of the request queues, summed over all event loops. May be used from any thread. */
 public final class OverloadReadings {
 
     private static final String QUEUE_HELP = "Bytes that wait in a queue of this process.";
@@ -18,13 +16,13 @@ public final class OverloadReadings {
     private final List<Gate> gates = new CopyOnWriteArrayList<>();
     private final List<LongSupplier> inputs = new CopyOnWriteArrayList<>();
 
-    /** Includes one event loop in the sums: its admission control, and the RESP input that it has buffered. */
+    /** Includes one event loop in the sums: its gate, and the RESP input that it has buffered. */
     public void watch(Gate gate, LongSupplier respInputBytes) {
         gates.add(gate);
         inputs.add(respInputBytes);
     }
 
-    /** The current metrics of admission control and the request queues; empty until the client APIs open. */
+    /** The current metrics of the gates and the request queues; empty until the client doors open. */
     public List<Reading> readings() {
         if (gates.isEmpty()) {
             return List.of();

@@ -43,7 +43,7 @@ public final class Recent {
     /**
      * Takes a snapshot of the request counters, from which rates are computed later.
      *
-     * @param shards how the hash slots are divided into shards; null while the node belongs to no cluster
+     * @param shards how the slots are divided into shards; null while the node belongs to no cluster
      */
     public void look(long nowNs, @Nullable ShardLayout shards) {
         if (shards != null && shardLooks.removeIf(look -> !look.layout().equals(shards))) {

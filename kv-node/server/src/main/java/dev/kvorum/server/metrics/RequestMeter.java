@@ -154,8 +154,8 @@ public final class RequestMeter {
     }
 
     /**
-     * Counts a request that the HTTP or RESP server rejected without carrying it out, because it was malformed, too
-     * large or unknown.
+     * Counts a request that the HTTP or RESP door rejected without carrying it out, because it was malformed, too large
+     * or unknown.
      */
     public void refused() {
         add(refusals, 0, 1);

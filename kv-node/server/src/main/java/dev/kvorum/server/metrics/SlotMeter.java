@@ -4,7 +4,7 @@ import dev.kvorum.core.ring.ShardLayout;
 import dev.kvorum.core.ring.Slots;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** Counts the requests that arrive on one loop, by hash slot. Written by the loop's thread only, read by any. */
+/** Counts the requests that arrive on one loop, by slot. Written by the loop's thread only, read by any. */
 public final class SlotMeter {
 
     private final AtomicLongArray requests = new AtomicLongArray(Slots.COUNT);

@@ -21,7 +21,7 @@ import java.util.Locale;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the current metrics of a node's replication, its connections to other nodes and its store. */
+/** Collects the current metrics of a node's replication, its links to other nodes and its store. */
 final class NodeReadings {
 
     private static final String QUEUE_HELP = "Bytes that wait in a queue of this process.";

@@ -40,7 +40,7 @@ final class Pulse {
 
     /**
      * Resets the record of how late this event loop has run. Called on the loop's thread shortly after startup, so that
-     * the normal slowness of a starting process does not lower the node's health score.
+     * the normal slowness of a starting process does not lower the node's score.
      */
     void forget() {
         longestMs = 0;

@@ -14,9 +14,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches how slow this node itself is: how late its event loops run and how long synced commits take. The gossip
- * failure detector gets the result as a health score. A node with a low score gives others more time to answer its
- * probes, because the delay may be its own (see the Lifeguard paper, section 4).
+ * Watches how slow this node itself is: how late its event loops run and how long synced commits take. Membership gets
+ * the result as the node's score. A node with a low score gives others more time to answer its probes, because the
+ * delay may be its own (see the Lifeguard paper, section 4).
  */
 final class SelfWatch {
 
@@ -57,7 +57,7 @@ final class SelfWatch {
      * Starts to measure the delays of the event loops and the disk.
      *
      * @param startMs for how long delays are ignored at first, because even a healthy process is slow while it starts
-     * @param changed called about once a second with the node's health score, on the control event loop
+     * @param changed called about once a second with the node's score, on the control loop
      */
     void begin(int startMs, IntConsumer changed) {
         for (Watched loop : loops) {

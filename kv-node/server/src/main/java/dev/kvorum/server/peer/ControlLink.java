@@ -7,10 +7,7 @@ import dev.kvorum.core.ring.NodeId;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 
-/**
- * An open connection between two nodes that have completed their handshake. It carries the messages of the cluster's
- * Raft group, and is used on the control event loop only.
- */
+/** A link that carries the authority's messages. Used on the control loop only. */
 final class ControlLink {
 
     /** The limit for unsent bytes on this connection. While it is exceeded, further messages are dropped. */
@@ -24,7 +21,7 @@ final class ControlLink {
     /**
      * Wraps a socket on which the handshake is complete.
      *
-     * @param greeting the handshake message in which the other node has identified itself
+     * @param greeting what the other node has sent
      */
     ControlLink(Greeting greeting, NetSocket socket) {
         this.greeting = greeting;
@@ -36,8 +33,8 @@ final class ControlLink {
     }
 
     /**
-     * Whether the other node has passed the identity check, so that its Raft packets are accepted. Commands, such as a
-     * request to register, are accepted regardless, because each is validated when it is applied.
+     * Whether the other node's greeting was accepted, so that its Raft packets count. Commands, such as a request to
+     * register, are accepted regardless, because each is validated when it is applied.
      */
     boolean isTrusted() {
         return trusted;

@@ -40,8 +40,8 @@ public final class Outbox {
     /**
      * Creates the outbox of one event loop.
      *
-     * @param syncedCommit returns the number of the last write batch that this node has synced. Every frame carries it,
-     *     so that other nodes notice if this node later restarts from an old copy of its data
+     * @param syncedCommit returns this node's synced commit number. Every frame carries it, so that other nodes notice
+     *     if this node later restarts from an old copy of its volume
      * @param allowance what the unsent frames of all event loops may take together
      */
     public Outbox(Context context, LongSupplier syncedCommit, Allowance allowance) {
@@ -50,14 +50,14 @@ public final class Outbox {
         this.syncedCommit = syncedCommit;
     }
 
-    /** Sends all further messages for the peer of this connection over it, in place of any earlier connection. */
+    /** Sends all further messages for the peer of this link over it, in place of any earlier link. */
     public void open(PeerLink link) {
         peers.put(link.peer, new Waiting(link));
     }
 
     /**
-     * Stops using a connection; until another one opens, messages to its peer are dropped. Returns false if a newer
-     * connection had already replaced this one.
+     * Stops using a link; until another one opens, messages to its peer are dropped. Returns false if a newer link had
+     * already replaced this one.
      */
     public boolean close(PeerLink link) {
         Waiting waiting = peers.get(link.peer);

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Performs the handshake on a new replication connection, in which both nodes identify themselves. Closes the
- * connection if either side rejects the other. Each socket is handled on the event loop that owns it.
+ * Exchanges the greetings on a new connection for replication. Closes the connection if either side rejects the other.
+ * Each socket is handled on the event loop that owns it.
  */
 final class PeerGreeter {
 
@@ -32,7 +32,7 @@ final class PeerGreeter {
     interface Listener {
 
         /**
-         * This node has accepted the other node's handshake. The socket stays paused until {@link PeerLink#begin} is
+         * This node has accepted the other node's greeting. The socket stays paused until {@link PeerLink#begin} is
          * called.
          */
         void onWelcome(PeerLink link);
@@ -40,7 +40,7 @@ final class PeerGreeter {
         /**
          * A connection to another node has closed.
          *
-         * @param link null if the connection closed before its handshake was accepted
+         * @param link null if the connection closed before the other node's greeting was accepted
          * @param dialled the node that this side wanted to reach; null if the other side opened the connection
          */
         void onGone(@Nullable PeerLink link, @Nullable NodeId dialled);
@@ -71,8 +71,8 @@ final class PeerGreeter {
     }
 
     /**
-     * Starts the handshake on a new socket. The node that opened the connection identifies itself first. Each side
-     * begins to use the connection when it has accepted the other's identity.
+     * Starts the handshake on a new socket. The node that opened the connection greets first. Each side begins to use
+     * the connection when it has accepted the other's greeting.
      */
     void greet(NetSocket socket, PeerLinks.Listener loop, @Nullable NodeId dialled) {
         Conversation talk = new Conversation(socket, loop, dialled);
@@ -159,8 +159,8 @@ final class PeerGreeter {
     }
 
     /**
-     * Checks the peer of an open connection again after the cluster state has changed. Returns why the connection must
-     * be closed, or null if it may stay.
+     * Checks the peer of an open link again after the authority's state has changed. Returns why the link must be
+     * closed, or null if it may stay.
      */
     @Nullable
     String refusalNow(PeerLink link) {

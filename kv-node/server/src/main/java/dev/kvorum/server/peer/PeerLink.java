@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An open replication connection to another node, after a successful handshake. One event loop owns the socket and
- * reads from it; all loops write to it.
+ * A link to another node that carries the lanes' messages. One event loop owns the socket and reads from it; all loops
+ * write to it.
  */
 public final class PeerLink {
 
@@ -39,7 +39,7 @@ public final class PeerLink {
     /**
      * Wraps a socket on which the handshake is complete.
      *
-     * @param greeting the handshake message in which the other node has identified itself
+     * @param greeting what the other node has sent
      * @param socket must be paused; {@link #begin} resumes it
      * @param reader holds the bytes that arrived after the handshake
      * @param loop the event loop that owns the socket
@@ -57,7 +57,7 @@ public final class PeerLink {
     // ---- reading, on the loop of the socket
 
     /**
-     * Starts to read messages, beginning with those that arrived together with the handshake. May be called on any
+     * Starts to read messages, beginning with those that arrived together with the greeting. May be called on any
      * thread.
      */
     void begin() {

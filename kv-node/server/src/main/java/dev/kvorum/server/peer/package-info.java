@@ -1,8 +1,8 @@
 /**
- * The connections between nodes: one for replication and one for control messages to each other node, and the look-up
- * of their addresses.
+ * The links between nodes: one for replication and one for control messages to each other node, and the look-up of
+ * their addresses.
  *
- * <p>A connection carries messages only after both ends have accepted the other's greeting.
+ * <p>A link carries messages only after both ends have accepted the other's greeting.
  */
 @NullMarked
 package dev.kvorum.server.peer;

@@ -13,8 +13,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates over the stored objects of the hash slots whose writes this node coordinates, in slot order, for scans and
- * key counts. Blocks; used by one worker thread.
+ * Iterates over the stored objects of the slots whose home this node is, in slot order, for scans and key counts.
+ * Blocks; used by one worker thread.
  */
 final class HomeEntries {
 
@@ -30,9 +30,9 @@ final class HomeEntries {
     private Scan.@Nullable Entry head;
 
     /**
-     * Creates an iterator over the hash slots from {@code first} to below {@code end}.
+     * Creates an iterator over the slots from {@code first} to below {@code end}.
      *
-     * @param isHome tells whether this node coordinates the writes of a slot; other slots are skipped
+     * @param isHome tells whether this node is the home of a slot; other slots are skipped
      */
     HomeEntries(NodeStorage storage, IntPredicate isHome, int first, int end) {
         this.storage = storage;

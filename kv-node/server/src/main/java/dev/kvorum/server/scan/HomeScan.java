@@ -23,9 +23,9 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Scans the keys of the hash slots whose writes this node coordinates, slot by slot. One dedicated thread runs all
- * scans in turn, so that they do not delay other requests. The node keeps no state between pages. The client's cursor
- * holds the next slot and, for a slot too large for one page, the key hash at which to continue ({@link SlotKeys}).
+ * Scans the keys of the slots whose home this node is, slot by slot. One dedicated thread runs all scans in turn, so
+ * that they do not delay other requests. The node keeps no state between pages. The client's cursor holds the next slot
+ * and, for a slot too large for one page, the key hash at which to continue ({@link SlotKeys}).
  */
 public final class HomeScan implements HomeKeys {
 
@@ -33,8 +33,8 @@ public final class HomeScan implements HomeKeys {
     private static final int SLOT_KEYS_MOST = 1_000;
 
     /**
-     * Limits the work for one page of a scan. After examining this many objects, the scan finishes the current hash
-     * slot and returns the page, even if few keys matched.
+     * Limits the work for one page of a scan. After examining this many objects, the scan finishes the current slot and
+     * returns the page, even if few keys matched.
      */
     private static final int VISITED_MOST = 5_000;
 
@@ -198,8 +198,8 @@ public final class HomeScan implements HomeKeys {
     }
 
     /**
-     * Reads all objects of a hash slot, and offers {@code keys} the key of each one that {@code choice} accepts.
-     * Returns how many objects the slot holds.
+     * Reads all objects of a slot, and offers {@code keys} the key of each one that {@code choice} accepts. Returns how
+     * many objects the slot holds.
      */
     private int readSlot(HomeEntries entries, int slot, SlotKeys keys, Choice choice) throws IOException {
         long nowMs = node.clusterMs();

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * The Vert.x contexts of a node. Each has an event loop thread of its own.
  *
  * @param data the event loops that serve clients and replicate data, in order
- * @param control the event loop for gossip membership, the cluster's Raft group and the admin API
+ * @param control the event loop for membership, the authority and the admin door
  * @param sockets the network transport of all these event loops
  */
 public record Contexts(List<Context> data, Context control, Sockets sockets) {
@@ -24,8 +24,8 @@ public record Contexts(List<Context> data, Context control, Sockets sockets) {
     }
 
     /**
-     * Creates {@code loops} Vert.x contexts for client requests and replication, and one more for membership, Raft and
-     * the admin API.
+     * Creates {@code loops} Vert.x contexts for client requests and replication, and one more for membership, the
+     * authority and the admin door.
      */
     public static Contexts create(Vertx vertx, Sockets sockets, int loops) {
         List<Context> data = Stream.generate(() -> next(vertx)).limit(loops).toList();

@@ -6,9 +6,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks that a state machine is only ever run by one thread: the first that ran it. Vert.x calls a handler on the
- * event loop that created its socket or timer, which is easily the wrong one. Without this check, two threads could
- * corrupt the state unnoticed.
+ * Checks that a machine is only ever run by one thread: the first that ran it. Vert.x calls a handler on the event loop
+ * that created its socket or timer, which is easily the wrong one. Without this check, two threads could corrupt the
+ * state unnoticed.
  */
 public final class OwnThread {
 
@@ -27,8 +27,8 @@ public final class OwnThread {
     }
 
     /**
-     * Whether the current thread is the one that owns the guarded state machine; the first caller becomes the owner. A
-     * call from another thread is a bug, which is logged and reported.
+     * Whether the current thread is the one that owns the guarded machine; the first caller becomes the owner. A call
+     * from another thread is a bug, which is logged and reported.
      */
     public boolean isThis() {
         Thread now = Thread.currentThread();

@@ -68,7 +68,7 @@ final class DroppedShards {
         return LOOK_MS;
     }
 
-    /** The ranges of hash slots whose data this node does not hold. Adjacent ranges are merged. */
+    /** The ranges of slots whose data this node does not hold. Adjacent ranges are merged. */
     private List<SlotRange> foreign(CurrentRing founded) {
         NodeId self = store.identity().nodeId();
         List<SlotRange> ranges = new ArrayList<>();

@@ -37,9 +37,9 @@ public final class StoreOpening {
     /**
      * A store that has just been opened.
      *
-     * @param standing whether this node counts in read quorums at once, or must first fetch from other replicas the
-     *     unsynced writes that a host crash may have lost
-     * @param horizons for each shard, the time up to which its tombstones may have been purged; and the marks of strays
+     * @param standing whether this node votes at once, or must first merge, because a host crash may have lost unsynced
+     *     writes
+     * @param horizons the shards' horizons, and the marks of strays
      */
     public record Opened(NodeStorage storage, Standing standing, List<Note> horizons) {}
 
@@ -92,8 +92,8 @@ public final class StoreOpening {
     }
 
     /**
-     * Reads, for each shard, the time up to which its tombstones may have been purged. The node must not serve without
-     * these times, or it could accept an old value again whose tombstone is gone.
+     * Reads the shards' horizons. The node must not serve without them, or it could accept an old value again whose
+     * tombstone is gone.
      */
     private Future<Opened> withHorizons(NodeStorage opened, Standing standing) {
         return Workers.call(vertx, () -> new Opened(opened, standing, horizons(opened)))

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the admin API's endpoints that change the cluster's metadata, such as its buckets and members. The commands run
- * through the real state machine, but without Raft.
+ * Tests the admin API's endpoints that submit commands to the authority. The commands run through the real rules, but
+ * without Raft.
  */
 class AuthorityDoorIT {
 

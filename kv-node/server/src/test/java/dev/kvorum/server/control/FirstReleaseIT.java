@@ -36,15 +36,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that this build opens a data directory of the first release, commit d0d75e2, which wrote no format number. The
- * directory comes from a killed node of a three-node cluster. It holds every kind of object that clients can write,
- * both in SST files and, from after a restart, in the write-ahead log.
+ * Tests that this build opens a volume of the first release, commit d0d75e2, which wrote no format number. The volume
+ * comes from a killed node of a three-node cluster. It holds every kind of object that clients can write, both in SST
+ * files and, from after a restart, in the write-ahead log.
  */
 public class FirstReleaseIT {
 
     /**
-     * The Linux boot id under which the test's data directory was written. With another id, the node would conclude
-     * that the host has rebooted and that unsynced writes are lost.
+     * The Linux boot id under which the test's volume was written. With another id, the node would conclude that the
+     * host has rebooted and that unsynced writes are lost.
      */
     private static final UUID KERNEL = UUID.fromString("35ede231-fcde-4ea1-93ae-6c74f6114ea8");
 
@@ -128,8 +128,8 @@ public class FirstReleaseIT {
     }
 
     /**
-     * Describes every stored object, by bucket and key. For each of an object's concurrent values, the text gives the
-     * kind, content type, length, first bytes and expiry.
+     * Describes every stored object, by bucket and key. For each of an object's siblings, the text gives the kind,
+     * content type, length, first bytes and expiry.
      */
     public static SortedMap<String, String> objects(NodeStorage storage) {
         Scan scan = storage.scan(0, StoredKey.SLOTS, Optional.empty(), EVERYTHING);

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that this build opens a data directory written in version 2 of the on-disk format. The cluster that wrote it
- * had purged six deleted keys and split its 8 shards. It was moving shards from node-3 to node-4 when the directory's
- * node was killed.
+ * Tests that this build opens a volume written in version 2 of the on-disk format. The cluster that wrote it had purged
+ * six deleted keys and split its 8 shards. It was moving shards from node-3 to node-4 when the volume's node was
+ * killed.
  */
 class SecondFormatIT {
     @Test

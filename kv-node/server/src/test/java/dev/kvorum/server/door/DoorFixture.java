@@ -17,8 +17,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * A test fixture for a node's network APIs: one event loop, with a fake in-memory node behind it. Tests open the API
- * that they need on this loop, and talk to it through real sockets.
+ * A test fixture for a node's doors: one event loop, with a fake in-memory node behind it. Tests open the door that
+ * they need on this loop, and talk to it through real sockets.
  */
 public final class DoorFixture implements AutoCloseable {
 
@@ -45,10 +45,7 @@ public final class DoorFixture implements AutoCloseable {
         return config(Map.of()).doors();
     }
 
-    /**
-     * Wraps the fake store in new admission control, which refuses requests under overload. Its limits come from these
-     * {@code KVORUM_*} environment variables.
-     */
+    /** Wraps the fake store in a new gate. Its limits come from these {@code KVORUM_*} environment variables. */
     public GatedRequests gated(Map<String, String> variables) {
         return new GatedRequests(config(variables).doors().now().gate(), requests);
     }

@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the Raft group that holds the cluster's nodes, shards and buckets. It applies each command at once to the
- * real state machine, without a log. A test can also make commands go unanswered.
+ * Fakes the authority. It applies each command at once by the real rules, without a log. A test can also make commands
+ * go unanswered.
  */
 public final class FakeAuthority implements AuthorityControl {
 
@@ -28,7 +28,7 @@ public final class FakeAuthority implements AuthorityControl {
     private volatile boolean isOff;
     private long index;
 
-    /** The id of the data directory of the fake cluster's node number {@code node}. */
+    /** The volume id of the fake cluster's node number {@code node}. */
     public static VolumeId volume(int node) {
         return new VolumeId(0xA0L + node, node);
     }
@@ -70,8 +70,8 @@ public final class FakeAuthority implements AuthorityControl {
     }
 
     /**
-     * Makes all further commands fail as if the cluster's Raft group did not answer. The outcome tells the caller
-     * whether its command was certainly not applied, or may have been.
+     * Makes all further commands fail as if the authority did not answer. The outcome tells the caller whether its
+     * command was certainly not applied, or may have been.
      */
     public void fallSilent(Trouble trouble, Outcome outcome) {
         insteadOfAnswers = new Decision.Unanswered(trouble, outcome);

@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory list of a node's keys, for tests of key scans and counts. All keys count as being in one hash slot, and
- * a scan's cursor is an index into the list.
+ * An in-memory list of a node's keys, for tests of key scans and counts. All keys count as being in one slot, and a
+ * scan's cursor is an index into the list.
  */
 public final class FakeKeys implements HomeKeys {
 

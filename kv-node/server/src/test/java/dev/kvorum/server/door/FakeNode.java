@@ -15,10 +15,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A fake node in a cluster of three, with 16 shards whose homes (write coordinators) are assigned round-robin. Tests
- * can set its state.
- */
+/** A fake node in a cluster of three, with 16 shards whose homes are assigned round-robin. Tests can set its state. */
 public final class FakeNode implements NodeView {
 
     public static final Bootstrap DOCUMENT = document();
@@ -101,9 +98,7 @@ public final class FakeNode implements NodeView {
         standing = now;
     }
 
-    /**
-     * The keys that scans and counts on this node find. On a real node, these are the keys whose writes it coordinates.
-     */
+    /** The keys that scans and counts on this node find. On a real node, these are the keys whose home it is. */
     public FakeKeys keys() {
         return keys;
     }
@@ -115,7 +110,7 @@ public final class FakeNode implements NodeView {
         founded = new CurrentRing(Rules.found(document(latest)), RING);
     }
 
-    /** Behaves from now on like a new node that has not yet been given the document that bootstraps its cluster. */
+    /** Behaves from now on like a new node that has not yet been given the bootstrap document. */
     public void becomeUnfounded() {
         founded = null;
         standing = NodeStanding.because(NodeStanding.State.EMPTY, "waits for the bootstrap document");

@@ -81,7 +81,7 @@ public final class MapRequests implements Requests {
 
     /**
      * Writes the value as a new writer that has not seen the key. Any value that the key already has stays beside it as
-     * a concurrent version.
+     * a sibling.
      */
     public void putConcurrently(Key key, Operation.Put put) {
         Sibling ours = sibling(put, nowMs(), KvObject.ABSENT);

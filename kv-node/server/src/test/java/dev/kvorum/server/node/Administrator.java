@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A client of the test cluster's admin API. Tests use it to add nodes, move shards and remove nodes. */
+/** A client of the test cluster's admin API. Tests use it to add nodes, move shards and retire nodes. */
 final class Administrator implements AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the Raft group that holds the cluster's metadata, on three real nodes. Every node must accept commands for the
- * group, and clients must be able to read and write while the group is stopped.
+ * Tests the authority on three real nodes. Every node must accept commands for it, and clients must be able to read and
+ * write while it is stopped.
  */
 class AuthorityIT {
 
@@ -105,7 +105,7 @@ class AuthorityIT {
     }
 
     /**
-     * How often node {@code of} has started, according to the cluster's metadata on {@code node}; 0 if it is not
+     * How often node {@code of} has started, according to the authority's state on {@code node}; 0 if it is not
      * registered there.
      */
     static long boot(LoopbackNodes nodes, int node, int of) {

@@ -26,8 +26,8 @@ class CountersIT {
     Path directory;
 
     /**
-     * Increments get distinct results only while one node coordinates the counter's writes. So if a coordinator changes
-     * during an attempt, the test tries again with a new counter.
+     * Increments get distinct results only while one node is the counter's home. So if the home changes during an
+     * attempt, the test tries again with a new counter.
      */
     @Test
     void noTwoClientsOfOneHomeAreGivenOneNumber() throws Exception {

@@ -101,7 +101,7 @@ final class HarmedCluster implements AutoCloseable {
 
     /**
      * Waits until {@code noticed} is true and the damaged node has recovered. The node must be ready, and all nodes
-     * must agree that no replica lacks data.
+     * must agree that all replicas are complete.
      */
     void awaitWhole(BooleanSupplier noticed) throws Exception {
         long deadlineNs = System.nanoTime() + HEALING_LIMIT.toNanos();

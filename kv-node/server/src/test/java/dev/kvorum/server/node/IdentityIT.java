@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests processes that pose as a member of the cluster, using another cluster's data directory or a copy of a member's.
- * Each must be refused with a reason, and must change nothing.
+ * Tests processes that pose as a member of the cluster, using another cluster's volume or a copy of a member's. Each
+ * must be refused with a reason, and must change nothing.
  */
 class IdentityIT {
 
@@ -98,7 +98,7 @@ class IdentityIT {
         }
     }
 
-    /** A node process that poses as a member of the cluster. It runs on a copied or foreign data directory. */
+    /** A node process that poses as a member of the cluster. It runs on a copied or foreign volume. */
     private static final class Intruder implements AutoCloseable {
         private final NodeServer server;
 

@@ -67,7 +67,7 @@ class LateFramesIT {
         }
     }
 
-    /** A key whose writes the first node coordinates. */
+    /** A key whose home is the first node. */
     private static String keyOf(LoopbackNodes nodes) {
         NodeProcess process = nodes.server(0).process();
         NodeId self = Objects.requireNonNull(process.identity()).id();

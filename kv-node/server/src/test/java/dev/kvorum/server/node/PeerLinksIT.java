@@ -37,7 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the links (connections) between nodes against a plain socket, which can misbehave as no real node does. */
+/** Tests the links between nodes against a plain socket, which can misbehave as no real node does. */
 class PeerLinksIT {
 
     private static final NodeId SELF = new NodeId(1, 0, 1);
@@ -105,8 +105,8 @@ class PeerLinksIT {
     }
 
     /**
-     * Accepts the node's connection and sends the handshake. After that the fake peer reads nothing, like a host that
-     * has lost power.
+     * Accepts the node's connection and sends a greeting. After that the fake peer reads nothing, like a host that has
+     * lost power.
      */
     private void accept(Ring ring) throws IOException {
         peer.setSoTimeout(SOON_S * 1_000);
@@ -139,7 +139,7 @@ class PeerLinksIT {
                 new Greeting.Witnessed(volume, 0));
     }
 
-    /** The local end of the connections under test. It accepts every peer's handshake without checking it. */
+    /** The local end of the connections under test. It accepts every peer's greeting without checking it. */
     private record Polite(Ring ring) implements PeerLinks.Self {
 
         @Override

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests forced recovery after the Raft group has lost its majority. Three of five voters stop, an administrator
- * rebuilds the group from the other two, and then the three return.
+ * Tests a recovery by force after the authority has lost its majority. Three of five voters stop, an administrator
+ * rebuilds it from the other two, and then the three return.
  */
 class RecoverIT {
 

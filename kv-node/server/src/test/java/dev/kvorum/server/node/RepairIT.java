@@ -32,8 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RepairIT {
 
     /**
-     * The number of test keys. Half of them share one hash slot, so that repairing that slot takes several pages of
-     * results.
+     * The number of test keys. Half of them share one slot, so that repairing that slot takes several pages of results.
      */
     private static final int KEYS = 1_200;
 

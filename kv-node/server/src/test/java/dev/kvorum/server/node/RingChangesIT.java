@@ -123,8 +123,8 @@ class RingChangesIT {
     }
 
     /**
-     * Removes the three original nodes from the cluster for good. Nodes 0 and 1 are running at that time, while node 2
-     * is down and finds out when it restarts.
+     * Retires the three original nodes. Nodes 0 and 1 are running at that time, while node 2 is down and finds out when
+     * it restarts.
      */
     private void retireFounders() throws Exception {
         for (int node = 0; node < 2; node++) {

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests a rolling restart while clients write through all three nodes. Although nothing fails, the job of coordinating
- * each key's writes moves to another node and back. No acknowledged write may be lost on the way.
+ * Tests a rolling restart while clients write through all three nodes. Although nothing fails, each key's home moves to
+ * another node and back. No acknowledged write may be lost on the way.
  */
 class RollingRestartIT {
 
@@ -87,7 +87,7 @@ class RollingRestartIT {
         }
     }
 
-    /** The items in a response to a read of the test's set, collected from all its concurrent versions. */
+    /** The items in a response to a read of the test's set, collected from all its siblings. */
     private static Set<String> items(HttpResponse<String> answer) {
         return new TreeSet<>(Basket.ITEM
                 .matcher(answer.body())
@@ -144,8 +144,8 @@ class RollingRestartIT {
     }
 
     /**
-     * A set of items stored under one key, like Dynamo's shopping cart. A client reads the key, unites its concurrent
-     * versions and adds an item. It writes the result back with the causal context that the read returned.
+     * A set of items stored under one key, like Dynamo's shopping cart. A client reads the key, unites its siblings and
+     * adds an item. It writes the result back with the context that the read returned.
      */
     private static final class Basket {
 

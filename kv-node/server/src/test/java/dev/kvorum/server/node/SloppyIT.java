@@ -47,8 +47,8 @@ class SloppyIT {
     }
 
     /**
-     * Bootstraps the cluster with a sloppy-quorum bucket. Returns the node numbers in the preference list of the key
-     * "k": its three replicas, then the other nodes.
+     * Bootstraps the cluster with a sloppy bucket. Returns the node numbers in the preference list of the key "k": its
+     * three replicas, then the fallbacks.
      */
     private static List<Integer> found(LoopbackNodes nodes) throws Exception {
         nodes.buckets.add(new BucketSettings(

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests what a node does when its background checksum scan finds a damaged file. The node may discard its data and copy
- * them anew only when the other replicas are up and hold every write.
+ * Tests what a node does when its file check finds a damaged file. The node may discard its data and copy them anew
+ * only when the other replicas are up and hold every write.
  */
 class VolumeWatchIT {
     @TempDir
@@ -34,7 +34,7 @@ class VolumeWatchIT {
             NodeProcess node = cluster.nodes.server(HARMED).process();
             LoopbackNodes.awaitTrue("the node misses the other one", () -> node.liveReplicas(0) < 3);
 
-            // RocksDB keeps the deleted SST file open, so reads still work and only the background check notices.
+            // RocksDB keeps the deleted SST file open, so reads still work and only the file check notices.
             cluster.harm(FileKind.TABLE, FileHarm.DELETED);
             LoopbackNodes.awaitTrue("five rounds find it", () -> log.count("the file check found damage") >= 5);
             assertThat(cluster.state()).isEqualTo(State.READY);

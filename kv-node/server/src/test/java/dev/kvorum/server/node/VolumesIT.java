@@ -74,8 +74,8 @@ class VolumesIT {
     }
 
     /**
-     * Deletes each node's data directory in turn and waits for the node to copy its data back. In the end none of the
-     * original directories is left, but all keys must be.
+     * Deletes each node's volume in turn and waits for the node to copy its data back. In the end none of the original
+     * volumes is left, but all keys must be.
      */
     @Test
     void theDataOutliveEveryVolumeTheyWereWrittenOn() throws Exception {
@@ -142,8 +142,7 @@ class VolumesIT {
     }
 
     /**
-     * Waits until all nodes agree that this node is active on its present data directory, and that no replica still
-     * lacks data.
+     * Waits until all nodes agree that this node is active on its present volume, and that all replicas are complete.
      */
     private static void awaitRebuilt(LoopbackNodes nodes, int node) {
         for (int seer = 0; seer < 3; seer++) {

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how the Redis and HTTP APIs refuse requests under overload. Both share one admission queue, which is made so
- * small here that a single client can fill it.
+ * Tests how the RESP and HTTP doors shed requests under overload. Both share one gate, whose queue is made so small
+ * here that a single client can fill it.
  */
 class OverloadIT {
 

@@ -40,8 +40,8 @@ public final class ObjectCache {
     private final int[] writes = new int[COUNTERS];
     private final int largestBytes;
     /**
-     * For each hash slot, the log position before which cached records are invalid. Empty until {@link #forgetSlots}
-     * first drops a range of slots.
+     * For each slot, the log position before which cached records are invalid. Empty until {@link #forgetSlots} first
+     * drops a range of slots.
      */
     private long[] validFrom = new long[0];
 
@@ -115,7 +115,7 @@ public final class ObjectCache {
     }
 
     /**
-     * Drops all keys in this range of hash slots; a key's first two bytes are its slot. The records are only marked as
+     * Drops all keys in this range of slots; a key's first two bytes are its slot. The records are only marked as
      * invalid, so the time does not depend on the size of the cache.
      */
     public void forgetSlots(int first, int end) {

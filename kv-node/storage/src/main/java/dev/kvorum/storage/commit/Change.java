@@ -38,10 +38,7 @@ public sealed interface Change {
         }
     }
 
-    /**
-     * Removes all objects of the hash slots from {@code first} to before {@code end}, and zeroes their hash tree
-     * leaves.
-     */
+    /** Removes all objects of the slots from {@code first} to before {@code end}, and zeroes their hash tree leaves. */
     record DeleteSlots(int first, int end) implements Change {
         @Override
         public int sizeBytes() {
@@ -50,8 +47,8 @@ public sealed interface Change {
     }
 
     /**
-     * Deletes the table files that lie wholly within these hash slots, which needs no free space. Does nothing if the
-     * slots hold an object, so no read ever notices it. It is never part of {@link Together}.
+     * Deletes the table files that lie wholly within these slots, which needs no free space. Does nothing if the slots
+     * hold an object, so no read ever notices it. It is never part of {@link Together}.
      */
     record FreeSlots(int first, int end) implements Change {
         @Override

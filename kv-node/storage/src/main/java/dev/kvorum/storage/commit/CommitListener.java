@@ -2,9 +2,8 @@ package dev.kvorum.storage.commit;
 
 /**
  * Receives the results of the write operations that were submitted with it, one call for each batch. Typically each
- * event loop has one listener. The storage's only writer thread calls it, so it must pass the results on and return
- * quickly. The array belongs to the listener; only its first {@code count} entries are operation ids, in the order of
- * submission.
+ * event loop has one listener. The committer calls it, so it must pass the results on and return quickly. The array
+ * belongs to the listener; only its first {@code count} entries are operation ids, in the order of submission.
  */
 public interface CommitListener {
 

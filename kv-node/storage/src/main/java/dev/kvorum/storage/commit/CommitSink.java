@@ -4,9 +4,9 @@ import dev.kvorum.core.ring.Durability;
 import java.io.IOException;
 
 /**
- * The database to which the group commit writes its batches. Only the {@link Committer}'s thread calls these methods,
- * and they may block. Once a method has thrown, that thread adds and writes nothing more, because nobody knows how much
- * of the current batch reached the disk.
+ * The database to which the {@link Committer} writes its batches. Only its thread calls these methods, and they may
+ * block. Once a method has thrown, that thread adds and writes nothing more, because nobody knows how much of the
+ * current batch reached the disk.
  */
 public interface CommitSink {
 
@@ -21,10 +21,10 @@ public interface CommitSink {
      */
     void commit(long number, Durability durability) throws IOException;
 
-    /** Whether the hash slots are known to hold no object. Called between two batches. */
+    /** Whether the slots are known to hold no object. Called between two batches. */
     boolean isEmpty(Change.FreeSlots slots);
 
-    /** Deletes the table files that lie wholly within the hash slots. Called between two batches. */
+    /** Deletes the table files that lie wholly within the slots. Called between two batches. */
     void deleteTables(Change.FreeSlots slots) throws IOException;
 
     /** The size of all table files. */

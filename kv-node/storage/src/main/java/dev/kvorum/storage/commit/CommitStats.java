@@ -3,8 +3,7 @@ package dev.kvorum.storage.commit;
 import dev.kvorum.core.ring.Durability;
 
 /**
- * Statistics of the batches that the storage's writer thread has written since it started. Immutable; replaced with
- * each batch.
+ * Statistics of the batches that the committer has written since it started. Immutable; replaced with each batch.
  *
  * @param commits batches written
  * @param operations operations in all batches

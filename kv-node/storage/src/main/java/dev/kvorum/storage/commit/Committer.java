@@ -69,8 +69,8 @@ public final class Committer implements AutoCloseable {
     }
 
     /**
-     * Queues an operation like {@link #submit}, but does not wake the writer thread. A caller with several operations
-     * calls {@link #wake} after the last one, so that they can share a batch.
+     * Queues an operation like {@link #submit}, but does not wake the committer's thread. A caller with several
+     * operations calls {@link #wake} after the last one, so that they can share a batch.
      */
     public Submitted queue(WriteOp op) {
         if (!submitting.enter()) {
@@ -100,10 +100,12 @@ public final class Committer implements AutoCloseable {
         }
     }
 
-    /** Wakes the writer thread if it is parked, so that it writes the queued operations. Any thread may call this. */
+    /**
+     * Wakes the committer's thread if it is parked, so that it writes the queued operations. Any thread may call this.
+     */
     public void wake() {
-        // The writer thread sets parked before its last look at the queue. With this fence, either it sees the
-        // operation that was just queued, or this thread sees that it is parked.
+        // The thread sets parked before its last look at the queue. With this fence, either it sees the operation that
+        // was just queued, or the caller sees that it is parked.
         VarHandle.fullFence();
         if (parked) {
             LockSupport.unpark(thread);
@@ -188,9 +190,8 @@ public final class Committer implements AutoCloseable {
     }
 
     /**
-     * Lets other threads run first. On a busy host they queue more operations meanwhile, so there are fewer and larger
-     * batches; where a core is idle this returns at once. Measured with three nodes on two cores at 256 outstanding
-     * writes: 12.7 k/s without, 17.5 k/s with it, at 14.0 and 10.3 s of processor time for 100,000 writes.
+     * Yields, so that on a busy host more writes join the batch (decision 0008). Where a core is idle, this returns at
+     * once.
      */
     @SuppressWarnings("ThreadPriorityCheck") // the yield only improves batching; correctness does not depend on it
     private static void letOthersQueue() {

@@ -6,9 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Tracks whether the disk still has the minimum of free space that client writes must leave. The storage's writer
- * thread refreshes the figures regularly, also when it is idle. So {@link #full} costs one volatile read, and turns
- * false by itself once space was freed.
+ * Tracks whether the disk still has its reserve of free space. The committer refreshes the figures regularly, also when
+ * it is idle. So {@link #full} costs one volatile read, and turns false by itself once space was freed.
  */
 public final class DiskSpace {
 
@@ -43,7 +42,7 @@ public final class DiskSpace {
         look();
     }
 
-    /** Whether client writes must be refused, because free disk space is below the configured minimum. */
+    /** Whether client writes must be refused, because free disk space is below the reserve. */
     public boolean full() {
         return full;
     }
@@ -72,7 +71,7 @@ public final class DiskSpace {
         return isDue;
     }
 
-    /** The number of free bytes below which the disk counts as full. */
+    /** The reserve: the number of free bytes below which the disk counts as full. */
     public long reserveBytes() {
         return reserveBytes(volumeBytes, tableBytes);
     }

@@ -9,16 +9,13 @@ import java.util.Locale;
  * from the first start on.
  */
 public enum Family {
-    /** The clients' keys with their values and versions, sorted by hash slot, bucket and key. */
+    /** The clients' keys with their values and versions, sorted by slot, bucket and key. */
     DATA,
-    /**
-     * Writes kept for absent replicas (hinted handoff), and the time up to which each shard's tombstones may have been
-     * removed.
-     */
+    /** The notes: hints, horizons and the marks of strays. */
     HINTS,
     /** Log entries, votes and applied state of Raft groups. */
     RAFT,
-    /** Metadata about the node and its cluster, and the number of the last write batch. */
+    /** Metadata about the node and its cluster, and the commit number. */
     META,
     /** The hash tree that replicas compare in the background. */
     TREE;

@@ -9,7 +9,7 @@ public enum Submitted {
     ACCEPTED,
     /** Too many bytes wait for the disk; a later try may succeed. */
     QUEUE_FULL,
-    /** Free disk space is below the configured minimum. Reads go on, and writes resume when space was freed. */
+    /** Free disk space is below the reserve. Reads go on, and writes resume when space was freed. */
     DISK_FULL,
     /** An earlier write failed. Only a restart helps, which checks what is on the disk. */
     BROKEN,

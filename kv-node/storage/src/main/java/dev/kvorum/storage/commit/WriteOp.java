@@ -3,10 +3,10 @@ package dev.kvorum.storage.commit;
 import dev.kvorum.core.ring.Durability;
 
 /**
- * One write that is queued for the storage's writer thread.
+ * One write that is queued for the committer.
  *
  * @param opId chosen by the caller, and passed to the listener with the result
- * @param listener is told the result, on the writer thread
+ * @param listener is told the result, on the committer's thread
  */
 public record WriteOp(Change change, Durability durability, long opId, CommitListener listener) {
 

@@ -18,8 +18,7 @@ public final class BootId {
 
     /**
      * Reads the kernel's boot id from {@code source}. If there is none, returns a random id, so that every start of the
-     * node looks like the first after a reboot. The node then fetches possibly lost writes from other replicas before
-     * it serves reads, which is slow but safe.
+     * node looks like the first after a reboot. The node then merges before it votes, which is slow but safe.
      */
     public static UUID read(Path source) {
         try {

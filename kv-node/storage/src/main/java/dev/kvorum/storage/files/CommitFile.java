@@ -15,13 +15,12 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A small memory-mapped file with the number of the last acknowledged write batch, by which an open notices a truncated
- * write-ahead log. Updating it costs only a store to memory per batch, and the kernel keeps it when the process is
- * killed.
+ * A small memory-mapped file with the last acknowledged commit number, by which an open notices a truncated write-ahead
+ * log. Updating it costs only a store to memory per batch, and the kernel keeps it when the process is killed.
  *
- * <p>The first sector identifies the node and its data directory. The batch number is written to the other two in turn,
- * as a {@link CommitMark}, so that a kill during one write leaves the other intact. If one of them is lost, the other
- * is at most one batch older.
+ * <p>The first sector identifies the node and its volume. The commit number is written to the other two in turn, as a
+ * {@link CommitMark}, so that a kill during one write leaves the other intact. If one of them is lost, the other is at
+ * most one batch older.
  */
 public final class CommitFile implements AutoCloseable {
 
@@ -33,9 +32,9 @@ public final class CommitFile implements AutoCloseable {
     private static final int FILE_BYTES = SECTORS * Sector.BYTES;
 
     /**
-     * Orders the file's two records of the last acknowledged write batch, the newest last. Each record also has a flag
-     * that says whether acknowledged writes may be lost. A kill while the flag is being changed leaves two records that
-     * differ only in the flag. The one that admits a possible loss then counts as newer, which is the safe choice.
+     * Orders the file's two marks, the newest last. Each mark also has a flag that says whether acknowledged writes may
+     * be lost. A kill while the flag is being changed leaves two marks that differ only in the flag. The one that
+     * admits a possible loss then counts as newer, which is the safe choice.
      */
     private static final Comparator<CommitMark> NEWEST = Comparator.comparingLong(CommitMark::committed)
             .thenComparingLong(CommitMark::synced)
@@ -55,8 +54,7 @@ public final class CommitFile implements AutoCloseable {
     }
 
     /**
-     * What the file {@code commit} holds: the ids of the node and its data directory, and the number of the last
-     * acknowledged write batch. With that number an open detects a truncated write-ahead log.
+     * What the file {@code commit} holds: the ids of the node and its volume, and the last acknowledged commit number.
      */
     public record Content(Identity owner, CommitMark mark) {}
 
@@ -74,10 +72,7 @@ public final class CommitFile implements AutoCloseable {
         DurableFiles.replace(file, content.flip());
     }
 
-    /**
-     * Reads the node's identity, and the number of the last batch of writes that the storage has reported as written.
-     * Empty if the file is missing or damaged.
-     */
+    /** Reads the node's identity, and the last acknowledged commit number. Empty if the file is missing or damaged. */
     public static Optional<Content> read(Path file) throws IOException {
         return DurableFiles.read(file)
                 .filter(bytes -> bytes.length == FILE_BYTES)
@@ -95,9 +90,8 @@ public final class CommitFile implements AutoCloseable {
     }
 
     /**
-     * Rewrites, syncs and memory-maps the file that records the last acknowledged write batch, by which a truncated
-     * write-ahead log is detected. The file holds that record twice, in case a write is torn, and both copies are set
-     * to {@code start}. They say that no batch is unsynced, because opening RocksDB has synced them all.
+     * Rewrites, syncs and memory-maps the file. It holds two marks, in case a write is torn, and both are set to
+     * {@code start}. They say that no batch is unsynced, because opening RocksDB has synced them all.
      *
      * @param start the last batch, and the ids of the current kernel boot and file system mount. From these a later
      *     open learns whether the page cache, with its unsynced writes, was lost

@@ -6,7 +6,7 @@ package dev.kvorum.storage.files;
  * @param committed number of the last acknowledged batch; the log must reach it unless the page cache was lost
  * @param synced number of the last synced batch; the log must reach it in any case
  * @param cache identifies the page cache that holds the batches between the two
- * @param boot how often the node had started on this data directory when this was written
+ * @param boot how often the node had started on this volume when this was written
  */
 public record CommitMark(long committed, long synced, PageCache cache, Completeness completeness, long boot) {
 

@@ -22,7 +22,7 @@ public record Identity(NodeId nodeId, String volumeId, String name, int adoption
 
     private static final int VOLUME_ID_BYTES = 16;
 
-    /** Creates the identity for the empty data directory of a new node: both ids are random. */
+    /** Creates the identity for the empty volume of a new node: both ids are random. */
     public static Identity mint(String name) {
         SecureRandom random = new SecureRandom();
         return mint(name, new NodeId(random.nextLong(), random.nextLong(), random.nextInt()));
@@ -30,7 +30,7 @@ public record Identity(NodeId nodeId, String volumeId, String name, int adoption
 
     /**
      * Creates the ids for the empty store of a node that keeps its node id, as when its damaged data are replaced. Only
-     * the volume id, which identifies the directory's content, is new and random.
+     * the volume id is new and random.
      */
     public static Identity mint(String name, NodeId nodeId) {
         int nameBytes = name.getBytes(StandardCharsets.UTF_8).length;

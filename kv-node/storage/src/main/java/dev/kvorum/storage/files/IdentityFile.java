@@ -6,19 +6,19 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The file with the ids of a node and its data directory, in one checksummed sector. It also contains the number of the
- * format in which the whole directory is written. A release that writes what older ones would misread raises the
- * number, and those then refuse the directory.
+ * The file with the ids of a node and its volume, in one checksummed sector. It also contains the number of the format
+ * in which the whole volume is written. A release that writes what older ones would misread raises the number, and
+ * those then refuse the volume.
  */
 public final class IdentityFile {
 
     /**
-     * The newest format of the data directory that this release knows. Unlike in format 1, the cluster's metadata in it
-     * may describe shards that are moving between nodes.
+     * The newest format of the volume that this release knows. Unlike in format 1, the authority's state in it may
+     * describe shards that are moving between nodes.
      */
     public static final int FORMAT = 2;
 
-    /** The format of a new data directory. It is raised only when the cluster uses features that need a later one. */
+    /** The format of a new volume. It is raised only when the cluster uses features that need a later one. */
     private static final int FIRST = 1;
 
     /**
@@ -36,14 +36,14 @@ public final class IdentityFile {
         write(file, identity, format(file));
     }
 
-    /** Writes the identity together with this format number of the data directory. */
+    /** Writes the identity together with this format number of the volume. */
     public static void write(Path file, Identity identity, int format) throws IOException {
         ByteBuffer sector = Sector.begin(MAGIC);
         identity.write(sector);
         DurableFiles.replace(file, Sector.seal(sector.putInt(format)));
     }
 
-    /** Reads the node's id and name, and the id of its data directory; empty when the file is missing or damaged. */
+    /** Reads the node's id and name, and the volume id; empty when the file is missing or damaged. */
     public static Optional<Identity> read(Path file) throws IOException {
         return DurableFiles.read(file)
                 .flatMap(bytes -> Sector.open(ByteBuffer.wrap(bytes), MAGIC))
@@ -51,8 +51,8 @@ public final class IdentityFile {
     }
 
     /**
-     * The format number of the data directory. If the file is missing or damaged, returns format 1, so that the open
-     * goes on and {@link #read} reports the damage.
+     * The format number of the volume. If the file is missing or damaged, returns format 1, so that the open goes on
+     * and {@link #read} reports the damage.
      */
     public static int format(Path file) throws IOException {
         return DurableFiles.read(file)

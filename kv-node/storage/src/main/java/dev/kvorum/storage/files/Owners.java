@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 public record Owners(Optional<Identity> identity, Optional<Identity> commit, Optional<Identity> starts) {
 
     /**
-     * Decides the data directory's identity by a vote among its files {@code identity}, {@code commit} and {@code
-     * starts}. The volume id that most of them hold wins, together with the node id that was assigned last. Only
-     * readable files with the configured node name {@code name} take part. Empty if there is no such file, or on a tie.
+     * Decides the volume's identity by a vote among its files {@code identity}, {@code commit} and {@code starts}. The
+     * volume id that most of them hold wins, together with the node id that was assigned last. Only readable files with
+     * the configured node name {@code name} take part. Empty if there is no such file, or on a tie.
      */
     public Optional<Identity> told(String name) {
         Map<String, List<Identity>> byVolume = readable().stream()
@@ -32,8 +32,8 @@ public record Owners(Optional<Identity> identity, Optional<Identity> commit, Opt
     }
 
     /**
-     * Detects a data directory that belongs to another node, and returns that node's name. Empty if a readable file has
-     * the given {@code name}, or if no file is readable.
+     * Detects a volume that belongs to another node, and returns that node's name. Empty if a readable file has the
+     * given {@code name}, or if no file is readable.
      */
     public Optional<String> otherName(String name) {
         List<Identity> readable = readable();
@@ -44,7 +44,7 @@ public record Owners(Optional<Identity> identity, Optional<Identity> commit, Opt
 
     /**
      * Describes the first of the files {@code identity}, {@code commit} and {@code starts} that is missing, damaged, or
-     * comes from another data directory. Empty if all three are in order.
+     * comes from another volume. Empty if all three are in order.
      *
      * @param told the ids on which most of these files agree; if it is empty, every file counts as faulty
      */

@@ -1,11 +1,11 @@
 package dev.kvorum.storage.files;
 
-/** How many times a node has started on its data directory, and whether damage to the data was recorded. */
+/** How many times a node has started on its volume, and whether damage to the data was recorded. */
 public record Starts(Identity owner, long boot, Trust trust) {
 
     /**
-     * Whether the data directory was marked as damaged. A starting node reads only a part of its files, so without this
-     * flag it could miss corruption that an earlier run has found.
+     * Whether the volume was marked as damaged. A starting node reads only a part of its files, so without this flag it
+     * could miss corruption that an earlier run has found.
      */
     public enum Trust {
         /** No damage to the node's data was recorded. */
@@ -17,12 +17,12 @@ public record Starts(Identity owner, long boot, Trust trust) {
         FORSAKEN
     }
 
-    /** The record of a data directory that was just created: no start yet, and no damage. */
+    /** The record of a volume that was just created: no start yet, and no damage. */
     public static Starts none(Identity owner) {
         return new Starts(owner, 0, Trust.BELIEVED);
     }
 
-    /** This record with its count of node starts set to one more than {@code boots}. */
+    /** This record with its count of starts set to one more than {@code boots}. */
     public Starts after(long boots) {
         return new Starts(owner, boots + 1, trust);
     }

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The file that counts how often a node has started on its data directory, in one checksummed sector. The count has a
- * file of its own so that it stays readable when other files are damaged.
+ * The file that counts how often a node has started on its volume, in one checksummed sector. The count has a file of
+ * its own so that it stays readable when other files are damaged.
  */
 public final class StartsFile {
 
@@ -18,7 +18,7 @@ public final class StartsFile {
 
     private StartsFile() {}
 
-    /** Replaces the stored count of node starts and the damage flag; durable on return. */
+    /** Replaces the stored count of starts and the damage flag; durable on return. */
     public static void write(Path file, Starts starts) throws IOException {
         ByteBuffer sector = Sector.begin(MAGIC);
         starts.owner().write(sector);
@@ -26,7 +26,7 @@ public final class StartsFile {
         DurableFiles.replace(file, Sector.seal(sector));
     }
 
-    /** Reads the count of node starts and the damage flag; empty when the file is missing or damaged. */
+    /** Reads the count of starts and the damage flag; empty when the file is missing or damaged. */
     public static Optional<Starts> read(Path file) throws IOException {
         return DurableFiles.read(file)
                 .flatMap(bytes -> Sector.open(ByteBuffer.wrap(bytes), MAGIC))

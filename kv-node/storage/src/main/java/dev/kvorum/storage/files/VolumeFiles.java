@@ -6,9 +6,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The small files beside RocksDB in an open data directory. They hold the ids of node and directory, how often the node
- * has started on it, and the number of the last acknowledged write batch. Each change is durable on return. Safe for
- * use from any thread.
+ * The small files beside RocksDB in an open data directory. They hold the ids of node and volume, the count of starts,
+ * and the last acknowledged commit number. Each change is durable on return. Safe for use from any thread.
  */
 public final class VolumeFiles implements AutoCloseable {
 
@@ -26,7 +25,7 @@ public final class VolumeFiles implements AutoCloseable {
      * Opens the files {@code identity} and {@code commit}, and updates them to the ids in {@code starts}. The caller
      * has already checked the data directory and written the file {@code starts}.
      *
-     * @param starts the ids of the node and its data directory, and the count of node starts including this one
+     * @param starts the ids of the node and its volume, and the count of starts including this one
      */
     public static VolumeFiles open(StoreFiles names, Starts starts, CommitMark mark) throws IOException {
         Identity owner = starts.owner();
@@ -53,9 +52,9 @@ public final class VolumeFiles implements AutoCloseable {
     }
 
     /**
-     * Gives the data directory another node id. The files {@code starts} and {@code identity} are changed now, in this
-     * order, and {@code commit} at the next open. If they disagree after a crash, the newest id counts, so the change
-     * holds as soon as the first file is written.
+     * Gives the volume another node id. The files {@code starts} and {@code identity} are changed now, in this order,
+     * and {@code commit} at the next open. If they disagree after a crash, the newest id counts, so the change holds as
+     * soon as the first file is written.
      */
     public synchronized void become(NodeId node) throws IOException {
         if (!starts.owner().nodeId().equals(node)) {

@@ -13,16 +13,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Remembers the highest number of a synced write batch that each other node has reported, by the id of its data
- * directory. A node that later reports a lower number runs on an old copy of its data. Any thread may raise a number,
- * without waiting. The storage's writer thread stores raised numbers with the next batch that it writes anyway.
+ * Remembers the highest synced commit number that each other node has reported, by volume id. A node that later reports
+ * a lower number runs on an old copy of its data. Any thread may raise a number, without waiting. The committer stores
+ * raised numbers with the next batch that it writes anyway.
  */
 public final class Witnesses {
 
     /**
-     * The prefix of the keys in the column family {@code meta} that record how many write batches each peer has
-     * reported as synced. A peer that later reports fewer runs on an old copy of its data. The 16-byte id of the peer's
-     * data directory follows the prefix, and the value is the number as a u64.
+     * The prefix of the keys in the column family {@code meta} that hold the peers' commit numbers. The peer's volume
+     * id of 16 bytes follows the prefix, and the value is the number as a u64.
      */
     private static final byte PREFIX = 'w';
 
@@ -40,8 +39,8 @@ public final class Witnesses {
     }
 
     /**
-     * Loads from the disk how many write batches a peer had reported as synced, so that an old copy of its data is
-     * detected even after this node restarts. Called only while the storage is opened.
+     * Loads from the disk the commit number that a peer had reported, so that an old copy of its data is detected even
+     * after this node restarts. Called only while the storage is opened.
      */
     public void load(byte[] key, byte[] value) {
         long commit = ByteBuffer.wrap(value).getLong();
@@ -65,16 +64,15 @@ public final class Witnesses {
     public void forget(String volumeId) {
         Seen seen = byVolume.remove(volumeId);
         if (seen != null) {
-            // The writer thread may be storing the forgotten peer's record right now. Its deletion from RocksDB is
-            // queued only after the removal from byVolume, so it reaches the disk later and wins.
+            // The committer may be storing the forgotten peer's record right now. Its deletion from RocksDB is queued
+            // only after the removal from byVolume, so it reaches the disk later and wins.
             forgotten.add(seen.key);
         }
     }
 
     /**
-     * Returns the puts and deletes that update, on disk, how many write batches each peer has reported as synced. These
-     * numbers reveal a peer that restarts on an old copy of its data. Each change is returned once, so the only caller,
-     * the storage's writer thread, must write it.
+     * Returns the puts and deletes that update the peers' commit numbers on disk. Each change is returned once, so the
+     * only caller, the committer, must write it.
      */
     public List<Change> changes() {
         List<Change> changes = List.of();
@@ -113,8 +111,8 @@ public final class Witnesses {
         private final byte[] key;
         private final AtomicLong highest;
         /**
-         * The value of {@code highest}, the most write batches that a peer has reported as synced, that was last handed
-         * over for storing. It avoids writing an unchanged value again. Only the storage's writer thread uses it.
+         * The value of {@code highest} that was last handed over for storing. It avoids writing an unchanged value
+         * again. Only the committer uses it.
          */
         private long kept;
 

@@ -2,7 +2,7 @@ package dev.kvorum.storage.recovery;
 
 import java.util.Optional;
 
-/** Whether this node has started over on an empty data directory, and the cluster has not registered that yet. */
+/** Whether this node has started over on a new volume, and the cluster has not registered that yet. */
 public sealed interface Arrival {
 
     /**
@@ -16,13 +16,13 @@ public sealed interface Arrival {
      * The node has started over on an empty store, and the cluster has yet to learn that. Usually {@code
      * NodeStorage.openAnew} has replaced lost or damaged data.
      *
-     * @param former identifies the replaced data; empty if their id, or their count of node starts, could not be read
-     *     from any file
+     * @param former identifies the replaced data; empty if their id, or their count of starts, could not be read from
+     *     any file
      */
     record Anew(Optional<FormerVolume> former) implements Arrival {}
 
     /**
-     * Identifies the earlier content of the data directory, which an empty store has replaced.
+     * Identifies the former volume, which an empty store has replaced.
      *
      * @param boot one more than the number of times that the node started on the old data.
      */

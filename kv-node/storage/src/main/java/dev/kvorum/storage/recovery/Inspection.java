@@ -22,8 +22,8 @@ import java.util.OptionalLong;
 import org.rocksdb.RocksDBException;
 
 /**
- * Checks RocksDB's files, opened read-only, before the node uses them. They must belong to this data directory, and
- * hold every write batch that the separate file {@code commit} records as acknowledged.
+ * Checks RocksDB's files, opened read-only, before the node uses them. They must belong to this volume, and hold every
+ * write batch that the separate file {@code commit} records as acknowledged.
  */
 public final class Inspection {
 
@@ -34,7 +34,7 @@ public final class Inspection {
     private final boolean cacheKept;
 
     /**
-     * @param starts the ids of the node and its data directory, and how often the node has started on it so far
+     * @param starts the ids of the node and its volume, and how often the node has started on it so far
      * @param cache identifies the kernel's boot and the mount under which the directory is opened now
      */
     public Inspection(StorageConfig config, StoreFiles files, Starts starts, CommitMark mark, PageCache cache) {
@@ -55,7 +55,7 @@ public final class Inspection {
          */
         record Sound(long reached, Completeness completeness, LogReplay replay) implements Finding {}
 
-        /** Data are missing or damaged, or a file comes from another data directory. */
+        /** Data are missing or damaged, or a file comes from another volume. */
         record Unsound(Damage damage) implements Finding {}
     }
 
@@ -135,10 +135,9 @@ public final class Inspection {
     }
 
     /**
-     * Whether the file {@code commit}, which records the last acknowledged batch, is older than RocksDB's log. The
-     * kernel writes this memory-mapped file back late, and may have lost its latest content. Then nobody knows how many
-     * batches the log once held. One batch more in the log is normal, because the process can be killed between writing
-     * a batch and updating the file.
+     * Whether the file {@code commit} is older than RocksDB's log. The kernel writes this memory-mapped file back late,
+     * and may have lost its latest content. Then nobody knows how many batches the log once held. One batch more in the
+     * log is normal, because the process can be killed between writing a batch and updating the file.
      */
     private boolean isMarkOld(BatchMark last) {
         return last.boot() > mark.boot() || last.number() > mark.committed() + 1;

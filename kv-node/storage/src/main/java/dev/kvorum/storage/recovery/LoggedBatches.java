@@ -22,9 +22,9 @@ final class LoggedBatches implements LogScan.Visitor {
     private static final int LAST = 4;
 
     /**
-     * Each RocksDB write batch ends with a put whose value, a {@link BatchMark}, holds the batch's number. To find that
-     * value in a raw log, this class needs to know how many bytes of the put precede it. They are the kind of change,
-     * the column family, the key's length, the one-byte key {@link RocksStore#commitKey}, and the value's length.
+     * To find a batch's {@link BatchMark} in a raw log, this class needs to know how many bytes of its put precede it.
+     * They are the kind of change, the column family, the key's length, the one-byte key {@link RocksStore#commitKey},
+     * and the value's length.
      */
     private static final int BEFORE_MARK = 5;
 
@@ -57,8 +57,8 @@ final class LoggedBatches implements LogScan.Visitor {
     }
 
     /**
-     * Finds the first write-ahead log that was written in another data directory. RocksDB would replay such a log if it
-     * has the size and the sequence numbers of the right one.
+     * Finds the first write-ahead log that was written on another volume. RocksDB would replay such a log if it has the
+     * size and the sequence numbers of the right one.
      */
     static Optional<Damage> firstForeign(StoreFiles files, String volumeId) throws IOException {
         LoggedBatches batches = new LoggedBatches(volumeId);

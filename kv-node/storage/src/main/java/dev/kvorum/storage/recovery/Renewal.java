@@ -67,7 +67,7 @@ public final class Renewal {
     }
 
     /**
-     * Raises the count of node starts in a damaged store that an empty one is about to replace, and returns the damaged
+     * Raises the count of starts in a damaged store that an empty one is about to replace, and returns the damaged
      * store's id with the new count. The cluster would accept a count above all that it has seen as proof that the
      * replacement is genuine. The server does not send it, because anybody with a copy of the old files could do the
      * same.

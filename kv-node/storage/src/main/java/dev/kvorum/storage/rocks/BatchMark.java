@@ -5,19 +5,16 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * A record that each RocksDB write batch stores about itself: its number, the count of node starts so far, and the data
- * directory's random id. From these records the next open learns where the write-ahead log ends, and whether it was
- * copied from another data directory.
+ * A record that each RocksDB write batch stores about itself: its number, the count of starts so far, and the volume
+ * id. From these records the next open learns where the write-ahead log ends, and whether it was copied from another
+ * volume.
  */
 public record BatchMark(long number, long boot, String volumeId) {
 
     private static final int VOLUME_BYTES = 16;
     public static final int BYTES = 2 * Long.BYTES + VOLUME_BYTES;
 
-    /**
-     * Decodes the record in which a RocksDB write batch stores its number, the count of node starts and the data
-     * directory's id. Empty if the bytes have the wrong length.
-     */
+    /** Decodes a mark. Empty if the bytes have the wrong length. */
     public static Optional<BatchMark> read(byte[] kept) {
         if (kept.length != BYTES) {
             return Optional.empty();
@@ -29,9 +26,8 @@ public record BatchMark(long number, long boot, String volumeId) {
     }
 
     /**
-     * Encodes the record with which each RocksDB write batch identifies itself, with 0 in place of the batch's number.
-     * The other fields stay the same until the node restarts, so each batch reuses these bytes and fills in only its
-     * {@link #number}.
+     * Encodes a mark with 0 in place of the batch's number. The other fields stay the same until the node restarts, so
+     * each batch reuses these bytes and fills in only its {@link #number}.
      */
     static byte[] template(long boot, String volumeId) {
         return ByteBuffer.allocate(BYTES)
@@ -42,10 +38,9 @@ public record BatchMark(long number, long boot, String volumeId) {
     }
 
     /**
-     * Fills in the sequence number of the next RocksDB write batch, in the encoded record that the batch will store
-     * about itself.
+     * Fills in the number of the next batch.
      *
-     * @param mark that record, made once by {@link #template} and reused for every batch
+     * @param mark made once by {@link #template} and reused for every batch
      */
     static void number(byte[] mark, long number) {
         ByteBuffer.wrap(mark).putLong(number);

@@ -18,10 +18,7 @@ public final class CompactionRoom implements AutoCloseable {
 
     private static final long ABOVE = 1L << 50;
 
-    /**
-     * Of the disk space that client writes must leave free, this many eighths are kept for memtable flushes and Raft
-     * votes. Compactions may use the rest.
-     */
+    /** Of the reserve, this many eighths are kept for memtable flushes and Raft votes. Compactions may use the rest. */
     private static final int PARTS_KEPT = 3;
 
     private static final int PARTS = 8;
@@ -31,7 +28,7 @@ public final class CompactionRoom implements AutoCloseable {
     private FileSizes sizes;
 
     /**
-     * @param reserveBytes the space that client writes must leave free
+     * @param reserveBytes the size of the reserve
      * @param freeBytes the space that is free now
      */
     public CompactionRoom(long reserveBytes, long freeBytes) throws RocksDBException {

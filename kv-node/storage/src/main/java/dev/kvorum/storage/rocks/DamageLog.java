@@ -51,8 +51,7 @@ public final class DamageLog {
 
     /**
      * Records damage if a write failed because of corruption: when a compaction finds some, RocksDB reports it by
-     * failing the next write. Other write errors are ignored here, because the thread that writes the batches keeps
-     * track of them.
+     * failing the next write. Other write errors are ignored here, because the committer keeps track of them.
      */
     public void metWhileWriting(RocksDBException failed) {
         if (RocksErrors.isCorruption(failed)) {

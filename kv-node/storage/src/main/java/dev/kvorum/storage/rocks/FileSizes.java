@@ -3,8 +3,8 @@ package dev.kvorum.storage.rocks;
 /**
  * How large RocksDB's memtables and files are, and with them its compactions. Until a compaction is done, it needs as
  * much additional disk space as all that it reads. While the disk has plenty of space, the sizes are those with which
- * RocksDB is fastest. On a disk that is getting full, compactions have only the reserve, the space that client writes
- * must leave free. Then the largest compaction must fit into half of the reserve, beside the memtables.
+ * RocksDB is fastest. On a disk that is getting full, compactions have only the reserve. Then the largest compaction
+ * must fit into half of the reserve, beside the memtables.
  *
  * @param flushBytes in the memtables of the column family {@code data} that are flushed into one file of level 0
  * @param fileBytes of a file in the other levels; a compaction reads about ten of them
@@ -16,10 +16,7 @@ public record FileSizes(long flushBytes, long fileBytes, long levelBytes, int le
 
     private static final long MIB = 1 << 20;
 
-    /**
-     * The sizes with which RocksDB is fastest. Their compactions fit into 2 GiB, the space that client writes must
-     * leave free on a disk of 40 GiB.
-     */
+    /** The sizes with which RocksDB is fastest. Their compactions fit into 2 GiB, the reserve of a disk of 40 GiB. */
     public static final FileSizes LARGEST = new FileSizes(16 * MIB, 64 * MIB, 256 * MIB, 20, 128 * MIB);
 
     private static final int LEAST_LEVEL_ZERO_FILES = 5;
@@ -28,7 +25,7 @@ public record FileSizes(long flushBytes, long fileBytes, long levelBytes, int le
     /**
      * Chooses the sizes of RocksDB's memtables and files for a disk with this much free space.
      *
-     * @param reserveBytes the space that client writes must leave free
+     * @param reserveBytes the size of the reserve
      * @param present the sizes in use. Larger ones replace them only when the disk has clearly more space than they
      *     need, because RocksDB writes each change of its options to the disk
      */
@@ -56,8 +53,7 @@ public record FileSizes(long flushBytes, long fileBytes, long levelBytes, int le
     /**
      * The largest memtable and file sizes with which RocksDB can still flush and compact on a nearly full disk.
      *
-     * @param reserveBytes the free disk space below which client writes are refused; flushes and compactions must fit
-     *     into it
+     * @param reserveBytes the size of the reserve; flushes and compactions must fit into it
      */
     static FileSizes within(long reserveBytes) {
         long flushBytes = share(reserveBytes, 32, LARGEST.flushBytes);

@@ -18,8 +18,8 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * Writes the batches of the group commit to RocksDB. Each batch contains a {@link BatchMark} with its number.
- * Afterwards the number also goes to the file {@code commit}, so that the next open notices a truncated log.
+ * Writes the committer's batches to RocksDB. Each batch contains a {@link BatchMark} with its number. Afterwards the
+ * number also goes to the file {@code commit}, so that the next open notices a truncated log.
  */
 public final class RocksSink implements CommitSink, AutoCloseable {
 

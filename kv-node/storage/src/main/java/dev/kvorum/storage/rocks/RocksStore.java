@@ -72,15 +72,15 @@ public final class RocksStore implements AutoCloseable {
     }
 
     /**
-     * The key in the column family {@code meta} under which each write batch stores its own number, in a {@link
-     * BatchMark}. From it the next open learns which batch was the last to survive. The keys of named metadata values
-     * begin with a letter, so they cannot collide with this one.
+     * The key in the column family {@code meta} under which each write batch stores its {@link BatchMark}. From it the
+     * next open learns which batch was the last to survive. The keys of named metadata values begin with a letter, so
+     * they cannot collide with this one.
      */
     public static byte[] commitKey() {
         return new byte[] {0};
     }
 
-    /** The key of the data directory's random id in the column family {@code meta}. Written once, at creation. */
+    /** The key of the volume id in the column family {@code meta}. Written once, at creation. */
     public static byte[] volumeKey() {
         return new byte[] {1};
     }
@@ -160,9 +160,8 @@ public final class RocksStore implements AutoCloseable {
     }
 
     /**
-     * The record that the last write batch stored about itself. Before the first batch, a record with number 0 and the
-     * id of the data directory for which the database was created. Empty when the database lacks that id, or the last
-     * batch names another one.
+     * The mark of the last batch. Before the first batch, a mark with number 0 and the id of the volume for which the
+     * database was created. Empty when the database lacks that id, or the last batch names another one.
      */
     public Optional<BatchMark> lastBatch() throws RocksDBException {
         byte[] last = get(Family.META, commitKey());
@@ -199,7 +198,7 @@ public final class RocksStore implements AutoCloseable {
         }
     }
 
-    /** Sets the sizes of later memtables, files and compactions. Only the storage's writer thread calls this. */
+    /** Sets the sizes of later memtables, files and compactions. Only the committer calls this. */
     void resize(FileSizes wanted) throws RocksDBException {
         if (!wanted.equals(sizes)) {
             for (Family family : Family.values()) {

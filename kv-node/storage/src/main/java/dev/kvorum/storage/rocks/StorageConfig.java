@@ -59,7 +59,7 @@ public record StorageConfig(Path dataDir, String name, Memory memory, Reserve re
     }
 
     /**
-     * Disk space that must stay free. Client writes are refused when less than the larger of the two amounts is free.
+     * The reserve: disk space that client writes must leave free. It is the larger of the two amounts.
      *
      * @param bytes a number of bytes
      * @param perMille a share of the disk's size, in thousandths; beyond 2 GiB, a share of the table files

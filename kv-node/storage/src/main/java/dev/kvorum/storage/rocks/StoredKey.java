@@ -4,12 +4,12 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The RocksDB key of an object: {@code [hash slot u16][bucket id u32][key]}, big-endian. So the objects of a hash slot
- * are one range of keys, and so are those of a shard, which is a range of slots.
+ * The RocksDB key of an object: {@code [slot u16][bucket id u32][key]}, big-endian. So the objects of a slot are one
+ * range of keys, and so are those of a shard, which is a range of slots.
  */
 public final class StoredKey {
 
-    /** The number of hash slots into which keys are divided. Slots are numbered from 0. */
+    /** The number of slots into which keys are divided. Slots are numbered from 0. */
     public static final int SLOTS = 16_384;
 
     private static final int BUCKET_AT = Short.BYTES;
@@ -18,7 +18,7 @@ public final class StoredKey {
     private StoredKey() {}
 
     /**
-     * Builds the RocksDB key of an object from its hash slot, its bucket's id and the client's key.
+     * Builds the RocksDB key of an object from its slot, its bucket's id and the client's key.
      *
      * @throws IllegalArgumentException when there is no such slot
      */

@@ -15,9 +15,9 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
 
 /**
- * The in-memory hash tree over a store's objects, which replicas compare to find differences. The storage's writer
- * thread updates it with each batch, and any thread may read or correct it. No method waits for the disk while it holds
- * the lock, because event loops take the lock too.
+ * The in-memory hash tree over a store's objects, which replicas compare to find differences. The committer updates it
+ * with each batch, and any thread may read or correct it. No method waits for the disk while it holds the lock, because
+ * event loops take the lock too.
  */
 public final class StoredTree {
 
@@ -34,8 +34,8 @@ public final class StoredTree {
     private final boolean wasUnknown;
 
     /**
-     * The hash changes of the write batch that is being built. Until {@link #seal} ends the batch, only the storage's
-     * writer thread touches them.
+     * The hash changes of the write batch that is being built. Until {@link #seal} ends the batch, only the committer
+     * touches them.
      */
     private final WireWriter changes = new WireWriter();
 

@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A fake database for tests of the group commit. Each batch waits for a permit from the test, and can be made to fail.
- */
+/** A fake database for tests of the committer. Each batch waits for a permit from the test, and can be made to fail. */
 final class MemorySink implements CommitSink {
 
     /** What one commit wrote. */

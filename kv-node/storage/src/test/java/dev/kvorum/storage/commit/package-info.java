@@ -1,4 +1,4 @@
-/** Tests of the group commit, against a fake database in memory. */
+/** Tests of the committer, against a fake database in memory. */
 @NullMarked
 package dev.kvorum.storage.commit;
 

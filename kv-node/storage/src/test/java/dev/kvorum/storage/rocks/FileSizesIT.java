@@ -17,7 +17,7 @@ class FileSizesIT {
     private static final long MIB = 1 << 20;
     private static final long GIB = 1 << 30;
 
-    /** The space that client writes must leave free on a disk of 10 GiB. */
+    /** The reserve of a disk of 10 GiB. */
     private static final long RESERVE = 512 * MIB;
 
     private static final FileSizes SMALL = FileSizes.within(RESERVE);

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * Takes over volumes whose data is older than this KVCluster, for example after the KVCluster was deleted and applied
- * again. It learns the cluster's layout from the running nodes, and checks that a quorum of the cluster's Raft voters
+ * again. It learns the cluster's layout from the running nodes, and checks that a quorum of the authority's voters
  * runs.
  */
 public final class Adoption {
@@ -20,8 +20,8 @@ public final class Adoption {
     private Adoption() {}
 
     /**
-     * Reconstructs the document from which the cluster was created, from the reports of its running nodes. Empty until
-     * a node has reported the cluster's members and shards.
+     * Reconstructs the bootstrap document from the reports of the running nodes. Empty until a node has reported the
+     * cluster's members and shards.
      */
     public static Optional<BootstrapDocument> document(Observed seen) {
         Optional<NodeReport> accepted =
@@ -29,9 +29,7 @@ public final class Adoption {
         return seen.ring().flatMap(ring -> accepted.map(report -> Founding.rebuilt(seen.spec(), ring, report)));
     }
 
-    /**
-     * If the cluster's Raft group lacks a quorum, a text for the status that names the missing voters; otherwise empty.
-     */
+    /** If the authority lacks a quorum, a text for the status that names the missing voters; otherwise empty. */
     public static Optional<String> missingVoters(Observed seen) {
         return seen.ring().flatMap(ring -> missingVoters(seen, ring));
     }

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares the buckets (named key spaces) of the spec with those of the running cluster. It finds the new buckets,
- * those whose settings can be changed, and differences that the operator cannot resolve.
+ * Compares the buckets of the spec with those of the running cluster. It finds the new buckets, those whose settings
+ * can be changed, and differences that the operator cannot resolve.
  */
 public final class Buckets {
 

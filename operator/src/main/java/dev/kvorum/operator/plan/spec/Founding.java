@@ -19,10 +19,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes the bootstrap document, which tells empty nodes to form a new cluster, from the spec and the ids that the nodes
- * report.
- */
+/** Makes the bootstrap document from the spec and the ids that the nodes report. */
 public final class Founding {
 
     private static final int GENERATION = 1;
@@ -32,8 +29,8 @@ public final class Founding {
     private Founding() {}
 
     /**
-     * The document that tells the first nodes how to form a new cluster. {@code reports} holds the report of each of
-     * these nodes, by the name of its pod.
+     * The bootstrap document of a new cluster. {@code reports} holds the report of each of its first nodes, by the name
+     * of its pod.
      */
     public static BootstrapDocument document(
             ClusterRef cluster, KVClusterSpec spec, Topology topology, Map<String, NodeReport> reports, int adminPort) {
@@ -69,8 +66,8 @@ public final class Founding {
     }
 
     /**
-     * Chooses the first voters of the cluster's Raft group, and returns their ids. It takes the largest odd number of
-     * nodes up to five, from each zone in turn.
+     * Chooses the first voters of the authority, and returns their ids. It takes the largest odd number of nodes up to
+     * five, from each zone in turn.
      */
     static List<String> voters(List<Node> nodes) {
         int count = Math.min(MAX_VOTERS, nodes.size() - (nodes.size() + 1) % 2);

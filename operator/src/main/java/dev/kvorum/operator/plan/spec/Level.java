@@ -12,7 +12,7 @@ public final class Level {
      * The number of replicas that a request with this level waits for; empty for a word that only newer nodes know.
      *
      * @param level a word such as {@code quorum}, or a number as integer or string
-     * @param factor copies of each shard
+     * @param factor replicas of each shard
      */
     public static OptionalInt replicas(Object level, int factor) {
         return switch (String.valueOf(level)) {

@@ -48,7 +48,7 @@ public sealed interface Action {
      */
     record MarkClaim(PersistentVolumeClaim mark) implements Action {}
 
-    /** Sends an empty node the bootstrap document, which makes it one of the first members of the cluster. */
+    /** Sends an empty node the bootstrap document. */
     record Found(String pod, String address, BootstrapDocument document) implements Action {}
 
     /**
@@ -59,14 +59,14 @@ public sealed interface Action {
     record ChangeSettings(String pod, String address, Map<String, @Nullable String> settings) implements Action {}
 
     /**
-     * Opens a session with the cluster's Raft group through one of its nodes. From then on the group refuses changes
-     * from earlier operator processes.
+     * Opens a session with the authority through one of its nodes. From then on the authority refuses changes from
+     * earlier operator processes.
      */
     record OpenSession(String pod, String address, String clusterId) implements Action {}
 
     /**
-     * Creates a bucket (a named key space), or changes the quorum settings of an existing one. The request carries this
-     * operator's fencing token, looked up when the action runs, so that the cluster can refuse a superseded operator.
+     * Creates a bucket, or changes the quorum settings of an existing one. The request carries this operator's session,
+     * looked up when the action runs, so that the cluster can refuse a superseded operator.
      *
      * @param isKnown whether the cluster already has a bucket of this name
      */
@@ -74,17 +74,17 @@ public sealed interface Action {
             implements Action {}
 
     /**
-     * Makes the empty node at {@code address} join the cluster. It is sent an invitation document, fetched from the
-     * member at {@code memberAddress}.
+     * Makes the empty node at {@code address} join the cluster. It is sent an invitation, fetched from the member at
+     * {@code memberAddress}.
      */
     record Join(String pod, String address, String memberAddress) implements Action {}
 
-    /** Makes a node fail its readiness probe before it leaves the cluster, so that Services send it no new clients. */
+    /** Drains a node before it leaves the cluster, so that Services send it no new clients. */
     record Drain(String pod, String address) implements Action {}
 
     /**
-     * Sends a request about shards or members, such as to move shards, to the leader of the cluster's Raft group. The
-     * request carries this operator's fencing token, so that the cluster can refuse a superseded operator.
+     * Sends a request about shards or members, such as to move shards, to the authority's leader. The request carries
+     * this operator's session, so that the cluster can refuse a superseded operator.
      */
     record Order(RingOrder order, String description) implements Action {}
 

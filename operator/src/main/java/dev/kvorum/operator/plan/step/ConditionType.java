@@ -10,10 +10,7 @@ public enum ConditionType {
     PROGRESSING("Progressing"),
     /** Something is wrong that does not get better by waiting. */
     DEGRADED("Degraded"),
-    /**
-     * All nodes agree on the ring, the table of shards and their replicas. It has the wanted nodes and number of
-     * shards, and no shard is moving.
-     */
+    /** All nodes agree on the ring. It has the wanted nodes and number of shards, and no shard is moving. */
     RING_STABLE("RingStable"),
     /** The number or the placement of nodes is not as in the spec. */
     SCALING_LIMITED("ScalingLimited"),

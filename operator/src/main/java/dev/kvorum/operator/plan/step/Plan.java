@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The decisions of one reconciliation of a KVCluster.
+ * The decisions of one pass of a KVCluster.
  *
  * @param steps in order, up to and including the first that waits or is blocked
  * @param remarks problems and ongoing changes to report in the status, besides those of the steps
  * @param running how many pods the operator wants in each zone now. During a resize, it counts both the joining nodes
  *     and those that have yet to leave
  * @param clusterId id of the cluster, once some node holds its data
- * @param lookAgain time until the next reconciliation, unless an event triggers one earlier
+ * @param lookAgain time until the next pass, unless an event triggers one earlier
  */
 public record Plan(
         List<Step> steps,

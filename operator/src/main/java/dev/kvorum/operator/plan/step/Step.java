@@ -2,7 +2,7 @@ package dev.kvorum.operator.plan.step;
 
 import java.util.List;
 
-/** One named step of a reconciliation, such as "make objects" or "restart nodes", and whether it can be taken now. */
+/** One named step of a pass, such as "make objects" or "restart nodes", and whether it can be taken now. */
 public record Step(String name, Verdict verdict) {
 
     public static Step done(String name) {

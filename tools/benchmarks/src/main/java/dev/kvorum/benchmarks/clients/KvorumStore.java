@@ -10,7 +10,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;
 import java.util.List;
 
-/** Kvorum's Java client, which takes each request to the node that coordinates its key. */
+/** Kvorum's Java client, which takes each request to its key's home. */
 record KvorumStore(KvorumClient client, PlainBucket bucket) implements Store {
 
     static Future<Store> connect(Vertx vertx, List<SocketAddress> servers, ClientOptions options) {

@@ -21,7 +21,7 @@ record VertxRedisStore(Redis redis, RedisConnection connection) implements Store
     static Future<Store> connect(Vertx vertx, List<SocketAddress> servers) {
         RedisOptions options =
                 new RedisOptions().setType(RedisClientType.CLUSTER).setMaxWaitingHandlers(MOST_WAITING);
-        // If hash slots move to a node that has no connection yet, all its requests queue in the pool until one opens.
+        // If slots move to a node that has no connection yet, all its requests queue in the pool until one opens.
         options.setMaxPoolWaiting(MOST_WAITING);
         servers.forEach(server -> options.addConnectionString("redis://" + server.host() + ':' + server.port()));
         Redis redis = Redis.createClient(vertx, options);

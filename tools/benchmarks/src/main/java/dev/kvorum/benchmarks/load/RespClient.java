@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Sends the load over plain Redis-protocol (RESP) connections, spread evenly over the servers. Requests are not routed
- * by key, so a Kvorum node forwards those for keys that another node coordinates.
+ * by key, so a Kvorum node forwards those for keys whose home is another node.
  */
 public final class RespClient implements Client {
 

@@ -35,7 +35,7 @@ public final class KvorumCluster {
             "-XX:FreqInlineSize=150",
             "-XX:+UseTransparentHugePages");
 
-    /** The number of zones. It is also the replication factor, and the number of voters in the cluster's Raft group. */
+    /** The number of zones. It is also the replication factor, and the number of voters. */
     private static final int ZONES = 3;
 
     private static final int RESP_PORT = 6379;
@@ -117,10 +117,7 @@ public final class KvorumCluster {
         return builder;
     }
 
-    /**
-     * Waits until the node answers. Returns its id, zone and addresses, as the cluster's initial configuration lists
-     * them.
-     */
+    /** Waits until the node answers. Returns its id, zone and addresses, as the bootstrap document lists them. */
     private JsonObject awaitIdentity(int node) {
         processes.await(node, patience(), () -> identity(node).isPresent());
         JsonObject seen = identity(node).orElseThrow(() -> new IllegalStateException("node " + node + " has gone"));

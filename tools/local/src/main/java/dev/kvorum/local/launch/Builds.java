@@ -63,8 +63,8 @@ record Builds(Program node, Program operator) {
     }
 
     /**
-     * Writes the class data sharing (CDS) archives with which the JVMs of node and operator start faster. This is the
-     * last step when {@code ./kvorum} builds the project.
+     * Writes the CDS archives with which the JVMs of node and operator start faster. This is the last step when
+     * {@code ./kvorum} builds the project.
      */
     void prepare() throws FailedException, IOException, InterruptedException {
         Process ofOperator = operator.archiveClasses();

@@ -9,8 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Formats the output of {@code ./kvorum plan} and {@code ./kvorum transitions}: planned, running and past
- * redistributions of shards among the nodes.
+ * Formats the output of {@code ./kvorum plan} and {@code ./kvorum transitions}: planned, running and past ring changes.
  */
 final class ChangeTables {
     private static final int BAR = 30;

@@ -39,8 +39,8 @@ final class Down {
 
     /**
      * Stops all processes of the local cluster, and returns how many there were. It first stops their parent, the
-     * process that emulates Kubernetes, which shuts the operator and the nodes down in order. Then it stops any that
-     * are left, for example because the parent had been killed.
+     * stand-in, which shuts the operator and the nodes down in order. Then it stops any that are left, for example
+     * because the parent had been killed.
      */
     int endAll() throws FailedException, InterruptedException {
         Children children = home.children();

@@ -70,8 +70,8 @@ final class Keys {
     }
 
     /**
-     * The running processes of the store's nodes, sorted by name. The local cluster's two other processes, the
-     * Kubernetes emulation and the operator, are left out.
+     * The running processes of the store's nodes, sorted by name. The local cluster's two other processes, the stand-in
+     * and the operator, are left out.
      */
     private List<Child> nodes() {
         return home.children().running().stream()

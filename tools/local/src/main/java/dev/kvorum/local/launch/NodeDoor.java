@@ -51,8 +51,8 @@ final class NodeDoor {
     }
 
     /**
-     * Runs {@code ./kvorum recover}, which replaces the cluster's Raft group after most of its voters are lost. It
-     * prints the plan, and carries it out only if the user gave {@code --yes}.
+     * Runs {@code ./kvorum recover}, the recovery by force. It prints the plan, and carries it out only if the user
+     * gave {@code --yes}.
      */
     int recover(Command.Consent consent) throws FailedException, IOException, InterruptedException {
         requireUp();

@@ -18,8 +18,8 @@ import java.util.List;
 record Program(Path jar, List<String> settings, Path classes) {
 
     /**
-     * JVM flags that must be the same when the class data sharing (CDS) archive is written and when the program starts.
-     * Otherwise the JVM would ignore the archive.
+     * JVM flags that must be the same when the CDS archive is written and when the program starts. Otherwise the JVM
+     * would ignore the archive.
      */
     private static final List<String> SHAPE = List.of(
             "-XX:+UseSerialGC",
@@ -36,7 +36,7 @@ record Program(Path jar, List<String> settings, Path classes) {
         return arguments;
     }
 
-    /** Starts a JVM that writes the program's class data sharing (CDS) archive. The caller must wait for it to exit. */
+    /** Starts a JVM that writes the program's CDS archive. The caller must wait for it to exit. */
     Process archiveClasses() throws IOException {
         Files.deleteIfExists(archive());
         List<String> command = new ArrayList<>(

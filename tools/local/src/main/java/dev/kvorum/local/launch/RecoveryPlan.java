@@ -11,18 +11,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A plan to replace the Raft group that holds the cluster's metadata, after most of its voters are lost. Of the nodes
- * that still answer, the one with the newest Raft state starts the new group. Log entries that this node has not
- * applied are lost.
+ * A plan for a recovery by force after most of the authority's voters are lost. Of the nodes that still answer, the one
+ * with the newest state starts the new generation. Log entries that this node has not applied are lost.
  *
- * @param pod the pod of the node that starts the new group
- * @param generation the number of the new group, one higher than that of the old one
+ * @param pod the pod of the node that starts the new generation
+ * @param generation one higher than the old one
  * @param text the plan as the user reads it before agreeing
  */
 record RecoveryPlan(String pod, String clusterId, long generation, String text) {
 
     /**
-     * Chooses the node that starts the new Raft group, from the Raft state that each node reports.
+     * Chooses the node that starts the new generation, from the authority's state that each node reports.
      *
      * @param rings the answers to {@code GET /admin/v1/ring}, by pod
      * @throws FailedException if no node answered, or if one still knows a leader, so that no recovery is needed

@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The commands {@code ./kvorum plan} and {@code ./kvorum transitions}, which preview, show and cancel a redistribution
- * of shards among the nodes.
+ * The commands {@code ./kvorum plan} and {@code ./kvorum transitions}, which preview, show and cancel a ring change.
  */
 record RingCommands(NodeDoor door) {
     private static final Duration LOOK = Duration.ofSeconds(1);

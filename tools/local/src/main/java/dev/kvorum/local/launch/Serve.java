@@ -9,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The background process that {@code ./kvorum up} starts. It emulates Kubernetes, and runs the operator and the nodes
- * as child processes until it gets SIGTERM.
+ * The stand-in's process, which {@code ./kvorum up} starts in the background. It emulates Kubernetes, and runs the
+ * operator and the nodes as child processes until it gets SIGTERM.
  */
 final class Serve {
 

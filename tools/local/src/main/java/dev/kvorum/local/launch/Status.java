@@ -13,10 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * Runs {@code ./kvorum status}: shows whether the local Kubernetes emulation, the operator and each pod are running and
- * ready.
- */
+/** Runs {@code ./kvorum status}: shows whether the stand-in, the operator and each pod are running and ready. */
 final class Status {
 
     static final String STAND_IN = "stand-in";

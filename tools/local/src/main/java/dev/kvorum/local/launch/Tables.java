@@ -19,8 +19,8 @@ final class Tables {
     private Tables() {}
 
     /**
-     * Formats the answer to {@code GET /admin/v1/ring}. The text shows the Raft leader, how many shards each node
-     * holds, and the shards with a replica that lacks data.
+     * Formats the answer to {@code GET /admin/v1/ring}. The text shows the authority's leader, how many shards each
+     * node holds, and the shards with an incomplete replica.
      */
     static String ring(JsonNode ring) {
         Map<String, String> names = new TreeMap<>();

@@ -64,8 +64,8 @@ final class Up {
     }
 
     /**
-     * Starts the background process that emulates Kubernetes. If {@code setsid} is installed, the process gets a
-     * session of its own, so that Ctrl-C or closing the terminal does not end it.
+     * Starts the stand-in in the background. If {@code setsid} is installed, the process gets a session of its own, so
+     * that Ctrl-C or closing the terminal does not end it.
      */
     private Process spawn() throws IOException {
         Files.createDirectories(home.standInLog().getParent());

@@ -23,9 +23,9 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /**
- * The {@code CLUSTER} subcommands. They show each node as a Redis master without replicas, which owns the hash slots
- * whose writes it coordinates. So Redis Cluster clients send each command straight to the node that coordinates its
- * key. The single endpoint shows one virtual node with all slots instead.
+ * The {@code CLUSTER} subcommands. They show each node as a Redis master without replicas, which owns the slots whose
+ * home it is. So Redis Cluster clients send each command straight to its key's home. The single endpoint shows one
+ * virtual node with all slots instead.
  */
 final class ClusterCommands {
 

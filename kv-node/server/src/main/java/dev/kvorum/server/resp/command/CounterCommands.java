@@ -49,8 +49,8 @@ final class CounterCommands {
     }
 
     /**
-     * Submits an increment or append. The node that coordinates the key applies it, but answers with the previous
-     * value. This method then repeats the computation on that value, to get the result or the error for the client.
+     * Submits an increment or append. The key's home applies it, but answers with the previous value. This method then
+     * repeats the computation on that value, to get the result or the error for the client.
      */
     private void modify(RespConnection connection, Arguments arguments, Operation.Modify modify) {
         int keyBytes = arguments.key(1).length;

@@ -15,7 +15,7 @@ import java.util.Arrays;
 
 /**
  * Commands that read and write values. Each key of a command is read or written by a request of its own. So, unlike in
- * Redis Cluster, the keys may be in different hash slots.
+ * Redis Cluster, the keys may be in different slots.
  */
 final class KeyCommands {
 

@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot of which node coordinates the writes of which hash slots, for the replies to {@code CLUSTER} commands.
- * Adjacent slots of the same node form one range.
+ * A snapshot of each slot's home, for the replies to {@code CLUSTER} commands. Adjacent slots of the same node form one
+ * range.
  */
 final class SlotView {
 

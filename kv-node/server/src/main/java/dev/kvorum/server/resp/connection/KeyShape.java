@@ -7,7 +7,7 @@ import dev.kvorum.server.resp.wire.Reply;
 
 /**
  * Turns the result of a command on one key into its RESP reply, such as the value, its length, or OK. If the key has
- * several concurrent values, the newest is used.
+ * siblings, the newest is used.
  */
 @FunctionalInterface
 public interface KeyShape {

@@ -15,8 +15,7 @@ import dev.kvorum.server.resp.wire.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the requests for keys that one RESP connection has in flight, and reports their size to the event loop's
- * admission control.
+ * Tracks the requests for keys that one RESP connection has in flight, and reports their size to the event loop's gate.
  */
 public final class Pipeline {
 
@@ -55,9 +54,7 @@ public final class Pipeline {
         return caller.holdsNextCommand();
     }
 
-    /**
-     * Asks admission control whether the present command may run. If this returns false, the command has been refused.
-     */
+    /** Asks the gate whether the present command may run. If this returns false, the command has been refused. */
     public boolean admit(Operation first) {
         if (caller.admit(connection.turnNs() / 1_000_000)) {
             return true;
@@ -117,7 +114,7 @@ public final class Pipeline {
 
     /**
      * Whether a multi-key command may submit the request for its next key. It must wait while the connection has too
-     * many requests in flight, or while admission control holds it back.
+     * many requests in flight, or while the gate holds it back.
      *
      * @param forValue whether the reply will contain the key's value, which then needs room in the client's output
      *     limit

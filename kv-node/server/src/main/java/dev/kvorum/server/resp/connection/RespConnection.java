@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * not read them; {@link Intake} decides whether the connection reads on meanwhile.
  *
  * <p>It uses Vert.x's internal socket API, which hands over the read buffer without copying and flushes once per read.
- * With pipelines of 16 commands, that gives 19 % more SETs per second than the public API.
+ * With pipelines of 16 commands, that serves about a fifth more SETs per second than the public API.
  */
 public final class RespConnection {
 
@@ -142,9 +142,7 @@ public final class RespConnection {
         pipeline.submit(bucket, named, operation, new KeyReply(this, named, operation, shape, turnNs));
     }
 
-    /**
-     * Submits a multi-key command that has already passed admission control. The client gets one reply for all keys.
-     */
+    /** Submits a multi-key command that has already passed the gate. The client gets one reply for all keys. */
     public void submitAll(ManyKeysReply pending) {
         // The early arguments have become the command's keys and values, and must not be charged twice.
         parser.forget();

@@ -14,15 +14,15 @@ public sealed interface Command {
     /** Show the processes of the local cluster, with their addresses. */
     record Status(Output output) implements Command {}
 
-    /** Show how many shards each node holds, and which node leads the cluster's Raft group. */
+    /** Show how many shards each node holds, and which node leads the authority. */
     record Ring(Output output) implements Command {}
 
     /** Show the members of the cluster as the first node that answers sees them. */
     record Members(Output output) implements Command {}
 
     /**
-     * Start a new Raft group for the cluster's metadata after most voters of the old one are lost for good. Without
-     * {@code --yes}, only show what the recovery would do.
+     * Rebuild the authority by force after most of its voters are lost for good. Without {@code --yes}, only show what
+     * the recovery would do.
      */
     record Recover(Consent consent) implements Command {}
 
@@ -43,8 +43,8 @@ public sealed interface Command {
     record Serve() implements Command {}
 
     /**
-     * Write the class data sharing (CDS) archives with which operator and nodes start faster. The script {@code
-     * ./kvorum} runs this command after a build.
+     * Write the CDS archives with which operator and nodes start faster. The script {@code ./kvorum} runs this command
+     * after a build.
      */
     record Prepare() implements Command {}
 
@@ -56,7 +56,7 @@ public sealed interface Command {
      */
     record Plan(int replicas, List<String> nodes, Output output) implements Command {}
 
-    /** Show, follow or cancel the running redistribution of shards among the nodes, or list the past ones. */
+    /** Show, follow or cancel the running ring change, or list the past ones. */
     record Transitions(Action action, Output output) implements Command {}
 
     enum Action {
