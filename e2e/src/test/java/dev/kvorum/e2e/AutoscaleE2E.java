@@ -43,7 +43,7 @@ class AutoscaleE2E {
 
     @Test
     void clusterFollowsItsTraffic() throws Exception {
-        try (Traffic base = new Traffic(cluster, "base", BASE_PER_SECOND)) {
+        try (Traffic base = new Traffic(cluster::readyDoors, "base", BASE_PER_SECOND)) {
             ground.apply(manifest);
             say(BASE_PER_SECOND + " requests a second: p99 " + Math.round(base.p99MsOfNext(APPLY_EVERY)) + " ms");
             assertThat(cluster.shardsByNode()).hasSize(3);
@@ -90,7 +90,7 @@ class AutoscaleE2E {
     }
 
     private void rush(Traffic base) throws Exception {
-        try (Traffic more = new Traffic(cluster, "rush", 3 * BASE_PER_SECOND)) {
+        try (Traffic more = new Traffic(cluster::readyDoors, "rush", 3 * BASE_PER_SECOND)) {
             say("four times the traffic");
             long fromNs = System.nanoTime();
             applyUntil(6);
@@ -145,13 +145,9 @@ class AutoscaleE2E {
     }
 
     private void sayDecisions() {
-        for (JsonNode event : Ground.json(
-                        ground.kubectl("get", "events", "--field-selector=reason=AutoscalerDecided", "-o", "json")
-                                .mustSucceed()
-                                .out())
-                .path("items")) {
-            if (told.add(event.path("message").asText())) {
-                say("  " + event.path("message").asText());
+        for (String decision : cluster.decisions()) {
+            if (told.add(decision)) {
+                say("  " + decision);
             }
         }
     }

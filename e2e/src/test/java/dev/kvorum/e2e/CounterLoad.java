@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * that were lost or applied twice.
  */
 final class CounterLoad implements AutoCloseable {
-    static final int COUNTERS = 64;
+    private static final int COUNTERS = 64;
 
     private final RetryingClient client;
     private final List<Counter> counters;

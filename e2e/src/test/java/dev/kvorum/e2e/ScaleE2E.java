@@ -1,6 +1,7 @@
 package dev.kvorum.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.kvorum.e2e.ground.Ability;
 import dev.kvorum.e2e.ground.Ground;
@@ -8,127 +9,159 @@ import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
+import java.util.function.Supplier;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /**
- * Resizes a cluster with {@code kubectl scale} while clients read, write and increment counters. No request may fail if
- * retried once, and no acknowledged write may be lost.
+ * Takes one cluster of 16 shards through these scenes: the autoscaler grows it from three nodes to six, it loses a
+ * zone, {@code kubectl scale} shrinks it to three, its shards split, and its nodes roll. In each scene clients read,
+ * write and increment counters. No request may fail if retried once, and no acknowledged write may be lost.
  *
- * <p>System properties with the prefix {@code kvorum.e2e.} make the test larger: {@code sizes} (node counts, such as
- * {@code 6,9,3}), {@code keys}, {@code valueBytes}, {@code rate} and {@code restSeconds}. If {@code keys} is set, the
- * test uses the shared cluster {@code demo} with 256 shards; otherwise it creates one with 16.
+ * <p>With {@code -Dkvorum.e2e.keys} the test instead measures {@code kubectl scale} on the shared cluster {@code demo},
+ * which has 256 shards. Further properties with that prefix are {@code sizes} (node counts, such as {@code 6,9,3}),
+ * {@code valueBytes}, {@code rate} and {@code restSeconds}.
  */
 @Needs({Ability.SIX_NODES, Ability.POD_NETWORK})
 class ScaleE2E {
+    private static final boolean IS_LARGE = System.getProperty("kvorum.e2e.keys") != null;
     private static final String SIZES = System.getProperty("kvorum.e2e.sizes", "6,3");
     private static final int PER_SECOND = Integer.getInteger("kvorum.e2e.rate", 100);
-    private static final Duration REST = Duration.ofSeconds(Integer.getInteger("kvorum.e2e.restSeconds", 3));
-    private static final Filling FILLING =
-            new Filling(Integer.getInteger("kvorum.e2e.keys", 5_000), Integer.getInteger("kvorum.e2e.valueBytes", 100));
+    private static final Duration REST = Duration.ofSeconds(Integer.getInteger("kvorum.e2e.restSeconds", 2));
+    private static final Filling FILLING = new Filling(
+            Integer.getInteger("kvorum.e2e.keys", 5_000),
+            Integer.getInteger("kvorum.e2e.valueBytes", IS_LARGE ? 100 : 1_000));
+    private static final int SHARDS = 16;
+    private static final String ZONE = "zone-b";
 
     private final Ground ground = Grounds.shared();
+    private final ScaledCluster cluster =
+            IS_LARGE ? new ScaledCluster(ground, "demo") : ScaledCluster.small(ground, 3, SHARDS);
+    private int scenesBegun;
 
-    @Test
-    void clientsDoNotNoticeThatTheClusterGrowsAndShrinks() throws Exception {
-        if (System.getProperty("kvorum.e2e.keys") != null) {
-            resizeUnderLoad(new ScaledCluster(ground, "demo"), ScaledCluster::restore);
-        } else {
-            resizeUnderLoad(ScaledCluster.small(ground, 3, 16), ScaleE2E::split);
+    @AfterEach
+    void leaveTheGroundAsItWas() {
+        cluster.close();
+        ground.awaitReady("demo", ScaledCluster.LIMIT);
+    }
+
+    @TestFactory
+    List<DynamicTest> clientsNoticeNoChangeOfTheCluster() throws Exception {
+        FILLING.write(cluster.readyDoors());
+        List<DynamicTest> scenes = new ArrayList<>(IS_LARGE ? measurement() : story());
+        scenes.add(dynamicTest(
+                "all filled keys are there",
+                () -> assertThat(FILLING.missing(cluster.readyDoors())).isZero()));
+        return scenes;
+    }
+
+    private List<DynamicTest> story() {
+        return List.of(
+                scene("the autoscaler grows it to 6 nodes", _ -> autoscale()),
+                dynamicTest("a zone is lost", () -> {
+                    Grounds.assume(Ability.ZONE_AWAY);
+                    // A Service goes on routing to the pods of a dead host until Kubernetes has noticed its silence.
+                    underLoad("a zone is lost", cluster::readyNodes, this::loseZone);
+                }),
+                scaleTo(3),
+                scene("its shards split", _ -> split()),
+                scene("its nodes roll", _ -> roll()));
+    }
+
+    private List<DynamicTest> measurement() {
+        List<DynamicTest> scenes = new ArrayList<>();
+        for (String size : SIZES.split(",", -1)) {
+            scenes.add(scaleTo(Integer.parseInt(size)));
         }
+        scenes.add(scene("it is as it was", _ -> cluster.restore()));
+        return scenes;
     }
 
-    private static void resizeUnderLoad(ScaledCluster cluster, Consumer<ScaledCluster> lastStep) throws Exception {
-        try (cluster) {
-            FILLING.write(cluster.readyDoors());
-            try (Traffic traffic = new Traffic(cluster, "scale", PER_SECOND)) {
-                for (String size : SIZES.split(",", -1)) {
-                    resize(cluster, traffic, Integer.parseInt(size));
-                }
-                lastStep.accept(cluster);
-                traffic.endUnharmed();
-            }
-            assertThat(FILLING.missing(cluster.readyDoors()))
-                    .as("filled keys that are missing")
-                    .isZero();
-            System.out.println("all " + FILLING.keys() + " filled keys are there");
-        }
+    private DynamicTest scaleTo(int size) {
+        return scene("it is scaled to " + size + " nodes", _ -> resize(size, () -> cluster.scale(size)));
     }
 
-    private static void split(ScaledCluster cluster) {
-        cluster.patch("{'shards':32}");
-        cluster.awaitStable(cluster.shardsByNode().size());
-        assertThat(cluster.ring().path("shards").asInt()).isEqualTo(32);
+    private DynamicTest scene(String name, ThrowingConsumer<Traffic> change) {
+        return dynamicTest(name, () -> underLoad(name, cluster::readyDoors, change));
     }
 
-    private static void resize(ScaledCluster cluster, Traffic traffic, int size) throws Exception {
-        Map<String, Integer> before = cluster.shardsByNode();
-        Map<Node, Long> keys = received(cluster, "keys");
-        Map<Node, Long> bytes = received(cluster, "bytes");
-        double restMs = traffic.p99MsOfNext(REST);
-        long begunNs = System.nanoTime();
-
-        cluster.scale(size);
-        cluster.awaitStable(size);
-
-        System.out.printf(
-                Locale.ROOT,
-                "%d -> %d nodes: %.1f s; p99 %.1f ms, at rest %.1f ms; %d failed so far%n",
-                before.size(),
-                size,
-                ScaledCluster.secondsSince(begunNs),
-                traffic.p99MsSince(begunNs),
-                restMs,
-                traffic.failed());
-        var moved = new Moved(gains(keys, received(cluster, "keys")), gains(bytes, received(cluster, "bytes")));
-        moved.judge(cluster, gains(before, cluster.shardsByNode()), FILLING.keys() + traffic.keys());
-        traffic.spread();
-    }
-
-    /**
-     * How many keys and bytes the nodes copied to each other while the cluster was resized. The test prints them beside
-     * the theoretical minimum. The minimum for bytes is an estimate: the minimum for keys times the average size of a
-     * copied key, version metadata included.
-     */
-    private record Moved(long keys, long bytes) {
-        void judge(ScaledCluster cluster, long fewestMoves, long storedKeys) {
-            long moves = cluster.changes().getLast().path("moves").asLong();
-            long fewestKeys =
-                    fewestMoves * storedKeys / cluster.ring().path("shards").asInt();
-            double excess = (double) keys / (double) fewestKeys;
+    private void underLoad(String name, Supplier<List<String>> doors, ThrowingConsumer<Traffic> change)
+            throws Throwable {
+        try (Traffic traffic = new Traffic(doors, "scale" + ++scenesBegun, PER_SECOND)) {
+            double restMs = traffic.p99MsOfNext(REST);
+            long begunNs = System.nanoTime();
+            change.accept(traffic);
             System.out.printf(
                     Locale.ROOT,
-                    "  %d moves, lower bound %d; %d keys in %.2f MB, lower bound %d in %.2f MB (%+.1f %%); shards %s%n",
-                    moves,
-                    fewestMoves,
-                    keys,
-                    bytes / 1e6,
-                    fewestKeys,
-                    bytes / 1e6 / excess,
-                    100 * (excess - 1),
-                    cluster.shardsByNode().values());
-            assertThat(moves).isEqualTo(fewestMoves);
+                    "%s: %.1f s; p99 %.1f ms, before %.1f ms%n",
+                    name,
+                    ScaledCluster.secondsSince(begunNs),
+                    traffic.p99MsSince(begunNs),
+                    restMs);
+            traffic.endUnharmed();
         }
     }
 
-    private static Map<Node, Long> received(ScaledCluster cluster, String figure) {
-        return cluster.nodes().stream()
-                .collect(Collectors.toMap(
-                        node -> node,
-                        node -> cluster.ask(node, "/admin/v1/transitions")
-                                .at("/copying/" + figure)
-                                .asLong()));
+    private void resize(int size, Runnable order) throws Exception {
+        Resize resize = new Resize(cluster, size);
+        order.run();
+        cluster.awaitStable(size);
+        resize.assertMovedAsPlanned(FILLING);
     }
 
-    private static <K> long gains(Map<K, ? extends Number> before, Map<K, ? extends Number> after) {
-        long sum = 0;
-        for (var now : after.entrySet()) {
-            Number former = before.get(now.getKey());
-            sum += Math.max(0, now.getValue().longValue() - (former == null ? 0 : former.longValue()));
+    /** The target lets a node carry a fifth of the traffic, so three are too few. */
+    private void autoscale() throws Exception {
+        resize(6, () -> {
+            cluster.patch("{'autoscaling':{'mode':'Auto','minReplicas':3,'maxReplicas':6,'targets':{'opsPerNode':"
+                    + PER_SECOND / 5 + "},'scaleUp':{'stabilizationSeconds':5}}}");
+            await().until(() -> cluster.transitions().path("owners").size() == 6);
+        });
+        assertThat(cluster.decisions()).anyMatch(decision -> decision.startsWith("wants 6 nodes. OpsHigh"));
+        assertThat(cluster.field(".spec.replicas")).isEqualTo("3");
+        cluster.patch("{'replicas':6,'autoscaling':{'mode':'Off'}}");
+    }
+
+    /** The zone stays away until its nodes are declared dead, and a little longer. */
+    private void loseZone(Traffic traffic) {
+        List<Node> lost = cluster.nodes().stream()
+                .filter(node -> node.zone().equals(ZONE))
+                .toList();
+        assertThat(lost).hasSize(2);
+        ground.takeAway(ZONE);
+        try {
+            await().until(() -> lost.stream().allMatch(cluster::isDead));
+            traffic.p99MsOfNext(REST);
+        } finally {
+            ground.bringBack(ZONE);
         }
-        return sum;
+        lost.forEach(node -> ground.awaitAnother(cluster.name(), node, ScaledCluster.LIMIT));
+        cluster.findNodes();
+        assertThat(cluster.readyNodes()).hasSize(6);
+        traffic.p99MsOfNext(REST);
+    }
+
+    private void split() {
+        cluster.patch("{'shards':" + 2 * SHARDS + "}");
+        cluster.awaitStable(3);
+        assertThat(cluster.ring().path("shards").asInt()).isEqualTo(2 * SHARDS);
+    }
+
+    private void roll() {
+        List<Node> before = cluster.nodes();
+        cluster.patch("{'resources':{'limits':{'memory':'1100Mi'}}}");
+        cluster.await("Ready");
+        cluster.findNodes();
+        assertThat(cluster.nodes()).hasSize(3).doesNotContainAnyElementsOf(before);
+    }
+
+    private static ConditionFactory await() {
+        return Awaitility.await().atMost(ScaledCluster.LIMIT).pollInterval(Ground.LOOK_AGAIN);
     }
 }

@@ -46,7 +46,7 @@ class ScaleFaultsE2E {
 
     private void underLoad(ScaledCluster cluster, Consumer<ScalingFaults> faults) throws Exception {
         FILLING.write(cluster.readyDoors());
-        try (Traffic traffic = new Traffic(cluster, "faults", 100)) {
+        try (Traffic traffic = new Traffic(cluster::readyDoors, "faults", 100)) {
             faults.accept(new ScalingFaults(ground, cluster, traffic));
             traffic.endUnharmed();
         }

@@ -11,6 +11,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
 /**
@@ -51,6 +53,10 @@ final class ScaledCluster implements AutoCloseable {
                 .replace("storage: {", "shards: " + shards + "\n  storage: {whenDeleted: Delete, ");
     }
 
+    String name() {
+        return name;
+    }
+
     void scale(int size) {
         ground.kubectl("scale", "kvc/" + name, "--replicas=" + size).mustSucceed();
     }
@@ -72,18 +78,23 @@ final class ScaledCluster implements AutoCloseable {
      * the nodes that no shard is still moving, and that the shards are spread evenly over {@code size} nodes.
      */
     void awaitStable(int size) {
+        await("RingStable");
+        assertThat(transitions().hasNonNull("change")).as("a change runs").isFalse();
+        assertThat(shardsByNode()).hasSize(size);
+        assertEvenShares();
+        findNodes();
+    }
+
+    /** Waits until this condition is True for the current generation of the spec. */
+    void await(String condition) {
         long endNs = System.nanoTime() + LIMIT.toNanos();
-        while (ground.kubectl("wait", "--for=condition=RingStable", "kvc/" + name, "--timeout=30s")
+        while (ground.kubectl("wait", "--for=condition=" + condition, "kvc/" + name, "--timeout=30s")
                         .code()
                 != 0) {
             assertThat(System.nanoTime())
                     .as(() -> field(".status") + transitions())
                     .isLessThan(endNs);
         }
-        assertThat(transitions().hasNonNull("change")).as("a change runs").isFalse();
-        assertThat(shardsByNode()).hasSize(size);
-        assertEvenShares();
-        findNodes();
     }
 
     /**
@@ -135,15 +146,49 @@ final class ScaledCluster implements AutoCloseable {
      * otherwise the nodes that are ready now.
      */
     List<String> readyDoors() {
-        if (firstDoors.size() == 1) {
-            return firstDoors;
-        }
+        return firstDoors.size() == 1 ? firstDoors : readyNodes();
+    }
+
+    /** The addresses of the nodes that are ready now. */
+    List<String> readyNodes() {
         List<String> ready = nodes.stream()
                 .filter(node ->
                         ask(node, "/health/ready").path("status").asText().equals("ok"))
                 .map(Node::address)
                 .toList();
         return ready.isEmpty() ? firstDoors : ready;
+    }
+
+    /** Whether the first node holds this one to be dead. */
+    boolean isDead(Node node) {
+        return ask(nodes.getFirst(), "/admin/v1/members")
+                .path("members")
+                .valueStream()
+                .anyMatch(member -> member.path("name").asText().equals(node.name())
+                        && member.path("state").asText().equals("dead"));
+    }
+
+    /** The messages of the autoscaler's events. */
+    List<String> decisions() {
+        String own = "--field-selector=reason=AutoscalerDecided,involvedObject.uid=" + field(".metadata.uid");
+        return Ground.json(ground.kubectl("get", "events", own, "-o", "json")
+                        .mustSucceed()
+                        .out())
+                .path("items")
+                .valueStream()
+                .map(event -> event.path("message").asText())
+                .toList();
+    }
+
+    /** What a change to so many nodes would move, if they are dealt to the three zones in turn. */
+    JsonNode plan(int size) throws IOException, InterruptedException {
+        String target = IntStream.range(0, size)
+                .mapToObj(
+                        i -> "{\"name\":\"%s-zone-%c-%d\",\"zone\":\"zone-%2$c\"}".formatted(name, 'a' + i % 3, i / 3))
+                .collect(Collectors.joining(",", "{\"nodes\":[", "]}"));
+        AdminClient.Answer answer = admin.post(nodes.getFirst(), "/admin/v1/ring/plans", target);
+        assertThat(answer.status()).as("%s", answer.body()).isEqualTo(200);
+        return answer.body();
     }
 
     JsonNode ring() {

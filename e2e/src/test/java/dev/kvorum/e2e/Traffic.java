@@ -6,26 +6,26 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 
 /**
- * Client load at a fixed rate for a cluster that is being resized: nine tenths reads and writes, one tenth increments.
- * If the tests cannot reach a Kubernetes Service, this class polls the nodes' readiness itself and sends only to ready
- * ones.
+ * Client load at a fixed rate for a cluster that changes: nine tenths reads and writes, one tenth increments. It asks
+ * for the doors every second, so that without a Kubernetes Service it still sends only to ready nodes.
  */
 final class Traffic implements AutoCloseable {
     private static final int KEYS = 1_000;
     private static final Duration PROBE_PAUSE = Duration.ofSeconds(1);
 
-    private final ScaledCluster cluster;
+    private final Supplier<List<String>> doors;
     private final RetryingClient client;
     private final OpenLoad load;
     private final CounterLoad counters;
     private volatile boolean running = true;
 
-    Traffic(ScaledCluster cluster, String name, int perSecond) {
-        this.cluster = cluster;
-        client = new RetryingClient(cluster::readyDoors);
+    Traffic(Supplier<List<String>> doors, String name, int perSecond) {
+        this.doors = doors;
+        client = new RetryingClient(doors);
         load = new OpenLoad(client, name + "-", KEYS, perSecond - perSecond / 10, 16);
         counters = new CounterLoad(client, name + "-counter-", Math.max(1, perSecond / 10));
         Thread.ofVirtual().start(this::probe);
@@ -33,7 +33,7 @@ final class Traffic implements AutoCloseable {
 
     private void probe() {
         while (running) {
-            client.follow(cluster.readyDoors());
+            client.follow(doors.get());
             LockSupport.parkNanos(PROBE_PAUSE.toNanos());
         }
     }
@@ -54,11 +54,6 @@ final class Traffic implements AutoCloseable {
         long fromNs = System.nanoTime();
         Awaitility.await().pollDelay(time).forever().until(() -> load.succeeded() + failed() > 0);
         return p99MsSince(fromNs);
-    }
-
-    /** How many distinct keys this load has written so far, counters included. */
-    long keys() {
-        return load.written() + CounterLoad.COUNTERS;
     }
 
     boolean isUndisturbed() {

@@ -21,7 +21,10 @@ public final class GroundReport implements TestExecutionListener {
 
     @Override
     public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        if (test.isTest()) {
+        if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
+            executionSkipped(
+                    test, result.getThrowable().map(Throwable::getMessage).orElse(""));
+        } else if (test.isTest()) {
             ran++;
         }
         if (result.getStatus() == TestExecutionResult.Status.FAILED) {

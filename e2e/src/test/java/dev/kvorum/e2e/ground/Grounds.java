@@ -2,6 +2,7 @@ package dev.kvorum.e2e.ground;
 
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assumptions;
 
 /**
  * Holds the ground, the Kubernetes cluster that all tests of a run share. It starts on first use and stops when the JVM
@@ -41,6 +42,12 @@ public final class Grounds {
      */
     public static StandInGround standIn() {
         return (StandInGround) shared();
+    }
+
+    /** Skips the running test if the ground lacks this ability. For dynamic tests, which cannot have {@link Needs}. */
+    public static void assume(Ability ability) {
+        GroundKind kind = GroundKind.chosen();
+        Assumptions.assumeTrue(kind.abilities().contains(ability), kind.label() + ": " + ability.absence());
     }
 
     private static Ground start() {
