@@ -34,8 +34,8 @@ class VolumesE2E {
     private final Ground ground = Grounds.shared();
 
     /**
-     * Deletes each node's persistent volume in turn, so the data survives only if it is copied to the new volumes. Lost
-     * data fails the test; copy speeds and failed requests are only printed.
+     * Deletes each node's persistent volume in turn, so the data survives only if it is copied to the new volumes. Two
+     * replicas serve throughout, so no request may fail if retried once. Copy speeds and latencies are only printed.
      */
     @Test
     void everyVolumeDeletedOneAfterTheOtherLosesNothing() throws Exception {
@@ -72,7 +72,7 @@ class VolumesE2E {
             load.stop();
             print("%d operations, %d tried twice, failed: %s", load.succeeded(), client.retries(), load.failures());
             assertThat(load.succeeded()).isGreaterThan(LOAD_KEYS);
-            assertThat(load.failures()).noneMatch(failure -> failure.startsWith("LOST"));
+            assertThat(load.failures()).isEmpty();
             assertThat(load.missing()).isEmpty();
         }
     }
