@@ -132,7 +132,7 @@ class FaultsE2E {
     void allNodesKilledAtOnceLoseNothing() throws Exception {
         List<Node> nodes = ground.nodes("demo");
         try (RetryingClient client = new RetryingClient(() -> ground.addresses("demo"))) {
-            try (OpenLoad load = new OpenLoad(client, "all-", KEYS, Capacity.share(client, PER_SECOND), 3)) {
+            try (OpenLoad load = new OpenLoad(client, "all-", KEYS, PER_SECOND, 3)) {
                 calm();
                 ground.kill(nodes);
                 load.stop();

@@ -14,10 +14,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** Inspects the container images that {@code ./kvorum images} builds: user, file permissions, content and size. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ImagesE2E {
 
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(5);
@@ -28,6 +31,7 @@ class ImagesE2E {
     private final Release release = Release.at(home);
     private final Map<String, Long> mostBytes =
             Map.of(release.nodeImage(), 250_000_000L, release.operatorImage(), 300_000_000L);
+    private final Map<Path, List<Entry>> entriesByImage = new TreeMap<>();
 
     /** A line of {@code tar -tv}. */
     private record Entry(String mode, String owner, long bytes, String path) {
@@ -38,16 +42,19 @@ class ImagesE2E {
         }
     }
 
-    @BeforeEach
-    void thisMachineHasPackages() {
+    @BeforeAll
+    void buildAndList() throws IOException {
         assumeThat(Shell.has("apt-get") && Shell.has("dpkg-deb"))
                 .as("images are made on Debian or Ubuntu")
                 .isTrue();
+        for (Path tar : images()) {
+            entriesByImage.put(tar, entries(tar));
+        }
     }
 
     @Test
     void theProgramIsNobodySpecialAndSaysWhatItIs() throws IOException {
-        for (Path tar : images()) {
+        for (Path tar : entriesByImage.keySet()) {
             JsonNode manifest = json(tar, "manifest.json").get(0);
             JsonNode config = json(tar, manifest.get("Config").asText()).get("config");
             String name = manifest.get("RepoTags").get(0).asText();
@@ -62,9 +69,8 @@ class ImagesE2E {
     }
 
     @Test
-    void nothingInsideCanBeChangedByOthersOrChangesTheUser() throws IOException {
-        for (Path tar : images()) {
-            List<Entry> entries = entries(tar);
+    void nothingInsideCanBeChangedByOthersOrChangesTheUser() {
+        for (List<Entry> entries : entriesByImage.values()) {
             assertThat(entries).hasSizeGreaterThan(100).allSatisfy(entry -> {
                 assertThat(entry.mode()).as(entry.path()).doesNotContain("s").doesNotContain("t");
                 assertThat(entry.mode().charAt(8)).as(entry.path()).isEqualTo('-');
@@ -77,10 +83,10 @@ class ImagesE2E {
 
     @Test
     void nativeLibrariesAreUnpackedAndTheSizesAreKept() throws IOException {
-        for (Path tar : images()) {
+        for (Path tar : entriesByImage.keySet()) {
             String name =
                     json(tar, "manifest.json").get(0).get("RepoTags").get(0).asText();
-            List<Entry> entries = entries(tar);
+            List<Entry> entries = entriesByImage.get(tar);
             assertThat(entries.stream().mapToLong(Entry::bytes).sum()).as(name).isLessThan(mostBytes.get(name));
             if (name.contains("kv-node")) {
                 assertThat(entries.stream().map(Entry::path).toList())

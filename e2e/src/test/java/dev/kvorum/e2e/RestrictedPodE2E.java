@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** Runs the node's image in a pod with minimal privileges, under a user id that the image does not know. */
 @Needs(Ability.CONTAINERS)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RestrictedPodE2E {
 
     /**
@@ -36,14 +38,14 @@ class RestrictedPodE2E {
     private final String manifest =
             ground.home().resolve("e2e/src/test/resources/restricted-node.yaml").toString();
 
-    @BeforeEach
+    @BeforeAll
     void thePodIsThere() {
         ground.kubectl("apply", "-f", manifest).mustSucceed();
         ground.kubectl("-n", NAMESPACE, "wait", "pod/alone", "--for=condition=Ready", "--timeout=60s")
                 .mustSucceed();
     }
 
-    @AfterEach
+    @AfterAll
     void nothingStays() {
         ground.kubectl("delete", "-f", manifest, "--ignore-not-found").mustSucceed();
     }

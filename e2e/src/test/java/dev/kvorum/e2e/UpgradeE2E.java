@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.e2e.ground.Ability;
 import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
-import dev.kvorum.e2e.ground.LastRelease;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
 import dev.kvorum.e2e.ground.Release;
@@ -51,7 +50,7 @@ class UpgradeE2E {
 
     @Test
     void fromTheLastReleaseAndBackNothingFailsAndNothingIsLost() throws Exception {
-        Release last = LastRelease.of(ground.home());
+        Release last = Release.last(ground.home());
         last.images().forEach(ground::load);
         done("built and loaded " + last.version());
         install(last);

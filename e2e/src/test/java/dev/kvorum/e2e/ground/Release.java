@@ -12,6 +12,8 @@ import java.util.Map;
  */
 public record Release(Path home, String version) {
 
+    private static final Duration BUILD_LIMIT = Duration.ofMinutes(10);
+
     /** Asks the launcher of the checkout for its version. */
     public static Release at(Path home) {
         String said = Shell.run(home.resolve("kvorum").toString(), "version")
@@ -20,10 +22,21 @@ public record Release(Path home, String version) {
         return new Release(home, said.strip().substring("kvorum ".length()));
     }
 
+    /** The last release of {@code releases.txt}, with its images built by the script {@code e2e/last-release}. */
+    public static Release last(Path home) {
+        String place = Shell.run(
+                        BUILD_LIMIT,
+                        Map.of(),
+                        List.of(home.resolve("e2e/last-release").toString()))
+                .mustSucceed()
+                .out();
+        return at(Path.of(place.strip()));
+    }
+
     /** Builds the images of node and operator where they are stale, and returns their archives. */
     public List<Path> images() {
         String said = Shell.run(
-                        Duration.ofMinutes(10),
+                        BUILD_LIMIT,
                         Map.of("NO_COLOR", "1"),
                         List.of(home.resolve("kvorum").toString(), "images"))
                 .mustSucceed()
