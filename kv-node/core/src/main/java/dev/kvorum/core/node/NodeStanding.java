@@ -15,16 +15,16 @@ public record NodeStanding(State state, @Nullable String reason) {
 
     /** The states of a node. */
     public enum State {
-        /** The store is not open yet, or the cluster's Raft group has not registered this node's data directory yet. */
+        /** The store is not open yet, or the authority has not registered this node's volume yet. */
         STARTING,
         /**
-         * The store is open, but the node belongs to no cluster yet. It waits for the document that describes a new
-         * cluster, or for an invitation to an existing one.
+         * The store is open, but the node belongs to no cluster yet. It waits for a bootstrap document, or for an
+         * invitation to an existing cluster.
          */
         EMPTY,
         /**
          * The node belongs to a cluster, and copies data that it may have lost from other replicas. Until a shard is
-         * recovered, this node does not count towards its read quorum.
+         * recovered, this node does not vote in its reads.
          */
         RECOVERING,
         /** The node serves requests. */

@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>A dot names one value, and no write is carried out twice.
  *   <li>A write that was acknowledged, or shown to a reader, stays until a write that has seen it replaces it.
  *   <li>A quorum read includes every write that was acknowledged or shown before the read began.
- *   <li>Siblings, the values that a key has at the same time, come from concurrent writes.
+ *   <li>Siblings come from concurrent writes.
  *   <li>An increment or append is computed from a value that its coordinator did not know to be replaced.
- *   <li>While nothing fails, a write that depends on the present value knows all earlier writes of its key.
+ *   <li>While nothing fails, a dependent write knows all earlier writes of its key.
  * </ul>
  */
 public final class DotChecker {
@@ -49,16 +49,16 @@ public final class DotChecker {
         int write(Key key);
 
         /**
-         * Whether the key's bucket uses sloppy quorums. Then hints on other nodes count towards W, and a coordinator
-         * may overwrite the key without first reading enough replicas.
+         * Whether the key's bucket is sloppy. Then hints on fallbacks count towards W, and a home may overwrite the key
+         * without first reading enough replicas.
          */
         default boolean isSloppy(Key key) {
             return false;
         }
 
         /**
-         * The cut-off time of tombstone removal for the key's shard: some node may have removed keys that were deleted
-         * or expired before this time.
+         * The horizon of the key's shard: some node may have removed keys that were deleted or expired before this
+         * time.
          */
         default long horizonMs(Key key) {
             return 0;
@@ -76,8 +76,8 @@ public final class DotChecker {
         int lostSince(long us);
 
         /**
-         * Whether no node and no connection fails in this run. Then only one node at a time coordinates the writes of a
-         * shard. So the checker also requires that a write which depends on the present value knows all earlier writes.
+         * Whether no node and no connection fails in this run. Then a shard has only one home at a time. So the checker
+         * also requires that a dependent write knows all earlier writes.
          */
         default boolean nothingFails() {
             return false;
@@ -89,7 +89,7 @@ public final class DotChecker {
          */
         long excusedUntilUs(Key key);
 
-        /** The virtual time at which a node's disk was last replaced by an empty one; 0 if that never happened. */
+        /** The virtual time at which a node's volume was last replaced by an empty one; 0 if that never happened. */
         long volumeLostUs();
     }
 
@@ -124,10 +124,10 @@ public final class DotChecker {
      * Checks an object that a node stores: no deleted value may come back, and a new write must replace older values.
      * If a node applies several writes of a key and stores only the last result, this method still gets every result.
      *
-     * @param homeSinceUs the virtual time since which no other node can have coordinated the shard's writes. A plain
-     *     overwrite, sent without a version, must replace all values that were acknowledged before this time
+     * @param homeSinceUs the virtual time since which no other node can have been the shard's home. A plain overwrite,
+     *     sent without a context, must replace all values that were acknowledged before this time
      * @param homeWrite the bucket's W as the node knows it; a value on fewer replicas may be missed and not replaced
-     * @return whether the object has a write id (dot) that was never seen before, so this node coordinates the write
+     * @return whether the object has a dot that was never seen before, so this node coordinates the write
      */
     public boolean onStored(Key key, KvObject object, long homeSinceUs, int homeWrite) {
         KeyLedger ledger = ledger(key);
@@ -142,8 +142,8 @@ public final class DotChecker {
     }
 
     /**
-     * Called when a node removes a deleted or expired key from its disk. From now on, reads and writes of the key need
-     * not include the removed object's version.
+     * Called when a node removes a dead key from its disk. From now on, reads and writes of the key need not include
+     * the removed object's version.
      *
      * @param clocksMs the latest time that any clock has shown so far
      */
@@ -151,7 +151,7 @@ public final class DotChecker {
         ledger(key).removed.add(object, clocksMs);
     }
 
-    /** The tombstone or expired object of this key that a node last purged from its disk; null if none was purged. */
+    /** The tombstone or expired object of this key that a node last removed from its disk; null if none was removed. */
     public @Nullable KvObject lastRemoved(Key key) {
         return ledger(key).removed.last;
     }
@@ -236,9 +236,9 @@ public final class DotChecker {
     }
 
     /**
-     * Checks the context (a version vector) that a client gets back with its write. The context must include the write.
-     * It must not include concurrent values that the client has not seen, because the client's next write with this
-     * context would replace them.
+     * Checks the context that a client gets back with its write. The context must include the write. It must not
+     * include siblings that the client has not seen, because the client's next write with this context would replace
+     * them.
      */
     private static void requireContext(Attempt attempt, Version context, Issued written) {
         Violation.unless(context.covers(written.sibling.dot()), "I6: the context of %s does not cover it", attempt);
@@ -269,8 +269,8 @@ public final class DotChecker {
 
     /**
      * The writes that later reads must reflect once this request is acknowledged. Normally these are all writes in the
-     * version vector that the client got back. A change of expiry rewrites only one of the key's concurrent values, so
-     * only that write is guaranteed.
+     * context that the client got back. A change of expiry rewrites only one of the key's siblings, so only that write
+     * is guaranteed.
      */
     private static Version promised(Attempt attempt, ClientReply.Written reply, Dot dot) {
         return attempt.request().operation() instanceof Operation.Expire ? Version.EMPTY.withDot(dot) : reply.context();
@@ -333,8 +333,8 @@ public final class DotChecker {
 
     /**
      * Whether this read is excused for missing writes that its client has seen before. It is if data may have been
-     * lost, and these writes are older than the cut-off time of tombstone removal. A replica cannot tell whether such
-     * an old write was deleted and removed, or lost.
+     * lost, and these writes are older than the horizon. A replica cannot tell whether such an old write was deleted
+     * and removed, or lost.
      */
     private boolean mayBeForgotten(Attempt read) {
         boolean mayBeLost = terms.volumeLostUs() > 0 || (unsyncedKeys.contains(read.key()) && terms.lostSince(0) > 0);

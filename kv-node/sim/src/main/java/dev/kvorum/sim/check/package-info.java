@@ -4,7 +4,7 @@
  * that finds a mistake throws a {@link dev.kvorum.sim.check.Violation}, which names the broken invariant of {@code
  * docs/internals/replication.md} or {@code docs/internals/consensus.md}.
  *
- * <p>Imports the JDK and the value types of {@code core}.
+ * <p>Imports the value types of {@code core}, and {@code sim.world}'s wall clock.
  */
 @NullMarked
 package dev.kvorum.sim.check;

@@ -47,14 +47,14 @@ public final class Chaos {
         return strikes;
     }
 
-    /** The newest placement of shards and settings of buckets. Some nodes may not have heard of them yet. */
+    /** The newest ring and buckets. Some nodes may not have heard of them yet. */
     public Decided newest() {
         return oracle.newest();
     }
 
     /**
-     * Whether this run has faults that need the real rules of the cluster's Raft group: nodes come back with empty
-     * disks, shards move, or a bucket's R and W change.
+     * Whether this run has faults that need the authority's real rules: nodes come back on new volumes, shards move, or
+     * a bucket's R and W change.
      */
     public boolean decidesRows() {
         return Stream.of(Fault.NEW_VOLUME, Fault.NEW_RING, Fault.NEW_LEVELS).anyMatch(settings.faults()::contains);
@@ -72,7 +72,7 @@ public final class Chaos {
         oracle.onSettled(node, epoch);
     }
 
-    /** The virtual time at which a node's disk was last replaced by an empty one; 0 if that never happened. */
+    /** The virtual time at which a node's volume was last replaced by an empty one; 0 if that never happened. */
     public long volumeLostUs() {
         return oracle.volumeLostUs();
     }
@@ -81,10 +81,7 @@ public final class Chaos {
         oracle.onRebuilt(node, shard, epoch);
     }
 
-    /**
-     * Whether every replica has reported that it uses its shard's newest replica set, and has finished all work that it
-     * began under earlier ones.
-     */
+    /** Whether every replica has reported that it has settled in its shard's newest epoch. */
     public boolean isSettled() {
         return oracle.isSettled();
     }
@@ -183,9 +180,9 @@ public final class Chaos {
     }
 
     /**
-     * Cuts a node off from the others for a moment, so that another node takes over the coordination of its writes.
-     * Half of the time the node's connections are broken too. Intact connections deliver the node's writes as soon as
-     * the network heals, so the other nodes would never have to fetch them.
+     * Cuts a node off from the others for a moment, so that another node takes over as the home of its shards. Half of
+     * the time the node's connections are broken too. Intact connections deliver the node's writes as soon as the
+     * network heals, so the other nodes would never have to fetch them.
      *
      * <p>If the run changes the quorums R and W of buckets, one such change is made within two seconds, when it is most
      * likely to expose a bug.
@@ -290,7 +287,7 @@ public final class Chaos {
 
     /**
      * Cuts the power of a node's host, and keeps a random part of the unsynced writes. After its restart the node has
-     * to fetch the writes that it may have lost from other nodes. Sometimes all disks fail their reads meanwhile.
+     * to merge the writes that it may have lost from other nodes. Sometimes all disks fail their reads meanwhile.
      */
     private void tear(Node node) {
         node.tear();
@@ -344,8 +341,8 @@ public final class Chaos {
     }
 
     /**
-     * Sends the newest placement of shards to all nodes except a random one, which has to learn of it from the messages
-     * of the others. In runs in which that node might never get such a message, all nodes are told directly.
+     * Sends the newest ring to all nodes except a random one, which has to learn of it from the messages of the others.
+     * In runs in which that node might never get such a message, all nodes are told directly.
      */
     public void tellRing() {
         oracle.tellAllBut(dice.pick(world.nodes()));

@@ -36,9 +36,9 @@ public final class Draw {
     }
 
     /**
-     * Draws a run in which one node replaces another as write coordinator, and both write the same key within a moment.
-     * That needs few keys and many clients. With few clients, all would be stuck waiting for the unresponsive old
-     * coordinator, and none would write through the new one.
+     * Draws a run in which one node replaces another as the home, and both write the same key within a moment. That
+     * needs few keys and many clients. With few clients, all would be stuck waiting for the unresponsive old home, and
+     * none would write through the new one.
      */
     private static RunSettings takeover(WorldSettings.Flaws flaws, Dice dice) {
         int write = dice.of(1, 2);
@@ -112,7 +112,7 @@ public final class Draw {
     }
 
     /**
-     * Picks random settings for a simulation in which replicas lack data, because nodes are away, lose their disks or
+     * Picks random settings for a simulation in which replicas lack data, because nodes are away, lose their volumes or
      * are given new shards. R + W is always above N. Otherwise a read need not see an acknowledged write, and there is
      * nothing to check.
      */
@@ -193,10 +193,7 @@ public final class Draw {
                 : new WorldSettings.Clocks(dice.of(100, 3_000, 3_600_000), dice.of(0, 200, 20_000));
     }
 
-    /**
-     * Draws the number of lanes. A lane is a group of shards that has its own replication state machine on each node.
-     * Most runs get few lanes, because each takes time to simulate.
-     */
+    /** Draws the number of lanes. Most runs get few lanes, because each takes time to simulate. */
     private static int lanes(Dice dice) {
         return dice.of(1, 1, 1, 2, 2, 4);
     }

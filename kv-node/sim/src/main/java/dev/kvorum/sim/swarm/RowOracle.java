@@ -33,12 +33,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Stands in for the cluster's Raft group in a simulation. It runs the group's real state machine without a log, so each
- * command takes effect at once. Nodes hear of a decision at different times, some only from other nodes.
+ * Stands in for the authority in a simulation. It runs the authority's real rules without a log, so each command takes
+ * effect at once. Nodes hear of a decision at different times, some only from other nodes.
  *
- * <p>It registers new disks for lost ones, and declares and changes buckets. It lets shards that may have lost writes
- * serve again, as an administrator would. It collects the reports of nodes that have switched to a shard's new replica
- * set or have copied its data.
+ * <p>It registers new volumes for lost ones, and declares and changes buckets. It lets shards that may have lost writes
+ * serve again, as an administrator would. It collects the reports of nodes that have passed a shard's barrier or have
+ * copied its data.
  */
 public final class RowOracle implements Oracle {
 
@@ -58,9 +58,9 @@ public final class RowOracle implements Oracle {
     private long volumeLostUs;
     private long diskFailedUs = -1;
     /**
-     * Longest delay until a decision of the cluster's Raft group reaches a node, or 0 for no limit. Without a limit, a
-     * node may miss decisions and hear of them only from other nodes. A limit is set when shards first move, because a
-     * move proceeds only after the replicas have learned of each of its stages.
+     * Longest delay until a decision of the authority reaches a node, or 0 for no limit. Without a limit, a node may
+     * miss decisions and hear of them only from other nodes. A limit is set when shards first move, because a move
+     * proceeds only after the replicas have learned of each of its stages.
      */
     private long mostLagUs;
 
@@ -130,8 +130,8 @@ public final class RowOracle implements Oracle {
     }
 
     /**
-     * Doubles the number of shards. The cluster refuses that while shards are moving, so this method tries again until
-     * the moves have ended.
+     * Doubles the number of shards. The authority refuses that while shards are moving, so this method tries again
+     * until the moves have ended.
      */
     private void split() {
         int shards = state.shards().size();
@@ -144,9 +144,9 @@ public final class RowOracle implements Oracle {
     }
 
     /**
-     * Destroys a node's disk. In runs in which shards move, half of the calls wait until a move is in a randomly chosen
-     * stage, and then hit its source or target node. The stages are so short that a loss at a random time would seldom
-     * hit one.
+     * Destroys a node's volume. In runs in which shards move, half of the calls wait until a move is in a randomly
+     * chosen stage, and then hit its source or target. The stages are so short that a loss at a random time would
+     * seldom hit one.
      */
     private void loseVolumeOrWait(Node node) {
         if (mostLagUs > 0 && dice.chance(500)) {
@@ -299,10 +299,7 @@ public final class RowOracle implements Oracle {
         }
     }
 
-    /**
-     * Sends the newest placement of shards and settings of buckets to a node that has older ones. Tries again until the
-     * node has them.
-     */
+    /** Sends the newest ring and buckets to a node that has older ones. Tries again until the node has them. */
     private void follow(Node node) {
         if (node.decided().number() < newest.number() && following.add(node.index())) {
             long mostUs = finishing || !node.answers() ? 20_000 : mostLagUs;

@@ -8,25 +8,26 @@ import java.util.Locale;
 
 /**
  * Named sets of faults for a simulated run; with {@link #SWARM} each seed draws its own set. In {@link #ROWS} nodes
- * lose their disks and buckets change. In {@link #MOVES} nothing fails, but nodes restart in an orderly way, so that
- * others take over the coordination of writes.
+ * lose their volumes and buckets change. In {@link #MOVES} nothing fails, but nodes restart in an orderly way, so that
+ * others take over as homes.
  *
  * <p>{@link #HINTS} and {@link #REPAIR} have nodes outside the replica sets, and clients that delete much. In the
- * first, nodes are away for a while. The second has lost disks together with all other faults, and every fourth seed of
- * {@link #SWARM} runs it.
+ * first, nodes are away for a while. The second has lost volumes together with all other faults, and every fourth seed
+ * of {@link #SWARM} runs it.
  *
  * <p>In {@link #RING} shards move between nodes and are split, under all faults. In {@link #SCALE} they do so while
  * nothing fails, and every request must succeed.
  *
- * <p>In {@link #TAKEOVER} write coordinators are replaced for a moment and come back, under many clients. In {@link
- * #QUIET} there are so few writes that none of them syncs by chance the data that a crash left unsynced. In {@link
- * #FULL} one disk at a time is full, and a retried request must succeed.
+ * <p>In {@link #TAKEOVER} homes are replaced for a moment and come back, under many clients. In {@link #QUIET} there
+ * are so few writes that none of them syncs by chance the data that a crash left unsynced. In {@link #FULL} one disk
+ * at a time is full, and a retried request must succeed.
  *
  * <p>In {@link #SCAN} clients list the keys, and in {@link #DISCARD} nodes find their volumes damaged, both under the
- * faults of {@link #RING} or {@link #REPAIR}. Every sixteenth seed of {@link #SWARM} runs each, unless a bug is planted.
+ * faults of {@link #RING} or {@link #REPAIR}. Every sixteenth seed of {@link #SWARM} runs each, unless a bug is
+ * planted.
  *
  * <p>The last three have faults of their own and no client data. {@link #CONSENSUS} and {@link #ADVERSARY} simulate a
- * bare Raft group, and {@link #AUTHORITY} the Raft group that manages a cluster.
+ * bare Raft group, and {@link #AUTHORITY} the authority.
  */
 public enum Scenario {
     CALM,
@@ -81,9 +82,8 @@ public enum Scenario {
 
     /**
      * The constants of {@link Fault} in the order of their declaration, up to {@code last}, except orderly stops, disk
-     * wipes and reordering of replicas. The scenarios that use this method take the placement of shards from the real
-     * state machine of the cluster's Raft group. Wipes and reordering bypass that state machine, so its record of the
-     * replicas would become wrong.
+     * wipes and reordering of replicas. The scenarios that use this method take the ring from the authority's real
+     * rules. Wipes and reordering bypass those rules, so the authority's record of the replicas would become wrong.
      */
     private static EnumSet<Fault> allUpTo(Fault last) {
         EnumSet<Fault> faults = EnumSet.range(Fault.KILL, last);

@@ -72,14 +72,14 @@ public final class Disk {
         return Collections.unmodifiableSequencedMap(visible.objects);
     }
 
-    /** Whether this disk has ever durably held this object as a hint, a write kept for an absent replica. */
+    /** Whether this disk has ever durably held this object as a hint. */
     public boolean hasHadHint(KvObject object) {
         return notes.hasHad(object.encode());
     }
 
     /**
-     * For each shard, the highest cut-off time of tombstone removal that the node has ever tried to write to this disk.
-     * Keys that were deleted or expired before that time may have been removed.
+     * For each shard, the highest horizon that the node has ever tried to write to this disk. Keys that were deleted or
+     * expired before that time may have been removed.
      */
     public Horizons horizons() {
         return notes.highest;
@@ -114,7 +114,7 @@ public final class Disk {
         return stored != null && KvObject.decode(stored).version().covers(object.version());
     }
 
-    /** One page of a scan: the next keys after {@code after} whose hash slot is in the given range. */
+    /** One page of a scan: the next keys after {@code after} whose slot is in the given range. */
     List<Key> page(int firstSlot, int lastSlot, @Nullable Key after) {
         List<Key> page = new ArrayList<>();
         for (Key key : (after == null ? visible.objects : visible.objects.tailMap(after, false)).keySet()) {
@@ -201,8 +201,8 @@ public final class Disk {
     }
 
     /**
-     * Deletes all objects in a range of hash slots, as a node does when a shard has moved away. The deletion is durable
-     * with the next sync. It fails at random now and then.
+     * Deletes all objects in a range of slots, as a node does when a shard has moved away. The deletion is durable with
+     * the next sync. It fails at random now and then.
      */
     void drop(ReplicationEffect.Drop drop, Consumer<OfNotes> out) {
         if (ailments.broken || dice.chance(20)) {

@@ -7,10 +7,7 @@ import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.NodeMachine;
 import dev.kvorum.core.node.NodeStanding;
 
-/**
- * Runs the state machine that decides whether this node may serve clients, count towards read quorums and coordinate
- * writes. Passes its decisions on to the simulated node.
- */
+/** Runs the machine that decides this node's standing, and passes its decisions on to the simulated node. */
 final class StandingShell {
 
     private final Node node;

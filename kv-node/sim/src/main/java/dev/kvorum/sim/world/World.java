@@ -110,7 +110,7 @@ public final class World {
         return nodes;
     }
 
-    /** The cluster's initial placement of shards on nodes, at epoch 1. */
+    /** The cluster's first ring, at epoch 1. */
     public Ring founding() {
         return founding;
     }
@@ -119,7 +119,7 @@ public final class World {
         return trail;
     }
 
-    /** How often the replication state machines of all nodes have reported this event. */
+    /** How often the lanes of all nodes have reported this event. */
     public int count(Event event) {
         return counts.getOrDefault(event, 0);
     }
@@ -147,15 +147,12 @@ public final class World {
         return witness;
     }
 
-    /** The initial configuration with which the cluster was created: its nodes, shards and buckets. */
+    /** The bootstrap document from which the cluster was founded. */
     public Bootstrap document() {
         return document;
     }
 
-    /**
-     * The cluster's initial placement of shards and settings of buckets. Every node uses them until a change reaches
-     * it.
-     */
+    /** The cluster's first ring and buckets. Every node uses them until a change reaches it. */
     public Decided founded() {
         return Decided.whole(0, founding, document.buckets());
     }
