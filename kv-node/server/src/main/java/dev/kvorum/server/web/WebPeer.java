@@ -14,6 +14,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,6 +127,20 @@ final class WebPeer extends ChannelDuplexHandler {
             closeWhenAnswered();
         }
         told.fireUserEventTriggered(event);
+    }
+
+    /**
+     * Closes a broken socket, such as one that the client has reset, and lets Vert.x see only the closing. Vert.x 5.0
+     * would report the error to a pipelined request that has no response yet, throw a {@code NullPointerException}, and
+     * leave the connection open.
+     */
+    @Override
+    public void exceptionCaught(ChannelHandlerContext broken, Throwable cause) {
+        if (cause instanceof IOException) {
+            var _ = broken.close();
+        } else {
+            broken.fireExceptionCaught(cause);
+        }
     }
 
     /**

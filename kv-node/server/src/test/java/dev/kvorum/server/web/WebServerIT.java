@@ -1,0 +1,58 @@
+package dev.kvorum.server.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.kvorum.server.door.DoorFixture;
+import dev.kvorum.server.memory.Budget;
+import dev.kvorum.server.metrics.RequestMeter;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+class WebServerIT {
+
+    private static final String GET = "GET / HTTP/1.1\r\nHost: x\r\n\r\n";
+
+    private final Logger netty = (Logger) LoggerFactory.getLogger("io.netty.channel");
+    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
+    private final DoorFixture fixture = new DoorFixture();
+    private final Budget budget = Budget.of(24 << 20, 24 << 20);
+    private final List<HttpServerRequest> unanswered = new ArrayList<>();
+
+    @BeforeEach
+    void watchTheLog() {
+        logged.start();
+        netty.addAppender(logged);
+    }
+
+    @AfterEach
+    void close() {
+        netty.detachAppender(logged);
+        fixture.close();
+    }
+
+    @Test
+    void aResetWhilePipelinedRequestsWaitClosesTheConnectionWithoutAWarning() throws IOException {
+        var server = new WebServer(fixture.vertx, DoorFixture.doors(), budget, RequestMeter.unseen(), unanswered::add);
+        int port = fixture.on(() -> server.listen("127.0.0.1", 0));
+        try (Socket client = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            client.getOutputStream().write(GET.repeat(3).getBytes(StandardCharsets.US_ASCII));
+            fixture.waitUntil("the first request has arrived", () -> unanswered.size() == 1);
+            client.setSoLinger(true, 0); // closing then sends a reset
+        }
+        fixture.waitUntil(
+                "the connection's memory is free", () -> budget.clients().usedBytes() == 0);
+        assertThat(logged.list).isEmpty();
+    }
+}
