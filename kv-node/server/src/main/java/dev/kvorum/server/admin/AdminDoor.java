@@ -55,14 +55,16 @@ public final class AdminDoor {
         Supplier<List<Reading>> figures =
                 () -> node.figures(metrics, config.doors().budget());
         this.stats = new StatsDocument(view, figures, metrics);
-        AdminRequests requests = new AdminRequests(
-                new AdminRequests.Shown(view, figures, documents, stats, metrics),
-                node.control(),
-                node.authority(),
+        var handlers = new Route.Handlers(
+                new Health(view, config.admin().stuckLoopMs()),
+                new StatusRequests(view, documents, stats, () -> metrics.scrape(figures.get())),
+                new NodeRequests(node.control(), documents),
+                new RepairRequests(view, node.control(), node.authority()),
                 new RingRequests(vertx, node.authority()),
-                config.admin());
+                new AuthorityRequests(node.authority()));
+        Router router = new Router(handlers, new AdminToken(config.admin().adminTokenFile()));
         this.server = new WebServer(
-                vertx, config.doors(), Budget.of(OWN_BYTES, OWN_BYTES), RequestMeter.unseen(), requests::handle);
+                vertx, config.doors(), Budget.of(OWN_BYTES, OWN_BYTES), RequestMeter.unseen(), router::handle);
     }
 
     /**

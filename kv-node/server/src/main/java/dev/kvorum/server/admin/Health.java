@@ -11,32 +11,32 @@ import org.jspecify.annotations.Nullable;
  * The startup, liveness and readiness probes for Kubernetes. A node that is waiting for something, or has fenced itself
  * because its data are in doubt, still passes the liveness probe: a restart would not help it.
  */
-final class Health {
-
-    private Health() {}
+record Health(NodeView node, long stuckLoopMs) {
 
     /**
      * The startup probe: succeeds when the store is open, or when the node can say what it waits for. A failing probe
      * makes Kubernetes restart the pod, which would not help a node that waits for its disk or for a Raft majority.
      */
-    static void started(HttpServerRequest request, NodeStanding standing) {
+    void started(HttpServerRequest request) {
+        NodeStanding standing = node.standing();
         boolean opens = standing.state() == NodeStanding.State.STARTING && standing.reason() == null;
         answer(request, opens ? reason(standing) : null);
     }
 
     /**
-     * The liveness probe: fails if an event loop has not run for {@code mostMs}. Kubernetes then restarts the node,
+     * The liveness probe: fails if an event loop has not run for {@code stuckLoopMs}. Kubernetes then restarts the node,
      * which is better than leaving that loop's clients and shards unserved.
      */
-    static void live(HttpServerRequest request, long stillForMs, long mostMs) {
-        answer(request, stillForMs < mostMs ? null : "an event loop has stood still for " + stillForMs + " ms");
+    void live(HttpServerRequest request) {
+        long stillForMs = node.stillForMs();
+        answer(request, stillForMs < stuckLoopMs ? null : "an event loop has stood still for " + stillForMs + " ms");
     }
 
     /**
      * The readiness probe: succeeds when the node has joined its cluster, has no lost data left to fetch from other
      * replicas, and is not {@linkplain Isolation isolated}.
      */
-    static void ready(HttpServerRequest request, NodeView node) {
+    void ready(HttpServerRequest request) {
         NodeStanding standing = node.standing();
         answer(request, standing.state() == NodeStanding.State.READY ? Isolation.reason(node) : reason(standing));
     }

@@ -5,6 +5,7 @@ import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.RepairControl;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.web.Answers;
@@ -15,21 +16,18 @@ import io.vertx.core.http.HttpServerRequest;
  * Handles the admin requests that show a node's progress with anti-entropy and with copying shards. Also starts a full
  * check, in which the node recomputes its hash tree from all stored objects.
  */
-final class RepairRequests {
+record RepairRequests(NodeView view, ClusterControl control, AuthorityControl authority) {
 
-    private final ClusterControl control;
-    private final AuthorityControl authority;
-
-    RepairRequests(ClusterControl control, AuthorityControl authority) {
-        this.authority = authority;
-        this.control = control;
+    void show(HttpServerRequest request) {
+        show(request, StatusRequests.founded(view));
     }
 
-    void check(HttpServerRequest request, CurrentRing founded) {
+    void check(HttpServerRequest request) {
+        CurrentRing founded = StatusRequests.founded(view);
         control.repair().check().onComplete(new Guard(request).handler(begun -> show(request, founded)));
     }
 
-    void show(HttpServerRequest request, CurrentRing founded) {
+    private void show(HttpServerRequest request, CurrentRing founded) {
         RepairControl repair = control.repair();
         RepairProgress.Comparing comparing = repair.progress().comparing();
         JsonText json = new JsonText().beginObject();
@@ -44,18 +42,18 @@ final class RepairRequests {
         Answers.json(request, json.endObject().toBytes());
     }
 
-    void showTransitions(HttpServerRequest request) {
+    void transitions(HttpServerRequest request) {
         if (authority.authority().state().history().running() == null) {
-            showTransitions(request, 0);
+            transitions(request, 0);
         } else {
             authority
                     .shardBytes()
                     .otherwise(0L)
-                    .onSuccess(new Guard(request).handler(bytes -> showTransitions(request, bytes)));
+                    .onSuccess(new Guard(request).handler(bytes -> transitions(request, bytes)));
         }
     }
 
-    private void showTransitions(HttpServerRequest request, long shardBytes) {
+    private void transitions(HttpServerRequest request, long shardBytes) {
         RepairProgress.Copying copying = control.repair().progress().copying();
         JsonText json = new JsonText().beginObject().name("copying").beginObject();
         json.field("shardsDone", copying.shardsDone());

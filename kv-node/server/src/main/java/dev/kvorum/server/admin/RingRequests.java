@@ -15,10 +15,8 @@ import dev.kvorum.server.web.BodyReader;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.function.BiFunction;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,48 +24,50 @@ import org.slf4j.LoggerFactory;
 record RingRequests(Vertx vertx, AuthorityControl authority) {
     private static final Logger LOG = LoggerFactory.getLogger(RingRequests.class);
     private static final int BODY_MOST_BYTES = 2 << 20;
-    private static final Pattern CHANGE = Pattern.compile("/admin/v1/ring/changes/([^/]*)");
-    private static final Pattern RETIRE = Pattern.compile("/admin/v1/nodes/([^/]*)/retire");
     private static final String NO_MEMBER = "it is no member of a cluster";
 
-    /** Answers a request, or throws {@link Refused}. Returns false if this class does not serve the path. */
-    boolean handle(HttpServerRequest request, String path) {
-        switch (path) {
-            case "/admin/v1/invitation" -> answer(Methods.gotten(request), invitation());
-            case "/admin/v1/join" -> order(Methods.posted(request), (order, body) -> join(body));
-            case "/admin/v1/ring/plans" -> order(Methods.posted(request), this::plan);
-            case "/admin/v1/ring/changes" -> changes(Methods.oneOf(request, "GET", "HEAD", "POST"));
-            case "/admin/v1/ring/split" ->
-                order(Methods.posted(request), (order, body) -> order.split(RingChangeJson.shards(body)));
-            case "/admin/v1/ring/settings" ->
-                order(Methods.oneOf(request, "PATCH"), (order, body) -> order.set(RingChangeJson.settings(body)));
-            default -> {
-                return handleNamed(request, path);
-            }
-        }
-        return true;
-    }
-
-    private boolean handleNamed(HttpServerRequest request, String path) {
-        String change = AuthorityRequests.named(CHANGE, path);
-        String node = AuthorityRequests.named(RETIRE, path);
-        if (change != null) {
-            order(Methods.oneOf(request, "DELETE"), (order, body) -> order.cancel(change));
-        } else if (node != null) {
-            NodeId id = AuthorityRequests.memberInPath(node);
-            order(Methods.posted(request), (order, body) -> order.retire(id, RingChangeJson.volume(body)));
-        }
-        return change != null || node != null;
-    }
-
-    private Future<byte[]> invitation() {
+    void invitation(HttpServerRequest request) {
         Invitation invitation = authority.invitation();
-        return invitation == null
-                ? Future.failedFuture(NO_MEMBER)
-                : Future.succeededFuture(BootstrapJson.writeInvitation(invitation));
+        answer(
+                request,
+                invitation == null
+                        ? Future.failedFuture(NO_MEMBER)
+                        : Future.succeededFuture(BootstrapJson.writeInvitation(invitation)));
     }
 
-    private Future<byte[]> join(byte[] body) {
+    void join(HttpServerRequest request) {
+        order(request, (order, body) -> joined(body));
+    }
+
+    void plan(HttpServerRequest request) {
+        order(request, this::planned);
+    }
+
+    void history(HttpServerRequest request) {
+        Answers.json(request, new ChangeDocuments(authority.authority().state()).history());
+    }
+
+    void change(HttpServerRequest request) {
+        order(request, (order, body) -> order.change(RingChangeJson.target(body)));
+    }
+
+    void cancel(HttpServerRequest request, String change) {
+        order(request, (order, body) -> order.cancel(change));
+    }
+
+    void changeSettings(HttpServerRequest request) {
+        order(request, (order, body) -> order.set(RingChangeJson.settings(body)));
+    }
+
+    void split(HttpServerRequest request) {
+        order(request, (order, body) -> order.split(RingChangeJson.shards(body)));
+    }
+
+    void retire(HttpServerRequest request, NodeId node) {
+        order(request, (order, body) -> order.retire(node, RingChangeJson.volume(body)));
+    }
+
+    private Future<byte[]> joined(byte[] body) {
         Invitation invitation = BootstrapJson.readInvitation(body);
         return authority.join(invitation).map(joining -> {
             if (joining instanceof AuthorityControl.Joining.Conflict(String detail)) {
@@ -81,7 +81,7 @@ record RingRequests(Vertx vertx, AuthorityControl authority) {
         });
     }
 
-    private Future<byte[]> plan(RingOrder order, byte[] body) {
+    private Future<byte[]> planned(RingOrder order, byte[] body) {
         RingChangeJson.Target target = RingChangeJson.target(body);
         AuthorityState state = authority.authority().state();
         if (!state.isFounded()) {
@@ -90,14 +90,6 @@ record RingRequests(Vertx vertx, AuthorityControl authority) {
         return authority
                 .shardBytes()
                 .compose(bytes -> order.onWorker(() -> PlanDocument.of(TargetNodes.of(state, target), bytes)));
-    }
-
-    private void changes(HttpServerRequest request) {
-        if (request.method().equals(HttpMethod.POST)) {
-            order(request, (order, body) -> order.change(RingChangeJson.target(body)));
-        } else {
-            Answers.json(request, new ChangeDocuments(authority.authority().state()).history());
-        }
     }
 
     private void order(HttpServerRequest request, BiFunction<RingOrder, byte[], Future<byte[]>> work) {

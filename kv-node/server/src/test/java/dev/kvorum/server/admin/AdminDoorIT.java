@@ -347,6 +347,29 @@ class AdminDoorIT {
     }
 
     @Test
+    void everyRouteThatNeedsTheTokenRefusesARequestWithoutIt() throws IOException {
+        tokenFile("s3cret");
+        assertThat(Routes.ALL)
+                .filteredOn(route -> route.caller() == Route.Caller.TOKEN)
+                .isNotEmpty()
+                .allSatisfy(route -> assertThat(route.methods())
+                        .map(method -> send(method.name(), route.path().replaceAll("\\{.*}", ID))
+                                .statusCode())
+                        .containsOnly(401));
+    }
+
+    @Test
+    void theTokenIsCheckedFirstThenTheQueryThePathAndTheMethod() throws IOException {
+        assertThat(send("PUT", "/admin/v1/nothing?a=1").statusCode()).isEqualTo(400);
+        assertThat(send("PUT", "/admin/v1/shards/x/accept-loss").statusCode()).isEqualTo(400);
+        assertThat(send("PUT", "/admin/v1/settings").headers().firstValue("Allow"))
+                .contains("GET, HEAD, PATCH");
+        tokenFile("s3cret");
+        assertThat(send("PUT", "/admin/v1/settings?a=1").statusCode()).isEqualTo(401);
+        assertThat(send("PUT", "/metrics").statusCode()).isEqualTo(405);
+    }
+
+    @Test
     void aTokenIsReplacedWithoutARestart() throws IOException {
         Path file = tokenFile("s3cret");
         assertThat(bearing("s3cret").statusCode()).isEqualTo(200);
@@ -396,6 +419,12 @@ class AdminDoorIT {
     private HttpResponse<String> patch(String body) {
         return send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/admin/v1/settings"))
                 .method("PATCH", HttpRequest.BodyPublishers.ofString(body))
+                .build());
+    }
+
+    private HttpResponse<String> send(String method, String path) {
+        return send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .method(method, HttpRequest.BodyPublishers.noBody())
                 .build());
     }
 

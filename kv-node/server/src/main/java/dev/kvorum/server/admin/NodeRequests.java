@@ -1,0 +1,111 @@
+package dev.kvorum.server.admin;
+
+import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.server.config.InvalidConfiguration;
+import dev.kvorum.server.door.ClusterControl;
+import dev.kvorum.server.door.ClusterControl.Founding;
+import dev.kvorum.server.door.ClusterControl.Recovery;
+import dev.kvorum.server.json.BootstrapJson;
+import dev.kvorum.server.json.CommandJson;
+import dev.kvorum.server.json.InvalidJson;
+import dev.kvorum.server.json.JsonText;
+import dev.kvorum.server.json.Problem;
+import dev.kvorum.server.web.Answers;
+import dev.kvorum.server.web.BodyReader;
+import dev.kvorum.server.web.Guard;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.function.Consumer;
+
+/** Handles the admin requests that this node carries out by itself, without a decision of the authority. */
+record NodeRequests(ClusterControl control, NodeDocuments documents) {
+
+    private static final int BODY_MOST_BYTES = 65_536;
+    private static final int DOCUMENT_MOST_BYTES = 1_048_576;
+
+    void changeSettings(HttpServerRequest request) {
+        readJson(request, BODY_MOST_BYTES, body -> {
+            try {
+                control.change(CommandJson.settings(body));
+                Answers.json(request, documents.settings());
+            } catch (InvalidConfiguration invalid) {
+                Answers.problem(request, Problem.badRequest(String.valueOf(invalid.getMessage())));
+            }
+        });
+    }
+
+    void found(HttpServerRequest request) {
+        readJson(
+                request,
+                DOCUMENT_MOST_BYTES,
+                body -> control.found(BootstrapJson.read(body))
+                        .onSuccess(new Guard(request).handler(founding -> answer(request, founding)))
+                        .onFailure(
+                                failure -> failed(request, "storage_failed", "the document was not kept: " + failure)));
+    }
+
+    void drain(HttpServerRequest request) {
+        control.drain()
+                .onSuccess(done -> Answers.json(request, JsonText.utf8("{\"status\":\"drained\"}")))
+                .onFailure(failure -> failed(request, "drain_failed", String.valueOf(failure)));
+    }
+
+    /** Rebuilds the authority when most of its voters are lost for good. */
+    void recover(HttpServerRequest request) {
+        readJson(request, BODY_MOST_BYTES, body -> {
+            CommandJson.Recover asked = CommandJson.recover(body);
+            control.recover(asked.clusterId(), asked.generation())
+                    .onSuccess(new Guard(request).handler(recovery -> answer(request, recovery)))
+                    .onFailure(failure -> failed(request, "storage_failed", "it was not kept: " + failure));
+        });
+    }
+
+    /** Reads the body and hands it to {@code work}. Answers 400 if that throws {@link InvalidJson}. */
+    static void readJson(HttpServerRequest request, int mostBytes, Consumer<byte[]> work) {
+        BodyReader.read(
+                request,
+                mostBytes,
+                body -> {
+                    try {
+                        work.accept(body);
+                    } catch (InvalidJson invalid) {
+                        Answers.problem(request, Problem.badRequest(invalid.detail()));
+                    }
+                },
+                refused -> Answers.problem(request, refused.problem()));
+    }
+
+    private static void answer(HttpServerRequest request, Founding founding) {
+        switch (founding) {
+            case Founding.Accepted(Ring ring) -> {
+                JsonText json = new JsonText().beginObject();
+                json.field("clusterId", ring.clusterId());
+                json.field("epoch", ring.epoch());
+                json.field("ringHash", ring.hashText());
+                Answers.json(request, json.endObject().toBytes());
+            }
+            case Founding.Conflict(String detail) ->
+                Answers.problem(request, Problem.of(409, "cluster_conflict", detail));
+            case Founding.ForeignNode(String detail) ->
+                Answers.problem(request, Problem.of(409, "foreign_node", detail));
+            case Founding.Refused(String detail) -> Answers.problem(request, StatusRequests.starting(detail));
+        }
+    }
+
+    private static void answer(HttpServerRequest request, Recovery recovery) {
+        switch (recovery) {
+            case Recovery.Begun(long generation, long applied) -> {
+                JsonText json = new JsonText().beginObject();
+                json.field("generation", generation);
+                json.field("applied", applied);
+                Answers.json(request, json.endObject().toBytes());
+            }
+            case Recovery.Refused(String detail) ->
+                Answers.problem(request, Problem.of(409, "recovery_refused", detail));
+        }
+    }
+
+    private static void failed(HttpServerRequest request, String code, String detail) {
+        Answers.problem(request, new Problem(500, code, detail, Outcome.UNKNOWN, 0));
+    }
+}
