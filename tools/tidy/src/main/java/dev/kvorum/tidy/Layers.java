@@ -8,10 +8,12 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.Slice;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Which packages may depend on which, between the modules and inside {@code kv-node/core}. A picture of these rules is
@@ -39,6 +41,16 @@ final class Layers {
      * features together, may use them all.
      */
     private static final Set<String> FOUNDATION = Set.of("step", "wire", "ring", "version", "request", "lane", "shard");
+
+    /** The methods and constructors that open a socket, or make something that will, as {@code type#name}. */
+    private static final Pattern OPENS_SOCKETS = Pattern.compile(String.join(
+            "|",
+            "io[.]vertx[.].*#(create(Net|Http|WebSocket|Dns)(Server|Client)|createDatagramSocket|http\\w+Builder)",
+            "io[.]netty[.]bootstrap[.].*#(<init>|bind|connect)",
+            "io[.]netty[.]channel[.].*(Socket|Datagram)Channel#<init>",
+            "javax?[.]net[.].*Socket(Factory)?#(<init>|create\\w*Socket)",
+            "java[.]net[.](URL#open\\w+|http[.]HttpClient#new\\w+)",
+            "java[.]nio[.]channels[.].*((Socket|Datagram)Channel|Provider)#open\\w*"));
 
     static final ArchRule CORE_KNOWS_ONLY_THE_JDK = classes()
             .that(resideInAPackage(CORE))
@@ -109,6 +121,15 @@ final class Layers {
             .because("the store's Vert.x 5 and the Vert.x 4 of Quarkus must never share a class path")
             .allowEmptyShould(true);
 
+    static final ArchRule ONLY_ENDPOINTS_OPENS_SOCKETS = noClasses()
+            .that(resideInAPackage(SERVER))
+            .and()
+            .doNotHaveFullyQualifiedName("dev.kvorum.server.net.Endpoints")
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe("a socket is opened", Layers::opensSocket))
+            .because("server.net.Endpoints creates them all, so that a rule for a node's connections misses none")
+            .allowEmptyShould(true);
+
     static final ArchRule ROCKSDB_STAYS_IN_STORAGE = noClasses()
             .that(not(resideInAPackage(STORAGE)))
             .should()
@@ -154,6 +175,7 @@ final class Layers {
             SIM_STANDS_ON_CORE_ALONE,
             CLIENT_STANDS_ON_VERTX_ALONE,
             VERTX_STAYS_IN_ITS_SHELLS,
+            ONLY_ENDPOINTS_OPENS_SOCKETS,
             ROCKSDB_STAYS_IN_STORAGE,
             STORE_KNOWS_NO_KUBERNETES,
             KUBERNETES_SIDE_KNOWS_NO_STORE,
@@ -161,6 +183,12 @@ final class Layers {
             NO_PACKAGE_CYCLES);
 
     private Layers() {}
+
+    private static boolean opensSocket(JavaAccess<?> access) {
+        return OPENS_SOCKETS
+                .matcher(access.getTargetOwner().getName() + "#" + access.getName())
+                .matches();
+    }
 
     private static boolean isFeature(Slice slice) {
         String name = slice.getNamePart(1);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the dependency rules on this checkout, and that each rule catches a class written to break it. */
 class LayersTest {
@@ -116,6 +117,26 @@ class LayersTest {
     void vertxMayNotReachTheOperator() throws IOException {
         planted.with("io.vertx.core.Vertx").with("dev.kvorum.operator.act.Writer", "io.vertx.core.Vertx vertx;");
         breaks(Layers.VERTX_STAYS_IN_ITS_SHELLS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "new io.vertx.core.Vertx().createNetClient()",
+                "(java.util.function.Supplier<Object>) new io.vertx.core.Vertx()::createNetClient",
+                "new io.netty.bootstrap.ServerBootstrap()",
+                "new java.net.ServerSocket()",
+                "java.net.http.HttpClient.newHttpClient()",
+                "java.nio.channels.DatagramChannel.open()"
+            })
+    void inTheServerOnlyEndpointsMayOpenSockets(String opening) throws IOException {
+        String method = "Object open() throws Exception { return " + opening + "; }";
+        planted.with("io.vertx.core.Vertx", "public Object createNetClient() { return this; }")
+                .with("io.netty.bootstrap.ServerBootstrap")
+                .with("dev.kvorum.server.net.Endpoints", method);
+        Layers.ONLY_ENDPOINTS_OPENS_SOCKETS.check(planted.compile());
+        planted.with("dev.kvorum.server.peer.Link", method);
+        breaks(Layers.ONLY_ENDPOINTS_OPENS_SOCKETS);
     }
 
     @Test

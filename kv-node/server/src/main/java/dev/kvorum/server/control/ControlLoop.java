@@ -19,6 +19,7 @@ import dev.kvorum.core.node.link.ControlMessage;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.peer.Addresses;
 import dev.kvorum.server.peer.ControlLinks;
 import dev.kvorum.server.thread.Clock;
@@ -30,16 +31,13 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.datagram.DatagramPacket;
 import io.vertx.core.datagram.DatagramSocket;
 import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetServer;
-import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,8 +50,6 @@ import org.slf4j.LoggerFactory;
 public final class ControlLoop {
 
     private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
-    private static final int CONNECT_TIMEOUT_MS = 1_000;
-    private static final int STREAM_IDLE_S = 5;
     private static final int LENGTH_BYTES = 4;
 
     private final Vertx vertx;
@@ -84,8 +80,7 @@ public final class ControlLoop {
         this.out = out;
         this.onBug = onBug;
         this.thread = new OwnThread(onBug);
-        this.client = vertx.createNetClient(
-                new NetClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS).setIdleTimeout(STREAM_IDLE_S));
+        this.client = Endpoints.gossipClient(vertx);
     }
 
     /**
@@ -93,14 +88,11 @@ public final class ControlLoop {
      * socket's handlers on the loop that created the socket.
      */
     public Future<Void> listen(String host, int port) {
-        DatagramSocket made = vertx.createDatagramSocket();
+        DatagramSocket made = Endpoints.gossipDatagrams(vertx);
         datagrams = made;
         vertx.setPeriodic(Membership.TICK_MS, timer -> onTick());
-        NetServer opened = vertx.createNetServer(new NetServerOptions()
-                        .setTcpNoDelay(true)
-                        .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
-                        .setReadIdleTimeout((int) ControlLinks.SILENCE.toMillis()))
-                .connectHandler(this::onStream);
+        NetServer opened =
+                Endpoints.membershipServer(vertx, ControlLinks.SILENCE).connectHandler(this::onStream);
         server = opened;
         return made.listen(port, host)
                 .compose(socket -> {

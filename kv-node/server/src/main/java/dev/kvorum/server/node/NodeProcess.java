@@ -35,7 +35,7 @@ import dev.kvorum.server.door.MemberRow;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.door.RepairControl;
-import dev.kvorum.server.net.Listening;
+import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.peer.Addresses;
 import dev.kvorum.server.peer.PeerLinks;
 import dev.kvorum.server.scan.HomeScan;
@@ -140,8 +140,8 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         selfWatch.begin(START_PROBES * config.probe().probeIntervalMs(), control::judge);
         return Contexts.on(
                         contexts.control(),
-                        () -> Listening.named("membershipPort", host, membershipPort, control::listen))
-                .compose(ready -> Listening.named("peerPort", host, peerPort, links::listen));
+                        () -> Endpoints.open("membershipPort", host, membershipPort, control::listen))
+                .compose(ready -> Endpoints.open("peerPort", host, peerPort, links::listen));
     }
 
     /** Opens the store and, if the node belongs to a cluster, begins to rejoin. Fails if the store is unreadable. */

@@ -9,7 +9,7 @@ import dev.kvorum.server.http.HttpDoor;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.metrics.Metrics;
 import dev.kvorum.server.metrics.SlotMeter;
-import dev.kvorum.server.net.Listening;
+import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.net.Sockets;
 import dev.kvorum.server.resp.RespDoor;
 import dev.kvorum.server.thread.Clock;
@@ -112,7 +112,7 @@ public final class NodeServer {
         String host = config.node().bindHost();
         return Contexts.on(
                         contexts.control(),
-                        () -> Listening.named("adminPort", host, config.ports().adminPort(), adminDoor::listen))
+                        () -> Endpoints.open("adminPort", host, config.ports().adminPort(), adminDoor::listen))
                 .compose(visible -> process.listen())
                 .compose(listening -> process.openStore())
                 .compose(opened -> openClientDoors())
@@ -145,9 +145,9 @@ public final class NodeServer {
         String host = config.node().bindHost();
         return Contexts.on(
                 loop.context(),
-                () -> Listening.named("httpPort", host, config.ports().httpPort(), http::listen)
+                () -> Endpoints.open("httpPort", host, config.ports().httpPort(), http::listen)
                         .compose(open ->
-                                Listening.named("respPort", host, config.ports().respPort(), resp::listen)));
+                                Endpoints.open("respPort", host, config.ports().respPort(), resp::listen)));
     }
 
     private Future<Void> openEndpoint(int port) {
@@ -157,7 +157,7 @@ public final class NodeServer {
             Context context = process.loops().get(loop).context();
             opened = opened.compose(ready -> Contexts.on(
                     context,
-                    () -> Listening.named(
+                    () -> Endpoints.open(
                             "endpointPort",
                             config.node().bindHost(),
                             port,

@@ -12,12 +12,12 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +25,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,7 +51,6 @@ public final class ControlLinks {
     public static final Duration SILENCE = Duration.ofSeconds(4);
 
     private static final Logger LOG = LoggerFactory.getLogger(ControlLinks.class);
-    private static final int CONNECT_TIMEOUT_MS = 1_000;
     private static final int REDIAL_PAUSE_MS = 200;
     private static final int MOST_WAITING = 64;
 
@@ -128,13 +126,7 @@ public final class ControlLinks {
     public ControlLinks(Vertx vertx, Listener listener) {
         this.addresses = new Addresses(vertx);
         this.listener = listener;
-        // The read timeout closes the connection to a node that has vanished. Calling close() would not do: it waits
-        // until unsent data are written, and such a node never reads them.
-        this.client = vertx.createNetClient(new NetClientOptions()
-                .setConnectTimeout(CONNECT_TIMEOUT_MS)
-                .setTcpNoDelay(true)
-                .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
-                .setReadIdleTimeout((int) SILENCE.toMillis()));
+        this.client = Endpoints.controlClient(vertx, SILENCE);
     }
 
     public void send(NodeId to, ControlMessage message) {

@@ -8,17 +8,15 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetServer;
-import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
-import io.vertx.core.net.TCPSSLOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,7 +40,6 @@ import org.slf4j.LoggerFactory;
 public final class PeerLinks {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
-    private static final int CONNECT_TIMEOUT_MS = 1_000;
     private static final int LEAST_PAUSE_MS = 50;
     private static final int MOST_PAUSE_MS = 1_000;
 
@@ -116,7 +112,7 @@ public final class PeerLinks {
     private final Context first;
     private final Addresses addresses;
     private final List<Listener> loops;
-    private final int silenceMs;
+    private final Duration silence;
     private final NetClient client;
     private final Map<NodeId, PeerLink> links = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> closedAtMs = new ConcurrentHashMap<>();
@@ -136,26 +132,15 @@ public final class PeerLinks {
         this.first = loops.getFirst().context();
         this.vertx = first.owner();
         this.addresses = addresses;
-        this.silenceMs = (int) silence.toMillis();
-        this.client =
-                vertx.createNetClient(closedWhenSilent(new NetClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS)));
-    }
-
-    /**
-     * Sets a read timeout, which closes the connection to a node that has vanished. Calling close() would not do: it
-     * waits until unsent data are written, and such a node never reads them.
-     */
-    private <T extends TCPSSLOptions> T closedWhenSilent(T options) {
-        options.setTcpNoDelay(true).setIdleTimeoutUnit(TimeUnit.MILLISECONDS).setReadIdleTimeout(silenceMs);
-        return options;
+        this.silence = silence;
+        this.client = Endpoints.peerClient(vertx, silence);
     }
 
     /** Opens the replication port on all event loops. Each loop gets its share of the connections. */
     public Future<Void> listen(String host, int port) {
         Future<Void> opened = Future.succeededFuture();
         for (Listener loop : loops) {
-            NetServer server = vertx.createNetServer(closedWhenSilent(new NetServerOptions()))
-                    .connectHandler(socket -> onAccepted(socket, loop));
+            NetServer server = Endpoints.peerServer(vertx, silence).connectHandler(socket -> onAccepted(socket, loop));
             servers.add(server);
             opened = opened.compose(ready ->
                     Contexts.on(loop.context(), () -> server.listen(port, host).mapEmpty()));

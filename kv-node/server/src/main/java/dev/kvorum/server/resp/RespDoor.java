@@ -5,6 +5,7 @@ import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.GatedRequests;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.metrics.RequestMeter;
+import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.resp.command.Commands;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.connection.RespLoop;
@@ -13,7 +14,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetServer;
-import io.vertx.core.net.NetServerOptions;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -91,8 +91,7 @@ public final class RespDoor {
     }
 
     private Future<Integer> open(String host, int port, BiConsumer<RespConnection, NetSocketInternal> prepare) {
-        NetServer opened =
-                vertx.createNetServer(options()).connectHandler(socket -> loop.onConnection(socket, prepare));
+        NetServer opened = Endpoints.respServer(vertx).connectHandler(socket -> loop.onConnection(socket, prepare));
         servers.add(opened);
         return opened.listen(port, host).map(NetServer::actualPort);
     }
@@ -115,13 +114,5 @@ public final class RespDoor {
      */
     public long inputBytes() {
         return loop.shared().keptBytes();
-    }
-
-    private static NetServerOptions options() {
-        return new NetServerOptions()
-                .setTcpNoDelay(true)
-                .setTcpKeepAlive(true)
-                .setReuseAddress(true)
-                .setAcceptBacklog(1_024);
     }
 }

@@ -7,6 +7,7 @@ import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.net.Acceptance;
+import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.net.NewConnections;
 import dev.kvorum.server.web.WebPeer.Place;
 import io.netty.channel.Channel;
@@ -15,7 +16,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
-import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import java.util.concurrent.TimeUnit;
@@ -65,7 +65,7 @@ public final class WebServer {
     public Future<Integer> listen(String host, int port) {
         sweepTimer = vertx.setPeriodic(Math.min(SWEEP_MS, config.now().halfRequestTimeoutMs()), timer -> sweep());
         NewConnections.watch(port, this::onOpened);
-        HttpServer opened = vertx.createHttpServer(options())
+        HttpServer opened = Endpoints.httpServer(vertx, config.now().httpHeaderBytes())
                 .connectionHandler(this::onConnection)
                 .requestHandler(request -> new Guard(request).run(() -> onRequest(request)))
                 .invalidRequestHandler(request -> new Guard(request).run(() -> onMalformed(request)));
@@ -93,17 +93,6 @@ public final class WebServer {
         vertx.cancelTimer(sweepTimer);
         HttpServer opened = server;
         return opened == null ? Future.succeededFuture() : opened.shutdown(graceMs, TimeUnit.MILLISECONDS);
-    }
-
-    private HttpServerOptions options() {
-        return new HttpServerOptions()
-                .setTcpNoDelay(true)
-                .setReuseAddress(true)
-                .setAcceptBacklog(1_024)
-                .setMaxHeaderSize(config.now().httpHeaderBytes())
-                .setMaxInitialLineLength(config.now().httpHeaderBytes())
-                .setHandle100ContinueAutomatically(false)
-                .setHttp2ClearTextEnabled(true);
     }
 
     private void onOpened(Channel channel) {
