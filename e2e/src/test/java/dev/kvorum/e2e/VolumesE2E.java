@@ -137,7 +137,7 @@ class VolumesE2E {
         System.out.println(String.format(Locale.ROOT, format, values));
     }
 
-    /** Whether the node is ready, and every replica of every shard holds all its data. */
+    /** Whether the node is ready, and every replica of every shard is complete. */
     private static boolean isWhole(AdminClient admin, Node node) {
         if (!look(admin, node, "/admin/v1/node").path("state").asText().equals("ready")) {
             return false;

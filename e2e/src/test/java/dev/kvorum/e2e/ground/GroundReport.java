@@ -7,7 +7,7 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
-/** Prints at the end of a run which kind of Kubernetes cluster it used, and which tests were skipped and why. */
+/** Prints at the end of a run which kind of ground it used, and which tests were skipped and why. */
 public final class GroundReport implements TestExecutionListener {
 
     private final List<String> skipped = new ArrayList<>();

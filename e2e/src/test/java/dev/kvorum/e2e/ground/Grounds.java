@@ -4,10 +4,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 
-/**
- * Holds the ground, the Kubernetes cluster that all tests of a run share. It starts on first use and stops when the JVM
- * ends.
- */
+/** Holds the ground that all tests of a run share. It starts on first use and stops when the JVM ends. */
 public final class Grounds {
 
     private static @Nullable Ground shared;
@@ -16,8 +13,7 @@ public final class Grounds {
     private Grounds() {}
 
     /**
-     * Returns the Kubernetes cluster that all tests share, and starts it on the first call. A failed start is not
-     * repeated.
+     * Returns the ground that all tests share, and starts it on the first call. A failed start is not repeated.
      *
      * @throws IllegalStateException with the reason if it cannot be started
      */
@@ -37,8 +33,8 @@ public final class Grounds {
     }
 
     /**
-     * The shared test cluster, cast to the local one that {@code ./kvorum up} starts. Only for tests that declare
-     * {@link Ability#LAUNCHER}; on other clusters the cast fails.
+     * The shared ground, cast to the stand-in. Only for tests that declare {@link Ability#LAUNCHER}; on other grounds
+     * the cast fails.
      */
     public static StandInGround standIn() {
         return (StandInGround) shared();

@@ -18,9 +18,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The HTTP server for health checks, metrics and administration. A node starts it before opening its store, so that a
- * node that is stuck while starting can report why. All methods are called on the node's control event loop, which
- * serves no client requests.
+ * The door for health checks, metrics and administration. A node starts it before opening its store, so that a node
+ * that is stuck while starting can report why. All methods are called on the control loop.
  */
 public final class AdminDoor {
 

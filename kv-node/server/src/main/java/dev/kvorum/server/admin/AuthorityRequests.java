@@ -13,14 +13,11 @@ import java.util.function.Function;
 
 /**
  * Handles the admin requests that need consensus: they declare or alter buckets, open operator sessions, or confirm
- * that data are lost. Any node accepts them, and forwards them to the leader of the cluster's Raft group.
+ * that data are lost. Any node accepts them, and forwards them to the authority's leader.
  */
 record AuthorityRequests(AuthorityControl authority) {
 
-    /**
-     * The header in which the Kubernetes operator sends its session number, a fencing token that locks out earlier
-     * instances of the operator. Human administrators omit it.
-     */
+    /** The header in which the operator sends the number of its session. Human administrators omit it. */
     static final String SESSION = "Kvorum-Operator-Session";
 
     private static final int BODY_MOST_BYTES = 65_536;

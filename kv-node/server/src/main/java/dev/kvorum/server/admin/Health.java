@@ -8,14 +8,15 @@ import io.vertx.core.http.HttpServerRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The startup, liveness and readiness probes for Kubernetes. A node that is waiting for something, or has fenced itself
- * because its data are in doubt, still passes the liveness probe: a restart would not help it.
+ * The startup, liveness and readiness probes for Kubernetes. A node that is waiting for something, or is fenced, still
+ * passes the liveness probe: a restart would not help it.
  */
 record Health(NodeView node, long stuckLoopMs) {
 
     /**
      * The startup probe: succeeds when the store is open, or when the node can say what it waits for. A failing probe
-     * makes Kubernetes restart the pod, which would not help a node that waits for its disk or for a Raft majority.
+     * makes Kubernetes restart the pod, which would not help a node that waits for its disk or for a majority of the
+     * voters.
      */
     void started(HttpServerRequest request) {
         NodeStanding standing = node.standing();
@@ -24,8 +25,8 @@ record Health(NodeView node, long stuckLoopMs) {
     }
 
     /**
-     * The liveness probe: fails if an event loop has not run for {@code stuckLoopMs}. Kubernetes then restarts the node,
-     * which is better than leaving that loop's clients and shards unserved.
+     * The liveness probe: fails if an event loop has not run for {@code stuckLoopMs}. Kubernetes then restarts the
+     * node, which is better than leaving that loop's clients and shards unserved.
      */
     void live(HttpServerRequest request) {
         long stillForMs = node.stillForMs();
@@ -33,8 +34,8 @@ record Health(NodeView node, long stuckLoopMs) {
     }
 
     /**
-     * The readiness probe: succeeds when the node has joined its cluster, has no lost data left to fetch from other
-     * replicas, and is not {@linkplain Isolation isolated}.
+     * The readiness probe: succeeds when the node has joined its cluster, is neither rebuilding nor merging, and is not
+     * {@linkplain Isolation isolated}.
      */
     void ready(HttpServerRequest request) {
         NodeStanding standing = node.standing();

@@ -14,7 +14,7 @@ import io.vertx.core.http.HttpServerRequest;
 
 /**
  * Handles the admin requests that show a node's progress with anti-entropy and with copying shards. Also starts a full
- * check, in which the node recomputes its hash tree from all stored objects.
+ * check.
  */
 record RepairRequests(NodeView view, ClusterControl control, AuthorityControl authority) {
 

@@ -44,8 +44,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the gossip protocol that detects failed nodes, and owns the membership port, UDP and TCP. Everything runs on the
- * node's control event loop; only {@link #view()} and {@link #begunMs()} may be called from other threads.
+ * Runs membership, and owns the membership port, UDP and TCP. Everything runs on the control loop; only {@link #view()}
+ * and {@link #begunMs()} may be called from other threads.
  */
 public final class ControlLoop {
 
@@ -69,9 +69,9 @@ public final class ControlLoop {
     private Map<NodeId, NodeEntry> nodes = Map.of();
 
     /**
-     * Prepares the gossip protocol, without opening its port yet.
+     * Prepares membership, without opening its port yet.
      *
-     * @param out passes news, such as which nodes are alive, to the replication logic on all event loops
+     * @param out passes news, such as which nodes are alive, to the lanes on all event loops
      * @param onBug ends the process
      */
     public ControlLoop(Vertx vertx, Addresses addresses, Consumer<ReplicationInput> out, Consumer<Throwable> onBug) {
@@ -84,8 +84,8 @@ public final class ControlLoop {
     }
 
     /**
-     * Opens the membership port for UDP and TCP. Must be called on the control event loop, because Vert.x runs a
-     * socket's handlers on the loop that created the socket.
+     * Opens the membership port for UDP and TCP. Must be called on the control loop, because Vert.x runs a socket's
+     * handlers on the loop that created the socket.
      */
     public Future<Void> listen(String host, int port) {
         DatagramSocket made = Endpoints.gossipDatagrams(vertx);
@@ -110,7 +110,7 @@ public final class ControlLoop {
         onTick();
     }
 
-    /** Tells the gossip protocol which nodes have joined the cluster or were removed from it, if that has changed. */
+    /** Tells membership which nodes have joined the cluster or were retired, if that has changed. */
     public void adopt(CurrentRing next) {
         if (!nodes.equals(next.state().nodes())) {
             nodes = next.state().nodes();
@@ -124,14 +124,14 @@ public final class ControlLoop {
         return founded.ring().nodes().stream().map(Seed::of).toList();
     }
 
-    /** Stops sending and answering gossip probes, because this node has been removed from the cluster for good. */
+    /** Stops sending and answering probes, because this node is retired. */
     public void fallSilent() {
         machine = null;
     }
 
     /**
-     * Attaches this node's Raft member. From now on it is told which nodes are alive, and gets the Raft connections
-     * that arrive on the membership port.
+     * Attaches this node's member of the authority. From now on it is told which nodes are alive, and gets the control
+     * links that arrive on the membership port.
      */
     void enrol(EnrolmentShell begun) {
         enrolment = begun;
@@ -146,7 +146,7 @@ public final class ControlLoop {
         return begunMs;
     }
 
-    /** Tells the other members this node's health score, in per cent. */
+    /** Tells the other members this node's score, in per cent. */
     public void judge(int score) {
         step(new MembershipInput.ScoreChanged(score));
     }
@@ -269,8 +269,8 @@ public final class ControlLoop {
     }
 
     /**
-     * Hands a connection that began with {@link ControlLinks#MAGIC} to this node's Raft member. A node that belongs to
-     * no cluster yet runs no Raft, and closes the connection.
+     * Hands a connection that began with {@link ControlLinks#MAGIC} to this node's member of the authority. A node that
+     * belongs to no cluster yet has none, and closes the connection.
      */
     private void hand(NetSocket socket, Buffer rest) {
         EnrolmentShell begun = enrolment;
@@ -291,7 +291,7 @@ public final class ControlLoop {
         }
         NodeEntry sender = nodes.get(packet.from());
         if (sender != null && sender.state() == NodeState.RETIRED && enrolment != null) {
-            // The sender was removed from the cluster but still gossips, so it does not know yet. Tell it.
+            // The sender is retired but still gossips, so it does not know yet. Tell it.
             enrolment
                     .links()
                     .call(

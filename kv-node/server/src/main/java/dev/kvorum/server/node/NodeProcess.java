@@ -60,8 +60,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node from start to stop: opens the store, and starts gossip and replication once the node belongs to a cluster.
- * The client and admin APIs read the node's state here, from any thread.
+ * One node from start to stop: opens the store, and starts membership and the lanes once the node belongs to a cluster.
+ * The doors read the node's state here, from any thread.
  */
 public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, EnrolmentShell.Node {
 
@@ -121,7 +121,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         return loops;
     }
 
-    /** Whether this node belongs to a cluster, and its part in the authority (the cluster's Raft group). */
+    /** Whether this node belongs to a cluster, and its part in the authority. */
     OwnCluster ownCluster() {
         return ownCluster;
     }
@@ -167,7 +167,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     // ---- what the process may do
 
-    /** Like {@link #take}, but for any thread. Completes when the control event loop has handled the event. */
+    /** Like {@link #take}, but for any thread. Completes when the control loop has handled the event. */
     private Future<Void> tell(NodeInput input) {
         return Contexts.on(contexts.control(), () -> {
             take(input);
@@ -175,7 +175,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         });
     }
 
-    /** Updates the node's lifecycle state (starting, ready, …) for an event. Call it on the control event loop. */
+    /** Updates the node's lifecycle state (starting, ready, …) for an event. Call it on the control loop. */
     @Override
     public void take(NodeInput input) {
         machine.step(Clock.nowMs(), input, this::perform);

@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node together with its servers for HTTP clients, Redis clients and administrators. The admin port opens first, so
+ * A node together with its doors for HTTP clients, Redis clients and administrators. The admin port opens first, so
  * that a node that is still starting can say what it waits for. The client ports open after the store.
  */
 public final class NodeServer {
@@ -98,7 +98,7 @@ public final class NodeServer {
                 .setMaxEventLoopExecuteTimeUnit(TimeUnit.SECONDS);
     }
 
-    /** The part of the node that carries out requests: its store, replication and cluster membership. */
+    /** The part of the node that carries out requests: its store, lanes and membership. */
     public NodeProcess process() {
         return process;
     }
@@ -167,8 +167,8 @@ public final class NodeServer {
     }
 
     /**
-     * Stops the node in an orderly way. Other replicas take over coordinating writes to its shards, it answers the
-     * requests in flight, and then it closes its ports and the store. Further calls return the same future.
+     * Stops the node in an orderly way. Other replicas become the homes of its shards, it answers the requests in
+     * flight, and then it closes its ports and the store. Further calls return the same future.
      */
     public synchronized Future<Void> stop() {
         Future<Void> begun = stopping;

@@ -31,19 +31,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The TCP connections between nodes for the cluster's Raft group, on the membership port. A connection is opened when
- * there is something to send, and closed when nothing has arrived on it for 4 s. A message that cannot be sent is
- * dropped, because the senders retry. Everything runs on the control event loop.
+ * The links that carry the authority's messages, on the membership port. A link is opened when there is something to
+ * send, and closed when nothing has arrived on it for 4 s. A message that cannot be sent is dropped, because the
+ * senders retry. Everything runs on the control loop.
  *
- * <p>Each side first sends a greeting that identifies its cluster, node and data directory. A node of another cluster
- * is disconnected. If a greeting is rejected for another reason, that node's Raft packets are ignored. It may still
- * submit commands, because it needs one to register, and each command is validated.
+ * <p>Each side first sends its greeting. A node of another cluster is disconnected. If a greeting is rejected for
+ * another reason, that node's Raft packets are ignored. It may still submit commands, because it needs one to register,
+ * and each command is validated.
  */
 public final class ControlLinks {
 
     /**
-     * The first four bytes of a connection for Raft traffic. They distinguish it from gossip connections on the same
-     * port, which begin with a packet length that is never this large.
+     * The first four bytes of a control link. They distinguish it from gossip connections on the same port, which begin
+     * with a packet length that is never this large.
      */
     public static final int MAGIC = 0x4B56434C;
 
@@ -54,23 +54,20 @@ public final class ControlLinks {
     private static final int REDIAL_PAUSE_MS = 200;
     private static final int MOST_WAITING = 64;
 
-    /**
-     * Supplies handshake messages and node addresses for the Raft connections, and receives the messages that arrive on
-     * them.
-     */
+    /** Supplies greetings and node addresses for the control links, and receives the messages that arrive on them. */
     public interface Listener {
         /**
-         * Builds the handshake message in which this node identifies itself to another.
+         * Builds this node's greeting to another.
          *
          * @param other the other node; null when its id is not known yet
-         * @param shown the handshake message that the other node has sent; null when this node speaks first
+         * @param shown the greeting that the other node has sent; null when this node speaks first
          */
         Greeting greeting(@Nullable NodeId other, @Nullable Greeting shown);
 
         GreetingVerdict judge(Greeting other);
 
         /**
-         * Checks the handshake of a connected node again, because the cluster state has changed and may no longer
+         * Checks the greeting of a connected node again, because the authority's state has changed and may no longer
          * accept that node.
          */
         GreetingVerdict judgeAgain(Greeting other);
@@ -81,16 +78,12 @@ public final class ControlLinks {
 
         /**
          * Returns a message that updates a connecting node whose view of the cluster is outdated. The message says that
-         * the node was removed from the cluster, or gives it the addresses of the present nodes. Null if neither is
-         * needed.
+         * the node is retired, or gives it the addresses of the present nodes. Null if neither is needed.
          */
         @Nullable
         ControlMessage newsFor(Greeting other);
 
-        /**
-         * A trusted peer reports that the node with this id, normally the receiver itself, has been removed from the
-         * cluster for good.
-         */
+        /** A trusted peer reports that the node with this id, normally the receiver itself, is retired. */
         void onRetired(NodeId node);
 
         void onNeighbours(List<RingNode> nodes);
@@ -117,7 +110,7 @@ public final class ControlLinks {
     private final Map<NodeId, ControlLink> links = new HashMap<>();
     private final Map<Place, Dial> dials = new HashMap<>();
 
-    /** How many handshakes of other nodes this node has rejected, by reason. */
+    /** How many greetings of other nodes this node has rejected, by reason. */
     private final Map<RefusalCode, Long> refused = new EnumMap<>(RefusalCode.class);
 
     /** The last reason for which a node was rejected, so that the same reason is logged only once. */
@@ -147,7 +140,7 @@ public final class ControlLinks {
     }
 
     /**
-     * Checks the handshakes of all connected nodes again, because the cluster state has changed and may no longer
+     * Checks the greetings of all connected nodes again, because the authority's state has changed and may no longer
      * accept some of them.
      */
     public void judgeAgain() {
@@ -156,7 +149,7 @@ public final class ControlLinks {
         }
     }
 
-    /** How many handshakes of other nodes this node has rejected for this reason. */
+    /** How many greetings of other nodes this node has rejected for this reason. */
     public long refused(RefusalCode code) {
         return refused.getOrDefault(code, 0L);
     }
@@ -225,7 +218,7 @@ public final class ControlLinks {
     }
 
     /**
-     * Acts on the result of checking a peer's handshake: marks whether its Raft packets are accepted, and disconnects a
+     * Acts on the result of checking a peer's greeting: marks whether its Raft packets are accepted, and disconnects a
      * node of another cluster. Returns false if the connection was closed.
      */
     private boolean judge(ControlLink link, GreetingVerdict verdict) {
@@ -252,7 +245,7 @@ public final class ControlLinks {
         return true;
     }
 
-    /** Reads one connection: first the other node's handshake, then its messages, which are passed to the listener. */
+    /** Reads one connection: first the other node's greeting, then its messages, which are passed to the listener. */
     private final class Conversation {
         private final NetSocket socket;
         private final @Nullable Place dialled;

@@ -30,12 +30,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replication connections between this node and all others, one per pair of nodes. The node with the lower id opens
- * the connection, and reopens it whenever it breaks.
+ * The links for replication between this node and all others, one per pair of nodes. The node with the lower id opens
+ * the link, and reopens it whenever it breaks.
  *
  * <p>The sockets are spread over the event loops. The first loop keeps track of them, and everything here runs on it
- * unless a comment says otherwise. Reading from a connection starts only when all loops know it, because any of them
- * may have to answer a message.
+ * unless a comment says otherwise. Reading from a link starts only when all loops know it, because any of them may have
+ * to answer a message.
  */
 public final class PeerLinks {
 
@@ -44,56 +44,51 @@ public final class PeerLinks {
     private static final int MOST_PAUSE_MS = 1_000;
 
     /**
-     * How long a connection stays open after one of its nodes was removed from the cluster, so that the requests which
-     * that node has forwarded still get answers.
+     * How long a link stays open after one of its nodes was retired, so that the requests which that node has forwarded
+     * still get answers.
      */
     private static final int FAREWELL_MS = 2_000;
 
-    /** A connection on which nothing arrived for this long is considered dead: it is closed and opened again. */
+    /** A link on which nothing arrived for this long is considered dead: it is closed and opened again. */
     public static final Duration SILENCE = Duration.ofSeconds(10);
 
     /** One event loop of this node. All methods except {@link #context} are called on its thread. */
     public interface Listener {
         Context context();
 
-        /**
-         * A connection to another node has opened. The event loop must send all further messages for that node over it.
-         */
+        /** A link to another node has opened. The event loop must send all further messages for that node over it. */
         void onOpened(PeerLink link);
 
-        /** A connection to another node has closed. A newer one to the same node may be open already. */
+        /** A link to another node has closed. A newer one to the same node may be open already. */
         void onClosed(PeerLink link);
 
-        /** A message from another node has arrived on a connection whose socket belongs to this event loop. */
+        /** A message from another node has arrived on a link whose socket belongs to this event loop. */
         void onMessage(NodeId from, ReplicationMessage message);
     }
 
-    /**
-     * Builds the handshake messages in which this node identifies itself, and checks those of other nodes. May be used
-     * from any thread.
-     */
+    /** Builds this node's greetings, and checks those of other nodes. May be used from any thread. */
     public interface Self {
         NodeId id();
 
         /**
-         * Builds the handshake message in which this node identifies itself to another.
+         * Builds this node's greeting to another.
          *
          * @param other the other node; null if it is not known yet
-         * @param shown the handshake message that the other node has sent; null if this node speaks first
+         * @param shown the greeting that the other node has sent; null if this node speaks first
          */
         Greeting greeting(@Nullable NodeId other, @Nullable Greeting shown);
 
         GreetingVerdict judge(Greeting other);
 
         /**
-         * Checks the handshake of a connected node again, because the cluster state has changed and may no longer
+         * Checks the greeting of a connected node again, because the authority's state has changed and may no longer
          * accept that node.
          */
         GreetingVerdict judgeAgain(Greeting other);
 
         /**
-         * Remembers the number of the last write batch that another node has synced to the data directory with this id.
-         * If that node later reports a lower number, it was started from an old copy of its data.
+         * Remembers the commit number that another node has synced on this volume. If that node later reports a lower
+         * number, it was started from an old copy of the volume.
          */
         void witness(String volumeId, long syncedCommit);
     }
@@ -122,10 +117,10 @@ public final class PeerLinks {
     private volatile boolean closed;
 
     /**
-     * Prepares the connections to other nodes, without listening or connecting yet.
+     * Prepares the links to other nodes, without listening or connecting yet.
      *
      * @param addresses resolves host names; used on the first event loop only
-     * @param silence how long a connection may stay without incoming data before it is closed, in whole milliseconds
+     * @param silence how long a link may stay without incoming data before it is closed, in whole milliseconds
      */
     public PeerLinks(Addresses addresses, Duration silence, List<? extends Listener> loops) {
         this.loops = List.copyOf(loops);
@@ -160,7 +155,7 @@ public final class PeerLinks {
 
     /**
      * Switches to a newer ring: connects to nodes that are new or have a new address, and disconnects from nodes that
-     * were removed or whose identity is now rejected.
+     * were removed or whose greeting is now rejected.
      */
     public void become(Ring next) {
         PeerGreeter greets = greeter;
@@ -184,8 +179,8 @@ public final class PeerLinks {
     }
 
     /**
-     * Called when this node has been removed from the cluster. Opens no more connections, and closes the existing ones
-     * after a short delay for requests in flight.
+     * Called when this node is retired. Opens no more links, and closes the existing ones after a short delay for
+     * requests in flight.
      */
     public void retire() {
         closed = true;
@@ -211,7 +206,9 @@ public final class PeerLinks {
         }
     }
 
-    /** Connects to a node at once, skipping the reconnect backoff, because gossip reports that it is alive again. */
+    /**
+     * Connects to a node at once, skipping the reconnect backoff, because membership reports that it is alive again.
+     */
     public void hurry(NodeId node) {
         Dial dial = dials.get(node);
         if (dial != null && !links.containsKey(node)) {

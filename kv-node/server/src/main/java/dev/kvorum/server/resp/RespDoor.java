@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
- * The server for the Redis protocol (RESP) on one event loop. Every loop runs one on the same port, and Vert.x
+ * The door for the Redis protocol (RESP) on one event loop. Every loop runs one on the same port, and Vert.x
  * distributes new connections among them in turn. Runs on the loop's thread; other threads may call {@link #close} and
  * {@link #inputBytes}.
  */
@@ -42,9 +42,9 @@ public final class RespDoor {
     private final List<NetServer> servers = new CopyOnWriteArrayList<>();
 
     /**
-     * Creates the server of one event loop, without listening yet.
+     * Creates the door of one event loop, without listening yet.
      *
-     * @param requests admits and carries out the reads and writes that this server has parsed
+     * @param requests admits and carries out the reads and writes that this door has parsed
      * @param meter counts the requests; must not be shared with another loop
      */
     public RespDoor(Vertx vertx, DoorSettings config, GatedRequests requests, NodeView node, RequestMeter meter) {

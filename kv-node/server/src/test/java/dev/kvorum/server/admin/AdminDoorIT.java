@@ -51,8 +51,8 @@ class AdminDoorIT {
     private @Nullable Path directory;
 
     /**
-     * Fakes the node behind the admin API. It accepts the first cluster bootstrap document, and rejects any different
-     * one after that.
+     * Fakes the node behind the admin API. It accepts the first bootstrap document, and rejects any different one after
+     * that.
      */
     private static final class Control implements ClusterControl {
         @Override
