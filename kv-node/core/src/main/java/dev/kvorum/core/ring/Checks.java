@@ -10,7 +10,7 @@ public final class Checks {
 
     public static void require(boolean holds, String field, Object value, String remedy) {
         if (!holds) {
-            throw new IllegalArgumentException(field + " is " + shown(value) + "; " + remedy);
+            throw refusal(field, value, remedy);
         }
     }
 
@@ -30,7 +30,13 @@ public final class Checks {
     }
 
     public static void requireRange(String field, long value, long least, long most) {
-        require(value >= least && value <= most, field, value, "use " + least + " to " + most);
+        if (value < least || value > most) {
+            throw refusal(field, value, "use " + least + " to " + most);
+        }
+    }
+
+    private static IllegalArgumentException refusal(String field, Object value, String remedy) {
+        return new IllegalArgumentException(field + " is " + shown(value) + "; " + remedy);
     }
 
     private static String shown(Object value) {

@@ -4,7 +4,7 @@ import dev.kvorum.core.lane.ReplicationMessage.NotHome;
 import dev.kvorum.core.lane.ReplicationMessage.Yield;
 import dev.kvorum.core.lane.ReplicationMessage.Yielded;
 import dev.kvorum.core.ring.NodeId;
-import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -136,31 +136,30 @@ final class Backing {
      * yet keeps waiting until it expires.
      */
     void answer() {
-        if (asked.isEmpty()) {
-            return;
+        if (!asked.isEmpty()) {
+            asked.entrySet().removeIf(request -> request.getValue().untilMs < here.nowMs() || answer(request));
         }
-        asked.values().removeIf(question -> question.untilMs < here.nowMs());
-        List.copyOf(asked.keySet()).forEach(this::answer);
     }
 
-    private void answer(Question question) {
-        Asked waiting = asked.get(question);
-        int shard = question.shard;
-        if (waiting == null
-                || shard >= here.ring().shards()
-                || here.entry(shard).epoch() != waiting.claim.epoch()) {
-            return;
+    /** Returns whether the request was granted. */
+    private boolean answer(Map.Entry<Question, Asked> request) {
+        NodeId asker = request.getKey().asker;
+        int shard = request.getKey().shard;
+        Asked waiting = request.getValue();
+        if (shard >= here.ring().shards() || here.entry(shard).epoch() != waiting.claim.epoch()) {
+            return false;
         }
         NodeId home = here.home(shard);
-        if (question.asker.equals(home)) {
-            if (back(shard, question.asker, waiting.claim.id(), waiting.sinceMs)) {
-                asked.remove(question);
-                here.send(question.asker, new Yielded(waiting.claim.id(), shard));
+        if (asker.equals(home)) {
+            if (back(shard, asker, waiting.claim.id(), waiting.sinceMs)) {
+                here.send(asker, new Yielded(waiting.claim.id(), shard));
+                return true;
             }
         } else if (home != null && !home.equals(waiting.told)) {
-            asked.put(question, new Asked(waiting.claim, home, waiting.sinceMs, waiting.untilMs));
-            here.send(question.asker, new NotHome(waiting.claim.id(), home));
+            request.setValue(new Asked(waiting.claim, home, waiting.sinceMs, waiting.untilMs));
+            here.send(asker, new NotHome(waiting.claim.id(), home));
         }
+        return false;
     }
 
     /**

@@ -113,7 +113,7 @@ public final class Claims {
     public void onTick() {
         goOn();
         if (!undisputedMs.isEmpty()) {
-            List.copyOf(undisputedMs.keySet()).forEach(this::readAgainIfUndisputed);
+            undisputedMs.entrySet().removeIf(entry -> readAgainIfUndisputed(entry.getKey(), entry.getValue()));
         }
     }
 
@@ -121,12 +121,14 @@ public final class Claims {
      * Once the previous write coordinator has had enough time to stop, makes this node read each key from other
      * replicas again before overwriting it. Its earlier reads may have missed that coordinator's last writes. A write
      * such as an increment is stamped no earlier than the start of the new read, so it wins over all of them.
+     * Returns whether that time, {@code fromMs}, has come.
      */
-    private void readAgainIfUndisputed(int shard) {
-        if (here.nowMs() >= undisputedMs.getOrDefault(shard, 0L)) {
-            undisputedMs.remove(shard);
+    private boolean readAgainIfUndisputed(int shard, long fromMs) {
+        boolean isUndisputed = here.nowMs() >= fromMs;
+        if (isUndisputed) {
             here.homes.takeOverAgain(shard);
         }
+        return isUndisputed;
     }
 
     private void goOn() {

@@ -1,20 +1,23 @@
 package dev.kvorum.core.shard;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
+import java.util.Arrays;
+import java.util.Objects;
 
 /** The times that several nodes vote for, each as an offset from this node's monotonic clock. */
 final class ClockVotes {
 
-    private final List<Long> offsetsMs = new ArrayList<>();
+    private long[] offsetsMs = new long[8];
+    private int size;
 
     void add(ClockReading clock) {
-        offsetsMs.add(clock.offsetMs());
+        if (size == offsetsMs.length) {
+            offsetsMs = Arrays.copyOf(offsetsMs, 2 * size);
+        }
+        offsetsMs[size++] = clock.offsetMs();
     }
 
     int size() {
-        return offsetsMs.size();
+        return size;
     }
 
     /**
@@ -22,14 +25,14 @@ final class ClockVotes {
      * value expires too soon.
      */
     long medianMs() {
-        Collections.sort(offsetsMs);
-        return offsetsMs.get((size() - 1) / 2);
+        Arrays.sort(offsetsMs, 0, size);
+        return offsetsMs[Objects.checkIndex((size - 1) / 2, size)];
     }
 
     int near(long offsetMs) {
         int near = 0;
-        for (long voteMs : offsetsMs) {
-            near += ClockReading.areNear(voteMs, offsetMs) ? 1 : 0;
+        for (int vote = 0; vote < size; vote++) {
+            near += ClockReading.areNear(offsetsMs[vote], offsetMs) ? 1 : 0;
         }
         return near;
     }

@@ -142,7 +142,12 @@ public final class Clocks {
     }
 
     private boolean hearsNearClock(long nowMs) {
-        return peers.values().stream().anyMatch(peer -> peer.shown.isFresh(nowMs) && peer.shown.isNear(offsetMs));
+        for (Peer peer : peers.values()) {
+            if (peer.shown.isFresh(nowMs) && peer.shown.isNear(offsetMs)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void update(long nowMs) {
@@ -186,7 +191,11 @@ public final class Clocks {
         if (own().isSteady(nowMs)) {
             steady.add(own());
         }
-        peers.values().stream().filter(peer -> peer.shown.isSteady(nowMs)).forEach(peer -> steady.add(peer.shown));
+        for (Peer peer : peers.values()) {
+            if (peer.shown.isSteady(nowMs)) {
+                steady.add(peer.shown);
+            }
+        }
         if (steady.hasMajority(nodes(steady))) {
             return steady.medianMs();
         }

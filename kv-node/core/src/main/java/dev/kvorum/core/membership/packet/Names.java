@@ -13,10 +13,19 @@ public final class Names {
     private Names() {}
 
     public static void require(String what, String text, int mostCharacters) {
-        if (text.isEmpty() || text.length() > mostCharacters || !text.chars().allMatch(c -> c > ' ' && c < 0x7F)) {
+        if (text.isEmpty() || text.length() > mostCharacters || !isVisibleAscii(text)) {
             throw new IllegalArgumentException(
                     what + " needs 1 to " + mostCharacters + " visible ASCII characters, not \"" + text + '"');
         }
+    }
+
+    private static boolean isVisibleAscii(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) <= ' ' || text.charAt(i) >= 0x7F) {
+                return false;
+            }
+        }
+        return true;
     }
 
     static void requirePort(String what, int port) {
