@@ -78,6 +78,16 @@ public final class Life<I> {
         }
     }
 
+    /** Takes the input after this delay, unless the present process has ended by then. */
+    public void takeAfter(long delayUs, I input) {
+        int process = number;
+        schedule.after(delayUs, () -> {
+            if (is(process)) {
+                take(input);
+            }
+        });
+    }
+
     /** Runs the action after this delay, unless the present process has ended by then. */
     public void after(long delayUs, Action action) {
         int process = number;

@@ -22,6 +22,7 @@ import dev.kvorum.core.ring.change.RingTarget;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.ring.change.Weights;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +47,18 @@ final class Decisions {
      * One row of the moving shard, as the authority sends it to the nodes.
      *
      * @param isSettled whether all replicas have passed the barrier of its epoch
+     * @param voters {@link Row#voters} as a bit mask; kept because the search asks for it in every step
+     * @param incomplete the same for {@link Row#incomplete}
      */
-    record View(Row row, boolean isSettled) {}
+    record View(Row row, boolean isSettled, int voters, int incomplete) {
+        View(Row row, boolean isSettled) {
+            this(row, isSettled, mask(row.voters()), mask(row.incomplete()));
+        }
+
+        private static int mask(Collection<NodeId> nodes) {
+            return nodes.stream().mapToInt(node -> 1 << node.low()).sum();
+        }
+    }
 
     private record Identity(List<View> views, ShardState shard, RingTarget target, long volumes) {}
 

@@ -20,6 +20,7 @@ final class Moment {
 
     private static final int NODES = Decisions.NODES.size();
     private static final int QUORUM = 2;
+    private static final int ODD = 0x9E3779B1;
 
     private enum Write {
         NOT_BEGUN,
@@ -67,19 +68,32 @@ final class Moment {
     private Moment with(Consumer<Moment> change) {
         Moment next = new Moment(this);
         change.accept(next);
-        while (Arrays.stream(next.adopted).allMatch(view -> view > 0)) {
+        while (next.haveAllLeftOldestView()) {
             next.decisions = next.decisions.trimmed();
             Arrays.setAll(next.adopted, node -> next.adopted[node] - 1);
         }
         return next;
     }
 
+    private boolean haveAllLeftOldestView() {
+        for (int view : adopted) {
+            if (view == 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private Decisions.View view(int node) {
+        return decisions.views.get(adopted[node]);
+    }
+
     private Row row(int node) {
-        return decisions.views.get(adopted[node]).row();
+        return view(node).row();
     }
 
     private boolean votes(int node) {
-        return row(node).voters().contains(Decisions.id(node));
+        return (view(node).voters() & (1 << node)) != 0;
     }
 
     private boolean agree(int one, int other) {
@@ -183,7 +197,7 @@ final class Moment {
 
     private void copy(int node, List<Moment> next) {
         Row row = row(node);
-        if (!decisions.views.get(adopted[node]).isSettled() || !row.incomplete().contains(Decisions.id(node))) {
+        if (!view(node).isSettled() || (view(node).incomplete() & (1 << node)) == 0) {
             return;
         }
         NodeId only = row.predecessorOf(Decisions.id(node));
@@ -244,9 +258,9 @@ final class Moment {
 
     @Override
     public int hashCode() {
-        return Objects.hash(decisions, holders, write, home, acks, begunUnder) * 0x9E3779B1
-                + Arrays.hashCode(adopted)
-                + 1_000_003 * Arrays.hashCode(copied);
+        int small = Objects.hash(holders, acks, write, home, lossesLeft, cancelsLeft);
+        int hash = (decisions.hashCode() + small) * ODD + (int) begunUnder;
+        return (hash * ODD + Arrays.hashCode(adopted)) * ODD + Arrays.hashCode(copied);
     }
 
     @Override

@@ -8,7 +8,9 @@ import dev.kvorum.core.consensus.log.Mark;
 import dev.kvorum.core.consensus.log.Saved;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,9 @@ final class Local {
     final @Nullable Local before;
     final @Nullable ConsensusInput input;
     final long nowMs;
+
+    /** Where each event leads from this state, as far as the search has tried it. */
+    final Map<Integer, Transition> transitions = new HashMap<>();
 
     /**
      * The role, term and log of the Raft node in this state. A placeholder until the model checker has computed them by

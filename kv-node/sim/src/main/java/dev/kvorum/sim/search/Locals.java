@@ -52,7 +52,6 @@ final class Locals {
     private final Map<ByteBuffer, Integer> numbers = new HashMap<>();
     private final List<ConsensusPacket> packets = new ArrayList<>();
     private final Map<ConsensusPacket, Integer> packetNumbers = new HashMap<>();
-    private final Map<Long, Transition> transitions = new HashMap<>();
 
     Locals(ConsensusConfig config) {
         this.config = config;
@@ -80,11 +79,11 @@ final class Locals {
     }
 
     Transition on(int from, int event) {
-        long key = ((long) from << 32) | event;
-        Transition known = transitions.get(key);
+        Local local = locals.get(from);
+        Transition known = local.transitions.get(event);
         if (known == null) {
-            known = workOut(locals.get(from), event);
-            transitions.put(key, known);
+            known = workOut(local, event);
+            local.transitions.put(event, known);
         }
         return known;
     }

@@ -3,11 +3,10 @@ package dev.kvorum.sim.search;
 import dev.kvorum.core.consensus.Role;
 import dev.kvorum.sim.check.Violation;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
-import java.util.TreeSet;
+import java.util.BitSet;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +38,21 @@ public final class Search {
         VIOLATION
     }
 
+    /** One event at one node; {@code packet} is −1 unless the event is a delivery. */
+    private record Step(int node, int event, int packet) {
+        @Override
+        public String toString() {
+            return switch (event) {
+                case Locals.TIMEOUT -> "node " + node + " stands";
+                case Locals.STORED -> "node " + node + " has stored";
+                case Locals.CRASH -> "node " + node + " crashes";
+                case Locals.RESEND -> "node " + node + " sends again";
+                case Locals.PROPOSE -> "node " + node + " proposes";
+                default -> "node " + node + " receives packet " + packet;
+            };
+        }
+    }
+
     /**
      * Where the number of crashes so far is kept in the int array that encodes a state of the Raft group. The array
      * holds the states of the three nodes, then this field and those of the next constants, then the packets in flight
@@ -62,7 +76,7 @@ public final class Search {
     private final Bounds bounds;
     private final Locals locals;
     private final Visited visited = new Visited();
-    private final ArrayDeque<String> path = new ArrayDeque<>();
+    private final ArrayDeque<Step> path = new ArrayDeque<>();
     private final LongConsumer progress;
     private long steps;
     private boolean isCut;
@@ -80,7 +94,7 @@ public final class Search {
             visited.add(first);
             visit(first);
         } catch (Violation violation) {
-            String how = String.join("\n", path) + "\n" + violation.getMessage();
+            String how = path.stream().map(step -> step + "\n").collect(Collectors.joining()) + violation.getMessage();
             return new Result(visited.size(), steps, locals.size(), End.VIOLATION, how);
         }
         return new Result(visited.size(), steps, locals.size(), isCut ? End.TOO_MANY_STATES : End.COMPLETE, null);
@@ -146,7 +160,7 @@ public final class Search {
             return;
         }
         steps++;
-        path.addLast(name(node, event, state, place));
+        path.addLast(new Step(node, event, place < 0 ? -1 : state[place]));
         int[] next = stored(after(state, node, event, place));
         if (visited.add(next)) {
             if (visited.size() % STATES_BETWEEN_NEWS == 0) {
@@ -172,17 +186,6 @@ public final class Search {
             }
         }
         return now;
-    }
-
-    private String name(int node, int event, int[] state, int place) {
-        return switch (event) {
-            case Locals.TIMEOUT -> "node " + node + " stands";
-            case Locals.STORED -> "node " + node + " has stored";
-            case Locals.CRASH -> "node " + node + " crashes";
-            case Locals.RESEND -> "node " + node + " sends again";
-            case Locals.PROPOSE -> "node " + node + " proposes";
-            default -> "node " + node + " receives packet " + state[place];
-        };
     }
 
     // ---- one step
@@ -212,14 +215,16 @@ public final class Search {
     private static int lead(int[] head, int node, long term, Local.View view) {
         int shift = BITS * (int) term;
         int other = (head[LEADERS] >> shift) & MASK;
-        require(other == 0 || other == node + 1, "nodes " + (other - 1) + " and " + node + " lead in term " + term);
+        if (other != 0 && other != node + 1) {
+            throw violation("nodes " + (other - 1) + " and " + node + " lead in term " + term);
+        }
         for (int index = 1; index * BITS <= Integer.SIZE; index++) {
             int committed = (head[COMMITTED] >>> (BITS * (index - 1))) & MASK;
             boolean isBefore = committed != 0 && committed >> TERM_BITS < term;
             boolean isThere = index <= view.terms().length && view.terms()[index - 1] == (committed & TERM_MASK);
-            require(
-                    !isBefore || isThere,
-                    "node " + node + " leads in term " + term + " without the committed entry " + index);
+            if (isBefore && !isThere) {
+                throw violation("node " + node + " leads in term " + term + " without the committed entry " + index);
+            }
         }
         return head[LEADERS] | ((node + 1) << shift);
     }
@@ -238,7 +243,9 @@ public final class Search {
             int shift = BITS * (index - 1);
             int term = (int) view.terms()[index - 1];
             int other = (all >>> shift) & MASK;
-            require(other == 0 || (other & TERM_MASK) == term, "node " + node + " commits another entry " + index);
+            if (other != 0 && (other & TERM_MASK) != term) {
+                throw violation("node " + node + " commits another entry " + index);
+            }
             if (other == 0) {
                 all |= (((int) view.term() << TERM_BITS) | term) << shift;
             }
@@ -251,31 +258,24 @@ public final class Search {
      * have no effect any more are left out. Otherwise states that differ only in such packets would be explored twice.
      */
     private int[] withPackets(int[] head, int[] state, int delivered, int[] sent) {
-        TreeSet<Integer> packets = new TreeSet<>();
+        BitSet packets = new BitSet();
         for (int place = PACKETS; place < state.length; place++) {
-            if (place != delivered) {
-                packets.add(state[place]);
-            }
+            packets.set(state[place], place != delivered);
         }
         for (int packet : sent) {
-            packets.add(packet);
+            packets.set(packet);
         }
-        List<Integer> kept = new ArrayList<>();
-        for (int packet : packets) {
+        int[] next = Arrays.copyOf(head, PACKETS + packets.cardinality());
+        int length = PACKETS;
+        for (int packet = packets.nextSetBit(0); packet >= 0; packet = packets.nextSetBit(packet + 1)) {
             if (!locals.isIdle(head, packet)) {
-                kept.add(packet);
+                next[length++] = packet;
             }
         }
-        int[] next = Arrays.copyOf(head, PACKETS + kept.size());
-        for (int i = 0; i < kept.size(); i++) {
-            next[PACKETS + i] = kept.get(i);
-        }
-        return next;
+        return Arrays.copyOf(next, length);
     }
 
-    private static void require(boolean holds, String message) {
-        if (!holds) {
-            throw new Violation("I11: " + message);
-        }
+    private static Violation violation(String message) {
+        return new Violation("I11: " + message);
     }
 }

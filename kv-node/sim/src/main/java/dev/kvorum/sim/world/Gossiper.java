@@ -19,22 +19,20 @@ final class Gossiper {
 
     private final Node node;
     private final World world;
+    private final Profile profile;
     private final Membership machine;
     private final MemberWatch watch;
 
     Gossiper(Node node, World world, SplittableRandom luck) {
         this.node = node;
         this.world = world;
+        this.profile = Profile.of(node.place());
         this.watch = new MemberWatch(node.id());
         this.machine = new Membership(
                 MembershipConfig.standard(),
-                new LocalNode(world.founding().clusterId(), node.id(), profile(node)),
+                new LocalNode(world.founding().clusterId(), node.id(), profile),
                 world.founding().nodes().stream().map(Seed::of).toList(),
                 luck);
-    }
-
-    private static Profile profile(Node node) {
-        return Profile.of(node.place());
     }
 
     Membership machine() {
@@ -129,8 +127,7 @@ final class Gossiper {
     private void receive(@Nullable Gossiper receiver, Transport transport, byte[] packet) {
         if (receiver != null) {
             world.trail().mix(packet.length);
-            receiver.step(
-                    new MembershipInput.Received(transport, profile(node).contact(), MembershipCodec.decode(packet)));
+            receiver.step(new MembershipInput.Received(transport, profile.contact(), MembershipCodec.decode(packet)));
         }
     }
 }

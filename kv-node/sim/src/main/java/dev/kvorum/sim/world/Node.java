@@ -206,7 +206,7 @@ public final class Node implements Victim {
 
     /** Runs the action later, unless this process has ended by then. A paused process runs it when it resumes. */
     public void later(long delayUs, Action action) {
-        life.after(delayUs, () -> life.take(action));
+        life.takeAfter(delayUs, action);
     }
 
     public void run(int process, Action action) {
