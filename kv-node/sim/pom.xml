@@ -28,7 +28,7 @@
       <plugin>
         <groupId>de.thetaphi</groupId>
         <artifactId>forbiddenapis</artifactId>
-        <configuration><excludes><exclude>dev/kvorum/sim/Stopwatch.class</exclude></excludes></configuration>
+        <configuration><excludes><exclude>dev/kvorum/sim/Stopwatch.class</exclude><exclude>dev/kvorum/sim/Workers.class</exclude></excludes></configuration>
       </plugin>
     </plugins>
   </build>

@@ -11,6 +11,7 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.stream.LongStream;
 
 /**
  * Entry point of {@code ./kvorum sim}. The exit code is 0 if nothing failed, 1 if something did, 2 if the arguments are
@@ -36,29 +37,36 @@ public final class Main {
             return 2;
         }
         return switch (options.mode()) {
-            case SEEDS, REPLAY -> runSeeds(options, out);
+            case SEEDS, REPLAY -> runSeeds(options, Workers.ofThisMachine(), out);
             case BUGS -> new BugBench(options, out).run();
             case EXHAUSTIVE -> options.scenario() == Scenario.RING ? searchMove(out) : search(out);
         };
     }
 
-    private static int runSeeds(Options options, PrintStream out) {
+    static int runSeeds(Options options, Workers workers, PrintStream out) {
         Stopwatch watch = new Stopwatch();
         Tally tally = new Tally();
-        for (long i = 0; i < options.seeds() && isTimeLeft(options, watch); i++) {
-            long seed = options.firstSeed() + i;
-            Trail trail = options.mode() == Options.Mode.REPLAY ? Trail.telling(TRAIL_LINES) : Trail.silent();
-            Verdict verdict = Bug.NONE.run(seed, options.scenario(), trail);
+        LongStream seeds = LongStream.range(options.firstSeed(), options.firstSeed() + options.seeds())
+                .takeWhile(seed -> isTimeLeft(options, watch));
+        workers.run(seeds.iterator(), seed -> runSeed(seed, options), verdict -> {
             tally.add(verdict);
             if (verdict.isFailure()) {
-                verdict.trail().forEach(out::println);
-                out.println("seed " + seed + " at commit " + commit() + ": " + verdict.failure()
-                        + "; again: ./kvorum sim --seed " + seed + " --scenario "
-                        + options.scenario().word());
+                reportFailure(verdict, options.scenario(), out);
             }
-        }
+        });
         out.println(tally.report(watch.elapsedMs()));
         return tally.failed() == 0 ? 0 : 1;
+    }
+
+    private static Verdict runSeed(long seed, Options options) {
+        Trail trail = options.mode() == Options.Mode.REPLAY ? Trail.telling(TRAIL_LINES) : Trail.silent();
+        return Bug.NONE.run(seed, options.scenario(), trail);
+    }
+
+    private static void reportFailure(Verdict verdict, Scenario scenario, PrintStream out) {
+        verdict.trail().forEach(out::println);
+        out.println("seed " + verdict.seed() + " at commit " + commit() + ": " + verdict.failure()
+                + "; again: ./kvorum sim --seed " + verdict.seed() + " --scenario " + scenario.word());
     }
 
     private static int searchMove(PrintStream out) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parsed command line of the simulator.
  *
- * @param seconds no further seed starts after this time; 0 for no limit
+ * @param seconds no further seed is queued after this time; 0 for no limit
  * @param bug name of the only bug to plant, or of a group such as {@code ring}; empty for all of them
  * @param catches how often each bug has to be found; the median number of seeds is reported
  */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,9 +32,19 @@ class MainTest {
     }
 
     @Test
+    void theHashDoesNotDependOnTheNumberOfThreads() {
+        Options options = Options.parse("--seeds", "4", "--scenario", "consensus");
+        PrintStream lines = new PrintStream(out, true, StandardCharsets.UTF_8);
+        Main.runSeeds(options, new Workers(1), lines);
+        Main.runSeeds(options, new Workers(3), lines);
+        assertThat(printed()).matches("(seeds=4 failed=0 operations=\\d+) .* (hash=\\w+)\n\\1 .* \\2\n");
+    }
+
+    @Test
+    @Tag("patched")
     void plantsOneMistakeAndNamesTheSeedThatFindsIt() {
-        assertThat(run("--bug", "replication.NO_FENCE_AFTER_APPLY")).isZero();
-        assertThat(printed()).contains("replication.NO_FENCE_AFTER_APPLY caught by seed ");
+        assertThat(run("--bug", "replication.GROUP_LOSES_WRITES")).isZero();
+        assertThat(printed()).contains("replication.GROUP_LOSES_WRITES caught by seed ");
     }
 
     @ParameterizedTest
