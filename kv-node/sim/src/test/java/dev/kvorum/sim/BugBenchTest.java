@@ -18,9 +18,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 class BugBenchTest {
 
+    private static final String RENEW =
+            "./kvorum sim --bug %s finds a new seed for kv-node/sim/bugs/seeds.txt if a change has altered the run";
+
     /**
-     * Planted bugs that the simulator finds only after many hundreds of seeds. This test skips them; {@code ./kvorum
-     * sim --bugs} looks for them.
+     * Planted bugs that the simulator finds only after many hundreds of seeds. A search would take minutes, so they
+     * must be found by the seed that last found them.
      */
     private static final List<String> RARE = List.of(
             "replication.TORN_TAIL_VOTES",
@@ -34,6 +37,16 @@ class BugBenchTest {
 
     static Stream<Bug> common() {
         return Bug.planted().stream().filter(bug -> !RARE.contains(bug.name()));
+    }
+
+    static Stream<Bug> rare() {
+        return Bug.planted().stream().filter(bug -> RARE.contains(bug.name()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("rare")
+    void rareMistakeIsFoundByItsLastSeed(Bug bug) {
+        assertThat(lastFoundBy(bug).mapToObj(bug.plant())).as(RENEW, bug).anyMatch(Verdict::isFailure);
     }
 
     @ParameterizedTest

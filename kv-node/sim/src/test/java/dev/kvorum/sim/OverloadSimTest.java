@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.sim.engine.Trail;
 import dev.kvorum.sim.swarm.Scenario;
 import dev.kvorum.sim.world.WorldSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that overloaded nodes refuse requests without breaking any guarantee. Every eleventh seed gives the nodes very
  * low admission limits, and this test runs only such seeds.
  */
+@Tag("slow")
 class OverloadSimTest {
     @Test
     void narrowGatesRefuseSomeRequestsAndBreakNoPromise() {

@@ -12,6 +12,7 @@ import java.io.PrintStream;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,8 +95,18 @@ class SeedsSimTest {
         return verdict;
     }
 
+    /** The few seeds that the quick tests can afford. */
     @ParameterizedTest
     @EnumSource
+    void everyScenarioIsSoundForTwoMoreSeeds(Scenario scenario) {
+        int succeeded = requireSound(12, scenario).succeeded()
+                + requireSound(13, scenario).succeeded();
+        assertThat(succeeded).as("operations that were carried out").isPositive();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("slow")
     void everyScenarioIsSoundForTheSameSeedsEachTime(Scenario scenario) {
         int succeeded = 0;
         for (long seed = 1; seed <= FIXED_SEEDS; seed++) {
@@ -106,6 +117,7 @@ class SeedsSimTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = FOUND)
+    @Tag("slow")
     void seedsThatFoundSomethingOnceAreSound(Scenario scenario, long seed, String found) {
         assertThat(run(seed, scenario).failure()).as(found).isNull();
     }
@@ -131,6 +143,7 @@ class SeedsSimTest {
     }
 
     @Test
+    @Tag("slow")
     void anotherJvmTakesTheSameCourse() throws IOException, InterruptedException {
         String[] arguments = {"--seeds", "6", "--first-seed", "11"};
         ByteArrayOutputStream here = new ByteArrayOutputStream();

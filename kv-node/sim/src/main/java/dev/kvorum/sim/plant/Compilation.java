@@ -10,8 +10,11 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import javax.tools.FileObject;
@@ -32,6 +35,10 @@ final class Compilation extends ForwardingJavaFileManager<JavaFileManager> {
             "-classpath",
             Checkout.locationOf(Machine.class) + File.pathSeparator + Checkout.locationOf(Nullable.class));
 
+    /** Several tests plant the same bug, on several threads. */
+    private static final Map<List<Patch>, SortedMap<String, ByteArrayOutputStream>> COMPILED =
+            Collections.synchronizedMap(new HashMap<>());
+
     private final SortedMap<String, ByteArrayOutputStream> classes = new TreeMap<>();
 
     private Compilation() {
@@ -43,6 +50,10 @@ final class Compilation extends ForwardingJavaFileManager<JavaFileManager> {
      * memory. Returns the class files by the names of their classes.
      */
     static SortedMap<String, ByteArrayOutputStream> of(List<Patch> patches) {
+        return COMPILED.computeIfAbsent(patches, Compilation::compile);
+    }
+
+    private static SortedMap<String, ByteArrayOutputStream> compile(List<Patch> patches) {
         SortedMap<Path, String> sources = new TreeMap<>();
         patches.forEach(patch -> patch.applyTo(sources));
         List<JavaFileObject> files = sources.entrySet().stream()

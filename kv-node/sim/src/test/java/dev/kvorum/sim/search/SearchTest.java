@@ -3,6 +3,7 @@ package dev.kvorum.sim.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.sim.plant.Mutant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +17,7 @@ class SearchTest {
     }
 
     @Test
+    @Tag("slow")
     void everyCourseWithinOneTermAndOneCrashIsSound() {
         Search.Result result = run(SMALL);
         assertThat(result.violation()).isNull();
@@ -38,6 +40,7 @@ class SearchTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"VOTE_BEFORE_STORED", "ACK_BEFORE_STORED", "COUNT_SELF_BEFORE_STORED", "VOTES_FOR_STALE_LOG"})
+    @Tag("patched")
     void plantedMistakesAreFound(String bug) {
         Object violation = Mutant.of("consensus." + bug).call(SearchTest.class.getName(), "violation");
         assertThat(violation).asString().contains("I11: ");
