@@ -120,10 +120,14 @@ final class Convergence {
                 removed.highestHlc(),
                 200);
         for (Node node : voters.apply(key)) {
-            List<@Nullable ClientReply> replies = new ArrayList<>();
+            List<ClientReply.Value> values = new ArrayList<>();
             patience.until(node + " reads " + key + " with a context from before its removal", 10_000, () -> {
-                node.submit(read, replies::add);
-                return replies.stream().anyMatch(ClientReply.Value.class::isInstance);
+                node.submit(read, reply -> {
+                    if (reply instanceof ClientReply.Value value) {
+                        values.add(value);
+                    }
+                });
+                return !values.isEmpty();
             });
         }
     }
