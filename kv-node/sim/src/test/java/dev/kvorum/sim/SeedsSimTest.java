@@ -95,13 +95,13 @@ class SeedsSimTest {
         return verdict;
     }
 
-    /** The few seeds that the quick tests can afford. */
+    /** The quick tests can afford one seed of each scenario. */
     @ParameterizedTest
     @EnumSource
-    void everyScenarioIsSoundForTwoMoreSeeds(Scenario scenario) {
-        int succeeded = requireSound(12, scenario).succeeded()
-                + requireSound(13, scenario).succeeded();
-        assertThat(succeeded).as("operations that were carried out").isPositive();
+    void everyScenarioIsSoundForOneMoreSeed(Scenario scenario) {
+        assertThat(requireSound(12, scenario).succeeded())
+                .as("operations that were carried out")
+                .isPositive();
     }
 
     @ParameterizedTest

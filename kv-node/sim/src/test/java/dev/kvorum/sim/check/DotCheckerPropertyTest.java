@@ -8,11 +8,13 @@ import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.version.Version;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that the checker accepts random correct histories, and finds each kind of violation appended to them. */
+@Tag("slow")
 class DotCheckerPropertyTest {
 
     private static final int LEGAL = 10_000;
