@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's promise to accept only one node at a time as a shard's write coordinator. The code calls that node the
- * home, and the promise backing it. A replica backs only the node that it would itself choose as the home.
+ * Which node this replica backs as each shard's home. To back a node is to accept it as the only home. A replica backs
+ * only the node that it would itself choose as the home.
  *
  * <p>Normally the replica backs a new home only after the old one has said that it has stopped. It stops waiting for
  * that if the old home is unreachable, or if the new one has waited for {@link Claims#MOST_WAIT_MS}. It then tells the
- * old home that the promise has ended. Connections preserve the order of messages, so the old home learns this before
+ * old home that it no longer backs it. Connections preserve the order of messages, so the old home learns this before
  * any later acknowledgement arrives. It therefore never counts an acknowledgement of a write that the new home may have
  * missed.
  */
@@ -30,9 +30,9 @@ final class Backing {
     }
 
     /**
-     * Another node's request to become the write coordinator of a shard, which this replica has not granted yet.
+     * Another node's claim to be a shard's home, which this replica does not back yet.
      *
-     * @param told the node that this replica last named to the asker as the coordinator; null if it has not replied
+     * @param told the node that this replica last named to the asker as the home; null if it has not replied
      */
     private record Asked(Yield claim, @Nullable NodeId told, long sinceMs, long untilMs) {}
 
@@ -42,9 +42,9 @@ final class Backing {
     private final TreeMap<Question, Asked> asked = new TreeMap<>();
 
     /**
-     * By shard: when the former write coordinator is sure to have stopped writing. Set when this replica gives up on a
-     * coordinator that has not resigned, for example an unreachable one, which needs time to notice. If this node
-     * succeeds it, it delays increments until then, so that they win over the former coordinator's.
+     * By shard: when the former home is sure to have stopped writing. Set when this replica gives up on a home that has
+     * not resigned, for example an unreachable one, which needs time to notice. If this node succeeds it, it delays
+     * increments until then, so that they win over the former home's.
      */
     private final TreeMap<Integer, Long> stoppedMs = new TreeMap<>();
 
@@ -66,8 +66,8 @@ final class Backing {
     }
 
     /**
-     * Called when a node reports that it has stopped coordinating the shard's writes, so this replica may accept a
-     * successor. Messages arrive in order, so all writes of that node are already here.
+     * Called when a node reports that it has resigned as the shard's home, so this replica may back a successor.
+     * Messages arrive in order, so all writes of that node are already here.
      */
     void onStopped(NodeId home, int shard) {
         Backed former = backed.get(shard);
@@ -78,9 +78,9 @@ final class Backing {
     }
 
     /**
-     * Called when the connection to a node has closed or reopened. This replica stops accepting that node as a write
-     * coordinator. That is safe: acknowledgements on the old connection no longer arrive, and the node asks to be
-     * accepted again before it relies on new ones.
+     * Called when the connection to a node has closed or reopened. This replica stops backing that node. That is safe:
+     * acknowledgements on the old connection no longer arrive, and the node asks for backing again before it relies on
+     * new ones.
      */
     void onLinkChanged(NodeId node) {
         backed.entrySet().removeIf(entry -> {
@@ -94,16 +94,16 @@ final class Backing {
     }
 
     /**
-     * Forgets the accepted write coordinator of each shard that this node no longer replicates. Former replicas are not
-     * told when the coordinator changes, so the record would go stale.
+     * Forgets the backed home of each shard that this node no longer replicates. Former replicas are not told when the
+     * home changes, so the record would go stale.
      */
     void forgetDepartedShards() {
         backed.keySet().removeIf(shard -> !here.entry(shard).isReplica(here.self));
     }
 
     /**
-     * Called after shards were split. The write coordinator that this replica accepted for the parent shard stays
-     * accepted for both halves, because it may still be writing to both.
+     * Called after shards were split. The home that this replica backed for the parent shard stays backed for both
+     * halves, because it may still be writing to both.
      */
     void onSplit(int formerShards) {
         for (int shard = formerShards; shard < here.ring().shards(); shard++) {
@@ -122,19 +122,15 @@ final class Backing {
     }
 
     /**
-     * The time by which all former write coordinators of the shard have stopped writing. A coordinator that is cut off
-     * needs up to a second to notice, and may store unacknowledged increments until then. Its successor delays its own
-     * increments until this time. Otherwise a stale increment could have the later timestamp, and win when the two
-     * nodes meet again.
+     * The time by which all former homes of the shard have stopped writing. A home that is cut off needs up to a second
+     * to notice, and may store unacknowledged increments until then. Its successor delays its own increments until this
+     * time. Otherwise a stale increment could have the later timestamp, and win when the two nodes meet again.
      */
     long formerStoppedMs(int shard) {
         return stoppedMs.getOrDefault(shard, 0L);
     }
 
-    /**
-     * Answers the waiting requests of nodes that want to coordinate a shard's writes. A request that cannot be granted
-     * yet keeps waiting until it expires.
-     */
+    /** Answers the waiting claims of other nodes. A claim that cannot be backed yet keeps waiting until it expires. */
     void answer() {
         if (!asked.isEmpty()) {
             asked.entrySet().removeIf(request -> request.getValue().untilMs < here.nowMs() || answer(request));
@@ -163,11 +159,11 @@ final class Backing {
     }
 
     /**
-     * Grants the request of the node {@code home} to be the shard's only write coordinator. Returns false, and changes
-     * nothing, while this replica must still wait for the previous coordinator to stop.
+     * Backs the node {@code home} as the shard's only home. Returns false, and changes nothing, while this replica must
+     * still wait for the previous home to stop.
      *
-     * @param claim the id of that request, which this replica quotes if it later withdraws its acceptance
-     * @param sinceMs when this replica first heard that request; the wait for the previous coordinator starts then
+     * @param claim the id of its request, which this replica quotes if it later withdraws its backing
+     * @param sinceMs when this replica first heard that request; the wait for the previous home starts then
      */
     boolean back(int shard, NodeId home, long claim, long sinceMs) {
         Backed former = backed.get(shard);

@@ -11,17 +11,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sure that only one node at a time coordinates the writes of a shard. That node is called the home. With two
- * homes, two {@code INCR} commands could return the same number.
+ * Makes sure that only one node at a time is a shard's home, the replica that coordinates its writes. With two homes,
+ * two {@code INCR} commands could return the same number.
  *
  * <p>Each node works out the home from the nodes that it can reach, so nodes disagree after a failure or while a
- * connection is broken. A node that finds itself the home therefore first asks the other replicas to accept it. Each
- * replica accepts one home at a time ({@link Backing}). The node begins once a majority, itself included, has accepted
- * it. Until then client writes wait in {@code Admission}, or are relayed to a home that another replica has named.
+ * connection is broken. A node that finds itself the home therefore first asks the other replicas to back it. Each
+ * replica backs one home at a time ({@link Backing}). The node begins once a majority, itself included, backs it. Until
+ * then client writes wait in {@code Admission}, or are relayed to a home that another replica has named.
  *
- * <p>A home that loses its majority stops, and asks again. For a write that depends on the present value, it counts
- * only acknowledgements of replicas that accept it. Any other replica may already serve the next home, which may have
- * read the key before the write arrived.
+ * <p>A home that loses its majority stops, and asks again. For a dependent write, it counts only the acknowledgements
+ * of its backers. Any other replica may already serve the next home, which may have read the key before the write
+ * arrived.
  *
  * <p>A node that cannot reach a majority begins alone after {@link #MOST_WAIT_MS}, so that writes with a W below a
  * majority can go on.
@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class Claims {
 
     /**
-     * How long a replica waits for a shard's former write coordinator to resign before it accepts a new one anyway.
-     * That is long enough for every node to notice which peers have stopped answering probes.
+     * How long a replica waits for a shard's former home to resign before it backs a new one anyway. That is long
+     * enough for every node to notice which peers have stopped answering probes.
      */
     public static final int MOST_WAIT_MS = 2 * Links.SILENT_MS;
 
@@ -41,13 +41,10 @@ public final class Claims {
     private final Lane lane;
     private final Backing backing;
 
-    /** By shard: this node's attempts to be the write coordinator that some replica has not accepted yet. */
+    /** By shard: this node's claims that some replica does not back yet. */
     private final TreeMap<Integer, Claim> open = new TreeMap<>();
 
-    /**
-     * For each shard whose writes this node has just begun to coordinate: the time by which its predecessor has
-     * stopped.
-     */
+    /** For each shard whose home this node has just become: the time by which its predecessor has stopped. */
     private final TreeMap<Integer, Long> undisputedMs = new TreeMap<>();
 
     private boolean begun;
@@ -60,8 +57,8 @@ public final class Claims {
     }
 
     /**
-     * Whether this node has become the write coordinator of a shard since the last call. If so, the caller retries the
-     * client writes that were waiting for that.
+     * Whether this node has become the home of a shard since the last call. If so, the caller retries the client writes
+     * that were waiting for that.
      */
     public boolean haveBegun() {
         boolean any = begun;
@@ -70,9 +67,8 @@ public final class Claims {
     }
 
     /**
-     * Asks the replicas to accept this node for each shard whose writes it should now coordinate, and resigns where it
-     * no longer should. Called after each input to the replication state machine, which may have changed the
-     * coordinators.
+     * Claims each shard whose home this node should now be, and resigns where it no longer should. Called after each
+     * input to the lane, which may have changed the homes.
      */
     public void look() {
         if (here.homes.haveMoved()) {
@@ -97,8 +93,8 @@ public final class Claims {
     }
 
     /**
-     * Tells the other replicas that this node no longer coordinates the shard's writes. Messages arrive in order, so
-     * the replicas get all its writes before this notice.
+     * Tells the other replicas that this node resigns as the shard's home. Messages arrive in order, so the replicas
+     * get all its writes before this notice.
      */
     private void stop(Claim claim) {
         claim.state = Claim.State.ENDED;
@@ -197,12 +193,11 @@ public final class Claims {
     }
 
     /**
-     * Handles a message by which another replica either accepts this node as a shard's write coordinator, or resigns
-     * from that role itself. A node begins to coordinate once a majority has accepted it, so the other acceptances
-     * arrive late.
+     * Handles a message by which another replica either backs this node as a shard's home, or resigns from that role
+     * itself. A node becomes the home once a majority backs it, so the other backers answer late.
      *
-     * @return for such a late acceptance, this node's current period as coordinator, whose unfinished increments and
-     *     similar writes the caller resends to the replica; otherwise null
+     * @return for such a late backer, this node's present claim, whose unfinished dependent writes the caller resends
+     *     to the replica; otherwise null
      */
     public @Nullable Claim onYielded(NodeId from, Yielded message) {
         Claim claim = here.homes.claim(message.shard());
@@ -220,8 +215,8 @@ public final class Claims {
     }
 
     /**
-     * Called when a replica names another node as the shard's write coordinator. The replica thereby rejects this
-     * node's request for that role, or withdraws its earlier acceptance.
+     * Called when a replica names another node as the shard's home. The replica thereby rejects this node's claim, or
+     * withdraws its backing.
      */
     public void onNotHome(NodeId from, NotHome message) {
         for (int shard = lane.number(); here.hasRing() && shard < here.ring().shards(); shard += lane.lanes()) {
@@ -248,8 +243,8 @@ public final class Claims {
     }
 
     /**
-     * Called when the connection to a node has closed or reopened. The node may have restarted, so promises between it
-     * and this node to accept each other as write coordinators no longer hold.
+     * Called when the connection to a node has closed or reopened. The node may have restarted, so neither backs the
+     * other any more.
      */
     private void onLinkChanged(NodeId node) {
         backing.onLinkChanged(node);
@@ -264,9 +259,8 @@ public final class Claims {
     }
 
     /**
-     * Makes this node ask the shard's replicas again to accept it as their write coordinator. The asking ends once all
-     * have accepted, but a replica may since have withdrawn, reconnected or joined. Does nothing if this node no longer
-     * seeks the role.
+     * Makes this node ask the shard's replicas again to back it. The asking ends once all back it, but a replica may
+     * since have withdrawn, reconnected or joined. Does nothing if this node no longer claims the shard.
      */
     private void reopen(Claim claim) {
         if (claim.state != Claim.State.ENDED) {
@@ -289,8 +283,8 @@ public final class Claims {
     }
 
     /**
-     * Called after shards were split. The write coordinator of each half must ask the replicas anew to accept it in
-     * that role. Until it has, replicas keep accepting the parent shard's coordinator for both halves.
+     * Called after shards were split. The home of each half must ask the replicas anew to back it. Until it has,
+     * replicas keep backing the parent shard's home for both halves.
      */
     public void onSplit(int formerShards) {
         here.homes.endAllTenures();

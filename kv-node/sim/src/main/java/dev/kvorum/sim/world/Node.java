@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Node implements Victim {
 
-    /** Length of a pause after which other nodes may have coordinated writes in place of this node. */
+    /** Length of a pause after which other nodes may have replaced this node as a home. */
     private static final long MISSED_US = 500_000;
 
     private final World world;
@@ -99,7 +99,7 @@ public final class Node implements Victim {
         return rows;
     }
 
-    /** The placement of shards and settings of buckets that this node uses now. Other nodes may have newer ones. */
+    /** The ring and buckets that this node uses now. Other nodes may have newer ones. */
     public Decided decided() {
         return rows.current();
     }
@@ -120,12 +120,12 @@ public final class Node implements Victim {
         return loops;
     }
 
-    /** The replication state machines of the running process. */
+    /** The lanes of the running process. */
     public List<Replication> machines() {
         return loops.stream().flatMap(loop -> loop.machines().stream()).toList();
     }
 
-    /** The node that coordinates writes of this shard, as this node sees it; null if none does. */
+    /** The home of this shard, as this node sees it; null if there is none. */
     public @Nullable NodeId home(int shard) {
         int lane = lanes.of(shard);
         return loops.get(lanes.loopOf(lane)).outlook(lane).home(shard);
@@ -144,7 +144,7 @@ public final class Node implements Victim {
         return wiped;
     }
 
-    /** Whether the node lost power, and has not yet fetched the writes that it may have lost from other replicas. */
+    /** Whether the node lost power, and has not yet merged the writes that it may have lost from other replicas. */
     public boolean isTorn() {
         return torn;
     }
@@ -286,7 +286,7 @@ public final class Node implements Victim {
         shell.take(input);
     }
 
-    /** Records that the node has refetched the writes lost in a power failure, so a restart need not do it again. */
+    /** Records that the node has merged the writes lost in a power failure, so a restart need not do it again. */
     void keepMerge() {
         torn = false;
         later(0, () -> take(new NodeInput.MergeKept()));
@@ -358,7 +358,7 @@ public final class Node implements Victim {
         world.tell(this, () -> "has an empty volume");
     }
 
-    /** Restarts the node after a disk loss, under the cluster configuration that registered its new, empty disk. */
+    /** Restarts the node after the loss of its volume, under the decision that registered its new one. */
     public void begin(Decided registered) {
         nameless = false;
         rows.begin(registered);
@@ -384,7 +384,7 @@ public final class Node implements Victim {
         });
     }
 
-    // ---- inputs for the replication machines, and links
+    // ---- inputs for the lanes, and links
 
     void tell(ReplicationInput input) {
         loops.forEach(loop -> loop.step(input));

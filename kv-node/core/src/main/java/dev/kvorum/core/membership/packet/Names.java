@@ -2,7 +2,7 @@ package dev.kvorum.core.membership.packet;
 
 /**
  * Limits for the names and ports in membership packets. They guarantee that a datagram has room for its header and at
- * least one gossip item.
+ * least one rumour.
  */
 public final class Names {
 
