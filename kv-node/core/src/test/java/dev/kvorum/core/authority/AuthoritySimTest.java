@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.authority.rules.LawBook;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Simulates several nodes that run the authority, under random faults. Each seed is one run; {@code -Dauthority.seed=S}
  * replays one.
  */
+@Tag("slow")
 class AuthoritySimTest {
 
     private static final long FIRST = Long.getLong("authority.seed", 0);

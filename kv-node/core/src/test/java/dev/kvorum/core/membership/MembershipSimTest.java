@@ -6,12 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Simulates one cluster per seed; {@code -Dmembership.seeds=N} tries more of them, {@code -Dmembership.seed=S} replays
  * one.
  */
+@Tag("slow")
 class MembershipSimTest {
 
     private static final long FIRST = Long.getLong("membership.seed", 0);

@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Measures detection times and traffic in virtual time. Each figure is printed and checked against a bound. */
+@Tag("slow")
 class MembershipTimesSimTest {
 
     private static final int[] SIZES = {3, 6, 12, 60};

@@ -10,12 +10,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks the properties that every plan for placing shards on nodes must have. The plans are made for random clusters
  * whose nodes are added, removed and replaced.
  */
+@Tag("slow")
 class PlacementPropertyTest {
 
     private static final int HISTORIES = 200;

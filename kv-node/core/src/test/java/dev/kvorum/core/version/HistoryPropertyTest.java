@@ -3,6 +3,7 @@ package dev.kvorum.core.version;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks on random histories that no durable write is lost. A write may disappear only if a client that had seen it
  * replaced it, and the same holds for the replacing write.
  */
+@Tag("slow")
 class HistoryPropertyTest {
 
     private static final long SEED = Long.getLong("kvorum.seed", 42);

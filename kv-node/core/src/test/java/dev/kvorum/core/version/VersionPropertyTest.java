@@ -7,12 +7,14 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks that versions behave as sets of dots. Each operation on random versions is compared with the same set
  * operation on bit masks.
  */
+@Tag("slow")
 class VersionPropertyTest {
 
     private static final long SEED = Long.getLong("kvorum.seed", 42);

@@ -17,12 +17,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Applies random logs of commands to the authority's state, and checks its invariants. {@code -Dauthority.seed=S}
  * replays one log.
  */
+@Tag("slow")
 class RulesPropertyTest {
 
     private static final long FIRST = Long.getLong("authority.seed", 0);
