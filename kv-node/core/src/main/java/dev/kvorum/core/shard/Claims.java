@@ -114,10 +114,10 @@ public final class Claims {
     }
 
     /**
-     * Once the previous write coordinator has had enough time to stop, makes this node read each key from other
-     * replicas again before overwriting it. Its earlier reads may have missed that coordinator's last writes. A write
-     * such as an increment is stamped no earlier than the start of the new read, so it wins over all of them.
-     * Returns whether that time, {@code fromMs}, has come.
+     * Once the previous home has had enough time to stop, makes this node read each key from other replicas again
+     * before overwriting it. Its earlier reads may have missed that home's last writes. A dependent write is stamped no
+     * earlier than the start of the new read, so it wins over all of them. Returns whether that time, {@code fromMs},
+     * has come.
      */
     private boolean readAgainIfUndisputed(int shard, long fromMs) {
         boolean isUndisputed = here.nowMs() >= fromMs;
