@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Runs the node's {@link ClusterScan} on the control loop. Worker threads read the store for it, one read at a time. */
+/** Runs the node's {@link ClusterScan} on the control loop. Workers read the store for it, one read at a time. */
 public final class ScanShell implements ClusterKeys {
 
     private final Context context;

@@ -151,13 +151,13 @@ final class LoopbackNodes implements AutoCloseable {
         await(servers.get(node).stop());
     }
 
-    /** Stops the authority (the cluster's Raft group) on this node; the rest of the node keeps running. */
+    /** Stops the authority on this node; the rest of the node keeps running. */
     void endAuthority(int node) throws Exception {
         NodeProcess process = servers.get(node).process();
         await(Contexts.on(process.controlContext(), process.ownCluster()::close));
     }
 
-    /** Starts a stopped node again, on the same data directory. */
+    /** Starts a stopped node again, on the same volume. */
     void startAgain(int node) throws Exception {
         servers.set(node, start(node));
     }
@@ -226,8 +226,8 @@ final class LoopbackNodes implements AutoCloseable {
     }
 
     /**
-     * Waits until all nodes have finished their warm-up after starting, and agree that each shard's first replica
-     * coordinates its writes. Until then, coordinators may still change.
+     * Waits until all nodes have finished their warm-up after starting, and agree that each shard's first replica is
+     * its home. Until then, homes may still change.
      */
     void awaitFirstHomes() {
         awaitTrue(
