@@ -23,8 +23,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests that an exception in a door costs one connection and one log line, and that one in a machine ends the node. */
+@Isolated("counts the log lines of all nodes in this JVM")
 class DoorBugsIT {
 
     private static final String LOGGED = "a door has failed to serve";

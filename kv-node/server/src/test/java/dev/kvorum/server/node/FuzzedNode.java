@@ -38,7 +38,7 @@ final class FuzzedNode {
 
     FuzzedNode() throws Exception {
         Map<String, String> patient = Map.of("KVORUM_REQUEST_TIMEOUT_MS", "50000", "KVORUM_LOOPS", "2");
-        nodes = new LoopbackNodes(Files.createTempDirectory("fuzzed-node"), patient, 1);
+        nodes = LoopbackNodes.oneInChildJvm(Files.createTempDirectory("fuzzed-node"), patient);
         // Jazzer reports every connection that its target opens, unless it is told which are meant.
         String own = nodes.host(0);
         var _ = BugDetectors.allowNetworkConnections((host, port) -> host.equals(own));

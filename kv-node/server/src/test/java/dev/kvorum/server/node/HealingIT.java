@@ -11,12 +11,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Damages each kind of file in each way on one of three real nodes, and prints a table of how the damage was found and
  * repaired. The system property {@code kvorum.damage} chooses the cases: {@code all}, or a regular expression for their
  * names. By default, three cases run.
  */
+@Isolated("reads the log lines of all nodes in this JVM")
 class HealingIT {
     private static final String FEW = "sst, while running: flipped|log: cut|commit: older";
     private static final String ROW = "| %-34s | %-11s | %-18s | %-14s | %7s | %12s |%n";

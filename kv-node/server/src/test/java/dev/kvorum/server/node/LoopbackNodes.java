@@ -49,7 +49,7 @@ final class LoopbackNodes implements AutoCloseable {
 
     private final Path directory;
     private final Map<String, String> variables;
-    private final int network = NETWORKS.getAndIncrement();
+    private final int network;
     private final List<NodeServer> servers = new ArrayList<>();
 
     /**
@@ -72,11 +72,21 @@ final class LoopbackNodes implements AutoCloseable {
     }
 
     LoopbackNodes(Path directory, Map<String, String> variables, int count) throws Exception {
+        this(directory, variables, count, NETWORKS.getAndIncrement());
+    }
+
+    private LoopbackNodes(Path directory, Map<String, String> variables, int count, int network) throws Exception {
         this.directory = directory;
+        this.network = network;
         this.variables = variables;
         for (int node = 0; node < count; node++) {
             servers.add(start(node));
         }
+    }
+
+    /** Starts one node in a JVM that a test has started, at an address that the test's own JVM never gives out. */
+    static LoopbackNodes oneInChildJvm(Path directory, Map<String, String> variables) throws Exception {
+        return new LoopbackNodes(directory, variables, 1, 0);
     }
 
     /** Starts one more node, which belongs to no cluster. */
@@ -261,9 +271,9 @@ final class LoopbackNodes implements AutoCloseable {
 
     @Override
     public void close() {
-        for (NodeServer server : servers) {
-            server.stop()
-                    .toCompletionStage()
+        List<Future<Void>> stops = servers.stream().map(NodeServer::stop).toList();
+        for (Future<Void> stop : stops) {
+            stop.toCompletionStage()
                     .toCompletableFuture()
                     .orTimeout(WAIT_SECONDS, TimeUnit.SECONDS)
                     .join();

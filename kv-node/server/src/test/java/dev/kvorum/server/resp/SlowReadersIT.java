@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that clients which request large replies but do not read them cannot exhaust the node's memory. */
+@Isolated("measures the direct memory of this JVM")
 class SlowReadersIT extends RespTalk {
 
     private static final int CLIENTS = 40;
