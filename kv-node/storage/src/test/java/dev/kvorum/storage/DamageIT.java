@@ -23,8 +23,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
@@ -38,7 +44,12 @@ import org.rocksdb.RocksDBException;
  */
 class DamageIT {
 
+    private static final long SEED = 20_261_218;
     private static final int PLACES = 3;
+
+    /** A case spends most of its time waiting for syncs, which the file system can do for several cases together. */
+    private static final int CASES_AT_ONCE = 8;
+
     private static final StorageConfig.Memory TINY = new StorageConfig.Memory(8 << 20, 1 << 20, 8 << 20);
     private static final List<String> NEEDED =
             List.of("log", "sst", "MANIFEST", "CURRENT", "commit", "identity", "starts");
@@ -51,13 +62,11 @@ class DamageIT {
     @TempDir
     private Path directory;
 
-    private final Map<String, Integer> detectedByKind = new TreeMap<>();
-    private final List<String> harmless = new ArrayList<>();
+    private final Map<String, Integer> detectedByKind = new ConcurrentSkipListMap<>();
+    private final Queue<String> harmless = new ConcurrentLinkedQueue<>();
 
     @Test
     void noHarmToAnyFileGoesUnnoticedOrLosesAnything() throws Exception {
-        long seed = 20_261_218;
-        SplittableRandom random = new SplittableRandom(seed);
         Volume template = new Volume(directory.resolve("template"));
         Path older = directory.resolve("older");
         makeTemplate(template, older, ADOPTED);
@@ -67,17 +76,31 @@ class DamageIT {
         assertThat(files(template).stream().map(DamageIT::kind))
                 .containsAll(NEEDED)
                 .containsAll(NOT_NEEDED);
-        for (Path file : files(template)) {
-            for (Harm harm : Harm.values()) {
-                for (int place = 0; place < places(harm); place++) {
-                    long at = place(random, file, place);
-                    String what = "%s of %s at %d (seed %d)".formatted(harm, file, at, seed);
-                    tryHarm(template, older, new Case(file, harm, at, content, what));
-                }
+        try (ExecutorService threads = Executors.newFixedThreadPool(CASES_AT_ONCE)) {
+            List<Callable<Case>> tries = cases(template, content).stream()
+                    .<Callable<Case>>map(harmed -> () -> tryHarm(template, older, harmed))
+                    .toList();
+            for (Future<Case> tried : threads.invokeAll(tries)) {
+                tried.get();
             }
         }
         assertThat(detectedByKind.keySet()).containsExactlyInAnyOrderElementsOf(NEEDED);
         assertThat(harmless).noneMatch(DamageIT::mustBeSeen);
+    }
+
+    private List<Case> cases(Volume template, long content) throws IOException {
+        SplittableRandom random = new SplittableRandom(SEED);
+        List<Case> cases = new ArrayList<>();
+        for (Path file : files(template)) {
+            for (Harm harm : Harm.values()) {
+                for (int place = 0; place < places(harm); place++) {
+                    long at = place(random, file, place);
+                    String what = "%s of %s at %d (seed %d)".formatted(harm, file, at, SEED);
+                    cases.add(new Case(file, harm, at, content, what));
+                }
+            }
+        }
+        return cases;
     }
 
     /**
@@ -122,8 +145,8 @@ class DamageIT {
         return Volume.storage(NodeStorage.open(volume.config().with(TINY)));
     }
 
-    private void tryHarm(Volume template, Path older, Case harmed) throws Exception {
-        Path tried = directory.resolve("tried");
+    private Case tryHarm(Volume template, Path older, Case harmed) throws Exception {
+        Path tried = Files.createTempDirectory(directory, "tried");
         Tree.copy(template.directory(), tried);
         Volume volume = Volume.ofRunningKernel(tried);
         Path file = volume.dataDir().resolve(harmed.file());
@@ -133,6 +156,7 @@ class DamageIT {
         harmed.harm().to(file, other, harmed.at());
         judge(volume, harmed);
         Tree.delete(tried);
+        return harmed;
     }
 
     private void judge(Volume volume, Case harmed) throws Exception {
