@@ -12,6 +12,8 @@ import dev.cel.extensions.CelExtensions;
 import dev.cel.parser.CelStandardMacro;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelRuntime.Program;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Compiles the CEL expressions of validation rules. They can use {@code self}, {@code oldSelf} and the functions that
@@ -27,9 +29,16 @@ final class Expressions {
     private static final Cel PLAIN_OLD_SELF = environment(SimpleType.DYN);
     private static final Cel OPTIONAL_OLD_SELF = environment(OptionalType.create(SimpleType.DYN));
 
+    /** Compiling is slow, and a definition is compiled whenever it is validated and again when it is stored. */
+    private static final Map<Source, Program> COMPILED = new ConcurrentHashMap<>();
+
     private Expressions() {}
 
     static Program compile(String path, String expression, OldSelf oldSelf) {
+        return COMPILED.computeIfAbsent(new Source(expression, oldSelf), _ -> program(path, expression, oldSelf));
+    }
+
+    private static Program program(String path, String expression, OldSelf oldSelf) {
         Cel cel = switch (oldSelf) {
             case PLAIN -> PLAIN_OLD_SELF;
             case OPTIONAL -> OPTIONAL_OLD_SELF;
@@ -53,6 +62,8 @@ final class Expressions {
                 .addFunctionBindings(ImmutableList.copyOf(Quantities.BINDINGS))
                 .build();
     }
+
+    private record Source(String expression, OldSelf oldSelf) {}
 
     /**
      * What {@code oldSelf} is in a rule: the old value itself or, with {@code optionalOldSelf: true}, an optional that
