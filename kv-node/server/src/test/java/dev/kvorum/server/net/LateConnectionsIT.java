@@ -15,8 +15,10 @@ import io.vertx.core.net.impl.VertxEventLoopGroup;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
+@Isolated("reads the log lines of Netty in this JVM")
 class LateConnectionsIT {
 
     private final Sockets sockets = Sockets.transport();

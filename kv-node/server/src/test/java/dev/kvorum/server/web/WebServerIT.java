@@ -18,8 +18,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
+@Isolated("reads the log lines of Netty in this JVM")
 class WebServerIT {
 
     private static final String GET = "GET / HTTP/1.1\r\nHost: x\r\n\r\n";
