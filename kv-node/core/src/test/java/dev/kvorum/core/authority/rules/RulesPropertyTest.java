@@ -50,11 +50,13 @@ class RulesPropertyTest {
     /**
      * Whether the random log of some seed violates an invariant. The simulator's {@code CoreChecksTest} puts known bugs
      * into a copy of the code and calls this, to show that the checks find them.
+     *
+     * @param firstSeed where to begin; the seeds before it are tried last
      */
-    static boolean findsABug() {
-        for (long seed = 0; seed < SEEDS_PER_BUG; seed++) {
+    static boolean findsABug(long firstSeed) {
+        for (long tried = 0; tried < SEEDS_PER_BUG; tried++) {
             try {
-                tell(seed, new TreeMap<>());
+                tell((firstSeed + tried) % SEEDS_PER_BUG, new TreeMap<>());
             } catch (LawBook.Broken caught) {
                 return true;
             }
