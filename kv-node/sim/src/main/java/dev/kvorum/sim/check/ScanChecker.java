@@ -14,9 +14,10 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * Checks each page of a scan against what clients were promised before it began. A quorum of R replicas must include one
- * that has the promised version or a later one. So a key may be missing only if such a version was ever dead, and may be
- * listed only if such a version was ever live. Pages follow each other without a gap, so this holds for whole scans too.
+ * Checks each page of a scan against what clients were promised before it began. A quorum of R replicas must include
+ * one that has the promised version or a later one. So a key may be missing only if such a version was ever dead, and
+ * may be listed only if such a version was ever live. Pages follow each other without a gap, so this holds for whole
+ * scans too.
  */
 public final class ScanChecker {
 

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Damages volumes where only the file check notices it, often several at once, and fills disks that hold a former store.
- * It carries out what the nodes decide to discard, and checks that this cannot be the last copy of a write.
+ * Damages volumes where only the file check notices it, often several at once, and fills disks that hold a former
+ * store. It carries out what the nodes decide to discard, and checks that this cannot be the last copy of a write.
  */
 final class Damages {
 

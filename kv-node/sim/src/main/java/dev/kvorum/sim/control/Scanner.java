@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A client that scans one bucket after another, and asks a random node for each page. It also plays that node's door. */
+/**
+ * A client that scans one bucket after another, and asks a random node for each page. It also plays that node's door.
+ */
 final class Scanner {
 
     private static final List<String> PREFIXES = List.of("", "", "", "key-1", "c");

@@ -92,8 +92,8 @@ public final class Draw {
     }
 
     /**
-     * Draws a run for the control loops. A scan needs many keys, so that a shard has several. Clocks stay right, because
-     * the checker must know which values have expired.
+     * Draws a run for the control loops. A scan needs many keys, so that a shard has several. Clocks stay right,
+     * because the checker must know which values have expired.
      */
     private static RunSettings control(Scenario scenario, WorldSettings.Flaws flaws, Dice dice) {
         RunSettings rows = rows(dice.chance(500) ? Scenario.RING : Scenario.REPAIR, flaws, dice);

@@ -6,7 +6,8 @@ package dev.kvorum.core.node.scan;
  * @param answerMs how long the replicas of a shard have to answer, before they are asked again
  * @param patienceMs after this time a page that has not advanced fails
  * @param pageMs after this time a page that has advanced is returned with the keys found so far, even none
- * @param leastObjects a replica reads at least so many objects for one answer, because some are dead or of other buckets
+ * @param leastObjects a replica reads at least so many objects for one answer, because some are dead or of other
+ *     buckets
  * @param answerBytes the bytes of keys at which a replica ends its answer. Answers share a link with Raft's packets,
  *     which a large one would delay
  */

@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The read of its store with which a replica answers an {@link Ask}. The shell reads at most {@link #mostObjects} of any
- * bucket that follow the wanted position and lie before {@code endSlot}, and gives them to {@link #listed}. That has no
- * state, so it can decode the objects on the thread that has read them.
+ * The read of its store with which a replica answers an {@link Ask}. The shell reads at most {@link #mostObjects} of
+ * any bucket that follow the wanted position and lie before {@code endSlot}, and gives them to {@link #listed}. That
+ * has no state, so it can decode the objects on the thread that has read them.
  */
 public record StoreRead(NodeId asker, Ask ask, int endSlot, ScanConfig config) {
 
