@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The one cluster among the quick tests: three real nodes, with sockets and stores, of which one is away for a time. */
+/** The one cluster among the quick tests: three nodes with real sockets and stores, of which one stops and returns. */
 class ClusterSmokeTest {
 
     private static final int KEYS = 20;
