@@ -12,7 +12,7 @@
   <description>How the operator is installed: a Helm chart and a kustomize base; the module only tests them</description>
 
   <properties>
-    <kvorum.test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading --add-opens java.base/java.lang=ALL-UNNAMED -Djava.util.logging.manager=org.jboss.logmanager.LogManager</kvorum.test.jvm>
+    <kvorum.test.jvm>${kvorum.test.brief} -XX:+EnableDynamicAgentLoading --add-opens java.base/java.lang=ALL-UNNAMED -Djava.util.logging.manager=org.jboss.logmanager.LogManager</kvorum.test.jvm>
   </properties>
 
   <dependencyManagement><dependencies>

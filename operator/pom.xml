@@ -9,7 +9,7 @@
 
   <properties>
     <!-- Quarkus brings its own JUnit, and reaches into java.lang. -->
-    <kvorum.test.jvm>-XX:+EnableDynamicAgentLoading --add-opens java.base/java.lang=ALL-UNNAMED -Djava.util.logging.manager=org.jboss.logmanager.LogManager</kvorum.test.jvm>
+    <kvorum.test.jvm>${kvorum.test.brief} -XX:+EnableDynamicAgentLoading --add-opens java.base/java.lang=ALL-UNNAMED -Djava.util.logging.manager=org.jboss.logmanager.LogManager</kvorum.test.jvm>
   </properties>
 
   <dependencyManagement><dependencies>

@@ -155,7 +155,7 @@ final class Layers {
             .that(resideInAPackage(STORAGE))
             .should()
             .dependOnClassesThat(resideInAnyPackage(SERVER, SIM))
-            .because("storage is behind core's port and does not know who opened it")
+            .because("storage does not know who opened it")
             .allowEmptyShould(true);
 
     static final ArchRule NO_PACKAGE_CYCLES = slices().matching("dev.kvorum.(**)")
