@@ -19,7 +19,8 @@ class ErrorsPageTest {
     private static final Path PAGE = Path.of("../../docs/reference/errors.md");
     private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| ([^|]*)\\|");
     private static final Pattern QUOTED = Pattern.compile("`([a-z_]+)`");
-    private static final Pattern STATUS_AND_CODE = Pattern.compile("\\(\\s*[45][0-9]{2},\\s*\"([a-z_]+)\"");
+    private static final Pattern STATUS_AND_CODE =
+            Pattern.compile("(?:\\(\\s*[45][0-9]{2}|failed\\(request),\\s*\"([a-z_]+)\"");
 
     @Test
     void thePageNamesEveryCodeOnceAndNoOther() throws IOException {
@@ -34,7 +35,7 @@ class ErrorsPageTest {
         assertThat(onThePage).containsExactlyInAnyOrderElementsOf(codes);
     }
 
-    /** The codes that no enum has: a door writes them as literals behind the status of a {@link Problem}. */
+    /** The codes that no enum has: a door writes them as literals behind a status, or gives them to "failed". */
     private static Set<String> codesOfTheDoors() throws IOException {
         Set<String> codes = new TreeSet<>();
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
