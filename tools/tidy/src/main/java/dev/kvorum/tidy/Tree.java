@@ -42,7 +42,9 @@ record Tree(List<TreeFile> files) {
     }
 
     static Path root() {
-        return Path.of(System.getProperty("kvorum.home", "../..")).toAbsolutePath().normalize();
+        return Path.of(System.getProperty("kvorum.home", "../.."))
+                .toAbsolutePath()
+                .normalize();
     }
 
     static Tree read(Path root) {
