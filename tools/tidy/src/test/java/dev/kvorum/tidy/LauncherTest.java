@@ -316,7 +316,6 @@ class LauncherTest {
                 new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
         launcher.environment().put("PATH", directory.resolve("bin") + ":/usr/bin:/bin");
         launcher.environment().put("JAVA_HOME", directory.resolve("jdk").toString());
-        launcher.environment().remove("KVORUM_SKIPS");
         launcher.environment().putAll(environment);
         Process process = launcher.start();
         String said = new String(process.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
