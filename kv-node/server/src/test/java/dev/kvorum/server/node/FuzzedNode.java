@@ -170,9 +170,8 @@ final class FuzzedNode {
         Answer second = served(wire.http2(Request.get(path(key))));
         String resp = wire.resp(List.of("GET", key));
         Answer plain = served(wire.http1(Request.get("/api/v1/getValue?key=" + percent(key))));
-        Answer page = served(wire.http2(Request.get(KEYS + "?limit=1000&prefix=" + percent(key))));
+        List<String> listed = scan(key);
         assertIsJson(plain.body());
-        assertIsJson(page.body());
         // A value may expire at any moment. If it is there at the end, every door must have seen it.
         if (first.status() == 200 && wire.resp(List.of("EXISTS", key)).equals(":1\r\n")) {
             assertThat(second.body()).isEqualTo(first.body());
@@ -180,7 +179,7 @@ final class FuzzedNode {
                     .isEqualTo(first.headers().get("content-type"));
             assertThat(resp).isEqualTo(Wire.bulk(first.body()));
             assertShows(plain, first.body());
-            assertThat(listed(page)).contains(key);
+            assertThat(listed).contains(key);
         }
     }
 
@@ -196,8 +195,22 @@ final class FuzzedNode {
         }
     }
 
-    private static List<String> listed(Answer page) {
-        Map<?, ?> fields = (Map<?, ?>) Objects.requireNonNull(JsonDocument.tree(Wire.bytes(page.body())));
+    /** Follows the cursors, because a node that is slow ends a page before it has read all shards. */
+    private List<String> scan(String prefix) throws Exception {
+        String first = KEYS + "?limit=1000&prefix=" + percent(prefix);
+        List<String> keys = new ArrayList<>();
+        Object cursor = null;
+        do {
+            Answer page = served(wire.http2(Request.get(cursor == null ? first : first + "&cursor=" + cursor)));
+            assertIsJson(page.body());
+            Map<?, ?> fields = (Map<?, ?>) Objects.requireNonNull(JsonDocument.tree(Wire.bytes(page.body())));
+            keys.addAll(listed(fields));
+            cursor = fields.get("cursor");
+        } while (cursor instanceof String);
+        return keys;
+    }
+
+    private static List<String> listed(Map<?, ?> fields) {
         List<String> keys = new ArrayList<>();
         if (fields.get("keys") instanceof List<?> texts) {
             texts.forEach(text -> keys.add(latin((String) text)));
