@@ -68,6 +68,9 @@ public sealed interface ReplicationEffect {
      */
     record Drop(long id, SlotRange slots) implements ReplicationEffect {}
 
+    /** A step of a stream, by which a shard is copied. */
+    sealed interface OfStream extends ReplicationEffect permits StreamEffect {}
+
     /** Read from the disk one page of the notes whose names are in this range. */
     record ReadNotes(long id, Note.Range range) implements ReplicationEffect {}
 

@@ -69,6 +69,9 @@ public sealed interface ReplicationInput {
     /** The {@link ReplicationEffect.Rehash} with this id is done. */
     record Rehashed(long id, long readBytes) implements ReplicationInput {}
 
+    /** News of a stream, by which a shard is copied. */
+    sealed interface OfStream extends ReplicationInput permits StreamInput {}
+
     /** The store's answer to {@link ReplicationEffect.ReadNotes} or {@link ReplicationEffect.WriteNotes}. */
     sealed interface OfNotes extends ReplicationInput {
         long id();

@@ -15,10 +15,14 @@ public enum Feature {
     /** Replicas remove dead keys from their disks. */
     REMOVAL(4),
     /** Replicas move between nodes, and shards are split. */
-    RING_CHANGES(5);
+    RING_CHANGES(5),
+    /** A replica that has the same hash of a slot as the sender stores a write, or confirms a read, without a look-up. */
+    SLOT_AGREEMENT(6),
+    /** A missing shard is copied as a stream into table files, and many shards move at once. */
+    STREAMS(7);
 
     /** The highest feature level that this build supports. */
-    public static final int KNOWN_LEVEL = 5;
+    public static final int KNOWN_LEVEL = 7;
 
     /** The first level at which a node can report that it has finished copying or deleting a shard's data. */
     public static final int REBUILDS_LEVEL = 2;

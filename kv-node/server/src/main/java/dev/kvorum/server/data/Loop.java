@@ -5,6 +5,8 @@ import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
+import dev.kvorum.core.lane.StreamEffect;
+import dev.kvorum.core.lane.StreamInput;
 import dev.kvorum.core.node.data.LaneLoop;
 import dev.kvorum.core.node.data.Lanes;
 import dev.kvorum.core.node.data.LoopInput;
@@ -310,6 +312,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
             case ReplicationEffect.Scan scan -> store().scan(scan, this::step);
             case ReplicationEffect.ReadHashes read -> step(store().hashes(read));
             case ReplicationEffect.Rehash rehash -> store().rehash(rehash, this::step);
+            case StreamEffect stream -> step(new StreamInput.Failed(stream.id(), StreamInput.Cause.BROKEN));
             case ReplicationEffect.RingBehind behind -> LOG.debug("a peer acts under a newer ring: {}", behind);
             case ReplicationEffect.Settled(int lane, long epoch) -> node.onSettled(lane, epoch);
             case ReplicationEffect.Merged() -> node.onMerged();

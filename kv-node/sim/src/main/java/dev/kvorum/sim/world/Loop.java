@@ -8,6 +8,8 @@ import dev.kvorum.core.lane.ReplicationInput.HashesRead;
 import dev.kvorum.core.lane.ReplicationInput.Rehashed;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
+import dev.kvorum.core.lane.StreamEffect;
+import dev.kvorum.core.lane.StreamInput;
 import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.data.LaneLoop;
 import dev.kvorum.core.node.data.Lanes;
@@ -184,6 +186,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             case ReplicationEffect.ReadNotes read -> node.disk().notes.read(read, this::step);
             case ReplicationEffect.ReadHashes read -> readHashes(read);
             case ReplicationEffect.Rehash rehash -> node.later(node.disk().readUs() + 20, () -> rehash(rehash));
+            case StreamEffect stream -> step(new StreamInput.Failed(stream.id(), StreamInput.Cause.BROKEN));
             case ReplicationEffect.RingBehind(var ahead, int shard, long epoch) ->
                 node.rows().onRingBehind(world.indexOf(ahead));
             case ReplicationEffect.Settled(int lane, long epoch) -> node.take(new NodeInput.LaneSettled(lane, epoch));

@@ -17,6 +17,7 @@ import dev.kvorum.core.lane.ReplicationInput.Stored;
 import dev.kvorum.core.lane.ReplicationInput.Submit;
 import dev.kvorum.core.lane.ReplicationInput.Tick;
 import dev.kvorum.core.lane.ShardOutlook;
+import dev.kvorum.core.lane.StreamInput;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.Ring;
@@ -188,6 +189,7 @@ public final class LaneLoop {
             case HashesRead read -> step(laneOf(read.id()), input);
             case Rehashed done -> step(laneOf(done.id()), input);
             case ReplicationInput.OfNotes answer -> step(laneOf(answer.id()), input);
+            case StreamInput news -> step(laneOf(news.id()), input);
             case CheckAsked ignored -> stepAll(input);
             case Tick ignored -> stepAll(input);
             case RingChanged ignored -> stepAll(input);

@@ -30,6 +30,7 @@ import dev.kvorum.core.lane.ReplicationInput.WasAway;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.lane.StreamInput;
 import dev.kvorum.core.rebalance.Departures;
 import dev.kvorum.core.rebalance.Strays;
 import dev.kvorum.core.removal.Obstacle;
@@ -192,6 +193,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             case HashesRead read -> repair.onHashesRead(read);
             case Rehashed done -> repair.onRehashed(done);
             case OfNotes answer -> onNotes(answer);
+            case StreamInput ignored -> {}
             case CheckAsked() -> repair.onCheckAsked();
             case RingChanged change -> onRingChanged(change);
             case MembersChanged(SortedSet<NodeId> alive) -> links.onAlive(alive);
