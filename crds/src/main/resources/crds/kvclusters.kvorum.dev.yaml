@@ -896,7 +896,7 @@ spec:
                 default:
                   approval: "Auto"
                   maxConcurrentMovesPerNode: 2
-                  bytesPerSecondPerNode: "50Mi"
+                  bytesPerSecondPerNode: "128Mi"
                 description: "How data moves when the ring changes."
                 properties:
                   approval:
@@ -910,7 +910,7 @@ spec:
                     anyOf:
                     - type: "integer"
                     - type: "string"
-                    default: "50Mi"
+                    default: "128Mi"
                     description: "Throttle of each node in bytes per second, such\
                       \ as 50Mi."
                     x-kubernetes-int-or-string: true

@@ -24,7 +24,7 @@ public record Rebalance(
         Integer maxConcurrentMovesPerNode,
 
         @JsonPropertyDescription("Throttle of each node in bytes per second, such as 50Mi.")
-        @Default("50Mi")
+        @Default("128Mi")
         @ValidationRule(
                 value = "type(self) == int ? self >= 1 : self.matches('^[1-9][0-9]{0,9}(Ki|Mi|Gi)?$')",
                 messageExpression =
@@ -32,7 +32,7 @@ public record Rebalance(
                                 + " self) + '; use bytes with Ki, Mi or Gi, such as 50Mi'")
         IntOrString bytesPerSecondPerNode) {
 
-    static final IntOrString BYTES_PER_SECOND = new IntOrString("50Mi");
+    static final IntOrString BYTES_PER_SECOND = new IntOrString("128Mi");
     static final Rebalance DEFAULT = new Rebalance(Approval.AUTO, 2, BYTES_PER_SECOND);
 
     public Rebalance {

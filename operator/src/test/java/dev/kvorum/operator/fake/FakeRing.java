@@ -32,7 +32,7 @@ public final class FakeRing {
     private String loss = "none";
     private List<String> holders;
     private List<String> owners;
-    private RingOrder.Throttle throttle = new RingOrder.Throttle(2, 50 << 20);
+    private RingOrder.Throttle throttle = new RingOrder.Throttle(2, 128 << 20);
     private @Nullable String running;
     private boolean isHeld;
     private long epoch = 1;

@@ -42,7 +42,7 @@ final class RingWishes {
                         .toList());
         return List.of(
                 new Command.SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, dice.of(1, 2, 8, 64)),
-                new Command.SetSetting(ClusterSetting.BYTES_PER_SECOND_PER_NODE, dice.of(64 << 10, 50 << 20)),
+                new Command.SetSetting(ClusterSetting.BYTES_PER_SECOND_PER_NODE, dice.of(64 << 10, 128 << 20)),
                 RingPlan.of(state, nodes).command(running == null ? "" : running.id(), 0));
     }
 

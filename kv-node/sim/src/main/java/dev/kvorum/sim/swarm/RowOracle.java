@@ -84,8 +84,7 @@ public final class RowOracle implements Oracle {
 
     private Start start(Node node) {
         var place = Objects.requireNonNull(world.founding().node(node.id()));
-        return new Start(
-                world.founding().clusterId(), 1, place, volumes.get(node.index()), Feature.RING_CHANGES.level());
+        return new Start(world.founding().clusterId(), 1, place, volumes.get(node.index()), Feature.KNOWN_LEVEL);
     }
 
     private Answer apply(Command command) {
@@ -125,6 +124,9 @@ public final class RowOracle implements Oracle {
 
     private void changeRing() {
         mostLagUs = mostLagUs == 0 ? dice.of(2_000, 20_000, 20_000, 200_000) : mostLagUs;
+        if (world.healing().has(Feature.STREAMS)) {
+            must(new Command.RaiseFeatureLevel(Feature.STREAMS.level()));
+        }
         RingWishes.draw(state, dice).forEach(this::must);
         tell();
     }

@@ -1,5 +1,6 @@
 package dev.kvorum.core.authority.command;
 
+import dev.kvorum.core.ring.Feature;
 import java.util.Arrays;
 
 /** A number that applies to the whole cluster. Stored by ordinal, so constants may only be appended. */
@@ -7,7 +8,10 @@ public enum ClusterSetting {
     /** How many shards one node may be sending or receiving at the same time during a ring change. */
     MAX_CONCURRENT_MOVES_PER_NODE("maxConcurrentMovesPerNode", 2, 1, 64),
     /** How many bytes per second a node may send or receive to move shards during a ring change. */
-    BYTES_PER_SECOND_PER_NODE("bytesPerSecondPerNode", 50L << 20, 64L << 10, 100L << 30);
+    BYTES_PER_SECOND_PER_NODE("bytesPerSecondPerNode", 128L << 20, 64L << 10, 100L << 30);
+
+    /** The default rate of builds without streams, which apply the same log and must reach the same state. */
+    private static final long PAGES_BYTES_PER_SECOND = 50L << 20;
 
     private final String word;
     private final long standard;
@@ -41,8 +45,9 @@ public enum ClusterSetting {
     }
 
     /** The value that applies until a command sets another one. */
-    public long standard() {
-        return standard;
+    public long standard(int featureLevel) {
+        boolean isForPages = this == BYTES_PER_SECOND_PER_NODE && featureLevel < Feature.STREAMS.level();
+        return isForPages ? PAGES_BYTES_PER_SECOND : standard;
     }
 
     public boolean allows(long value) {

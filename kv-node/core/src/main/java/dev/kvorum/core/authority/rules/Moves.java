@@ -1,6 +1,5 @@
 package dev.kvorum.core.authority.rules;
 
-import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.state.Draft;
 import dev.kvorum.core.authority.state.NodeEntry;
@@ -27,16 +26,14 @@ final class Moves {
 
     private final Draft draft;
     private final RingTarget target;
-    private final long mostPerNode;
-    private final long bytesPerSecond;
-    /** For each node, how many shards it is sending or receiving. */
+    private final MoveLimits limits;
+    /** For each node, how many of its moves are in the stage {@code copying}. */
     private final TreeMap<NodeId, Integer> busy = new TreeMap<>();
 
     private Moves(Draft draft) {
         this.draft = draft;
         this.target = draft.history.target();
-        this.mostPerNode = draft.setting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE);
-        this.bytesPerSecond = draft.setting(ClusterSetting.BYTES_PER_SECOND_PER_NODE) / mostPerNode;
+        this.limits = MoveLimits.of(draft.featureLevel, draft::setting);
     }
 
     static void advance(Draft draft) {
@@ -95,7 +92,7 @@ final class Moves {
             draft.announce(row.advancedTo(Move.Stage.CANCELLING));
         } else {
             occupy(move);
-            draft.put(shard.with(row.withMove(new Move(move.source(), move.target(), move.stage(), bytesPerSecond))));
+            draft.put(shard.with(row.withMove(move.withRate(limits.bytesPerSecond()))));
         }
     }
 
@@ -109,7 +106,7 @@ final class Moves {
         if (wanted(row).containsAll(row.replicas())) {
             draft.announce(row.orderedBy(wanted(row)));
         } else if (mayMove(row)) {
-            target.nextMoves(row, node -> draft.node(node).node().zone(), bytesPerSecond).stream()
+            target.nextMoves(row, node -> draft.node(node).node().zone(), limits.bytesPerSecond()).stream()
                     .filter(move -> isFree(move.source()) && isFree(move.target()) && isWanted(row, move))
                     .findFirst()
                     .ifPresent(move -> {
@@ -137,7 +134,7 @@ final class Moves {
     }
 
     private boolean isFree(NodeId node) {
-        return busy.getOrDefault(node, 0) < mostPerNode;
+        return busy.getOrDefault(node, 0) < limits.mostCopying();
     }
 
     private void occupy(Move move) {

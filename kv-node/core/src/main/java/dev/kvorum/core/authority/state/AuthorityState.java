@@ -105,7 +105,7 @@ public record AuthorityState(
 
     /** The value of a setting, or its default if no command has set it. */
     public long setting(ClusterSetting setting) {
-        return settings.getOrDefault(setting, setting.standard());
+        return settings.getOrDefault(setting, setting.standard(featureLevel));
     }
 
     /** The row of each shard, in order of shard numbers. */

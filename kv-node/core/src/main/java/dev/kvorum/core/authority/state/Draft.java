@@ -135,6 +135,6 @@ public final class Draft {
     }
 
     public long setting(ClusterSetting setting) {
-        return settings.getOrDefault(setting, setting.standard());
+        return settings.getOrDefault(setting, setting.standard(featureLevel));
     }
 }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param source the node that leaves the replica set
  * @param target the node that takes its place
- * @param bytesPerSecond the highest rate at which the target copies the shard
+ * @param bytesPerSecond the highest rate at which the target copies the shard. Streams share it: it is then the limit
+ *     for all of a node's moves together
  */
 public record Move(NodeId source, NodeId target, Stage stage, long bytesPerSecond) {
 
@@ -51,6 +52,10 @@ public record Move(NodeId source, NodeId target, Stage stage, long bytesPerSecon
 
     public boolean involves(NodeId node) {
         return source.equals(node) || target.equals(node);
+    }
+
+    public Move withRate(long nextBytesPerSecond) {
+        return new Move(source, target, stage, nextBytesPerSecond);
     }
 
     Move at(Stage next) {

@@ -6,6 +6,7 @@ import dev.kvorum.core.authority.command.Command.Found;
 import dev.kvorum.core.authority.command.Command.Register;
 import dev.kvorum.core.authority.command.CommandId;
 import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.command.ShardEpoch;
 import dev.kvorum.core.authority.command.Start;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.command.VolumeId;
@@ -63,6 +64,14 @@ public final class Cluster {
         Rules.Applied applied = rules.apply(state, ++index, submission);
         state = applied.state();
         return applied.answer();
+    }
+
+    /** Lets the node report that it has settled on every shard. */
+    public void passBarriers(int node) {
+        List<ShardEpoch> all = state.shards().stream()
+                .map(shard -> new ShardEpoch(shard.shard(), shard.epoch()))
+                .toList();
+        apply(new Command.BarrierPassed(id(node), volume(100 + node), all));
     }
 
     RefusalCode refusal(Command command) {

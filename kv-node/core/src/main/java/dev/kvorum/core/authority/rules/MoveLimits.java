@@ -1,0 +1,31 @@
+package dev.kvorum.core.authority.rules;
+
+import dev.kvorum.core.authority.command.ClusterSetting;
+import dev.kvorum.core.ring.Feature;
+import java.util.function.ToLongFunction;
+
+/**
+ * What the cluster's settings allow the moves of one node.
+ *
+ * <p>A move spends most of its time at barriers unless its shard is large. So with {@link Feature#STREAMS} more moves
+ * begin than may send data, and the node's shell lets them stream in turn, within the node's rate. Pages have no such
+ * queue, so there each move that has begun may copy, at an equal part of that rate.
+ *
+ * @param mostCopying how many moves in the stage {@code copying} a node may be the source or target of
+ * @param bytesPerSecond the rate that each move carries
+ */
+public record MoveLimits(long mostCopying, long bytesPerSecond) {
+
+    private static final int MOVES_PER_STREAM = 8;
+
+    /** The highest value of the setting, so that every stream that it allows has a move. */
+    private static final int MOST_COPYING = 64;
+
+    public static MoveLimits of(int featureLevel, ToLongFunction<ClusterSetting> settings) {
+        long atOnce = settings.applyAsLong(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE);
+        long rate = settings.applyAsLong(ClusterSetting.BYTES_PER_SECOND_PER_NODE);
+        return featureLevel >= Feature.STREAMS.level()
+                ? new MoveLimits(Math.min(MOST_COPYING, MOVES_PER_STREAM * atOnce), rate)
+                : new MoveLimits(atOnce, rate / atOnce);
+    }
+}

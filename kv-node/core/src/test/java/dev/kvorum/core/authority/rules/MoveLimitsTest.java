@@ -1,0 +1,84 @@
+package dev.kvorum.core.authority.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.ClusterSetting;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.Start;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.change.Move;
+import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.core.ring.change.Weights;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests how many moves begin, and at which rate, when node 3 is to take half of the 256 shards of node 0. */
+class MoveLimitsTest {
+
+    private static final long MI = 1 << 20;
+
+    private final Cluster cluster = Cluster.running(3);
+
+    @BeforeEach
+    void updateAndSplit() {
+        for (int node = 0; node < 4; node++) {
+            Start old = Cluster.start(node, 100 + node, 2);
+            cluster.apply(new Command.Register(
+                    new Start(old.clusterId(), old.generation(), old.node(), old.volume(), Feature.KNOWN_LEVEL)));
+        }
+        for (int shards = 16; shards <= 256; shards *= 2) {
+            must(new Command.SplitShards(shards));
+        }
+        IntStream.range(0, 3).forEach(cluster::passBarriers);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 2, 25", "6, 2, 25", "7, 16, 128"})
+    void theDefaultsOfOlderBuildsHoldUntilShardsAreStreamed(int level, int moves, long mebibytes) {
+        must(new Command.RaiseFeatureLevel(level));
+        grow();
+
+        assertThat(moves()).hasSize(moves).allMatch(move -> move.bytesPerSecond() == mebibytes * MI);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, 1, 1, 64", "6, 32, 32, 2", "7, 1, 8, 64", "7, 4, 32, 64", "7, 64, 64, 64"})
+    void pagesDivideTheRateAndStreamsShareIt(int level, int atOnce, int moves, long mebibytes) {
+        must(new Command.RaiseFeatureLevel(level));
+        must(new Command.SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, atOnce));
+        must(new Command.SetSetting(ClusterSetting.BYTES_PER_SECOND_PER_NODE, 64 * MI));
+        grow();
+
+        assertThat(moves()).hasSize(moves).allMatch(move -> move.bytesPerSecond() == mebibytes * MI);
+    }
+
+    @Test
+    void aRunningChangeSpeedsUpWhenTheLevelRises() {
+        grow();
+        must(new Command.RaiseFeatureLevel(Feature.STREAMS.level()));
+
+        assertThat(moves()).hasSize(16).allMatch(move -> move.bytesPerSecond() == 128 * MI);
+    }
+
+    private void grow() {
+        Weights four = Weights.of(IntStream.range(0, 4).mapToObj(Cluster::place).toList());
+        must(RingPlan.of(cluster.state, four).command("", 0));
+    }
+
+    private void must(Command command) {
+        assertThat(cluster.apply(command)).isInstanceOf(Answer.Done.class);
+    }
+
+    private List<Move> moves() {
+        return cluster.state.rows().stream()
+                .map(Row::move)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+}
