@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.rocksdb.RocksDBException;
@@ -223,6 +224,11 @@ public final class NodeStorage implements AutoCloseable {
     /** Looks an object up in memory and files; may wait for the disk. Never returns {@link Read.NeedsIo}. */
     public Read getBlocking(int slot, int bucket, byte[] key) {
         return reader.get(Family.DATA, StoredKey.of(slot, bucket, key));
+    }
+
+    /** As {@link #getBlocking}, for several {@link StoredKey}s at once. The answers are in the order of the keys. */
+    public List<Read> getAllBlocking(List<byte[]> storedKeys) {
+        return reader.getAll(Family.DATA, storedKeys);
     }
 
     /**

@@ -9,6 +9,9 @@ import dev.kvorum.storage.rocks.RocksStore;
 import dev.kvorum.storage.rocks.StoredKey;
 import dev.kvorum.storage.rocks.StoredTree;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -54,6 +57,25 @@ final class StoreReader {
             return answer(store.get(family, key));
         } catch (RocksDBException failure) {
             return new Read.Damaged(damages.met(failure));
+        } finally {
+            gate.exit();
+        }
+    }
+
+    /** Looks keys up together. Each gets the answer that {@link #get} would give, in the order of the keys. */
+    List<Read> getAll(Family family, List<byte[]> keys) {
+        if (!gate.enter()) {
+            return Collections.nCopies(keys.size(), new Read.Closed());
+        }
+        try {
+            List<Read> reads = new ArrayList<>(keys.size());
+            for (byte[] value : store.getReadable(family, keys)) {
+                // Only a single look-up tells an absent key from an unreadable one. Bloom filters make it cheap.
+                reads.add(value == null ? get(family, keys.get(reads.size())) : new Read.Found(value));
+            }
+            return reads;
+        } catch (RocksDBException failure) {
+            return Collections.nCopies(keys.size(), new Read.Damaged(damages.met(failure)));
         } finally {
             gate.exit();
         }

@@ -10,11 +10,13 @@ import dev.kvorum.storage.files.Damage;
 import dev.kvorum.storage.files.DurableFiles;
 import dev.kvorum.storage.files.StoreFiles;
 import dev.kvorum.storage.rocks.RocksErrors;
+import dev.kvorum.storage.rocks.WholeIndexes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
@@ -238,6 +240,18 @@ public final class Upkeep {
                 }
             }
         });
+    }
+
+    /**
+     * Rewrites one of the table files that make look-ups dear ({@link WholeIndexes}).
+     *
+     * @return false once there is none left
+     * @throws IOException if it failed, as when a compaction has taken the file; the next call tries again
+     */
+    public boolean partitionOneTable() throws IOException {
+        var found = new AtomicBoolean();
+        whileOpen(() -> found.set(new WholeIndexes(open.store()).rewriteOne()));
+        return found.get();
     }
 
     private interface Work {

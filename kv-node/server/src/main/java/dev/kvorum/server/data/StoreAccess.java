@@ -14,6 +14,7 @@ import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.server.data.LookUps.Miss;
 import dev.kvorum.server.memory.ObjectSize;
 import dev.kvorum.server.thread.Workers;
 import dev.kvorum.storage.NodeStorage;
@@ -25,7 +26,6 @@ import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.storage.rocks.StoredKey;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +52,7 @@ final class StoreAccess {
     private final ObjectCache cache;
     private final Loop loop;
     private final ObjectSize sizes;
+    private final LookUps lookUps;
     final NoteAccess notes;
     private boolean waking;
 
@@ -61,6 +62,7 @@ final class StoreAccess {
         this.storage = storage;
         this.cache = cache;
         this.loop = loop;
+        this.lookUps = new LookUps(new LookUpThreads(loop.context(), storage), this::onRead);
         this.notes = new NoteAccess(vertx, storage, loop, this::wakeSoon);
     }
 
@@ -111,22 +113,35 @@ final class StoreAccess {
     }
 
     void load(long loadId, Key key) {
-        switch (read(key)) {
-            case Read.Found(byte[] value) -> loaded(loadId, value);
-            case Read.Absent() -> loop.take(new Loaded(loadId, KvObject.ABSENT));
-            case Read.NeedsIo() -> readBlocking(key).onComplete(read -> onReadBlocking(loadId, read.result()));
-            case Read.Damaged ignored -> loadFailed(loadId);
-            case Read.Closed() -> loop.take(new LoadFailed(loadId));
+        byte[] stored = stored(key);
+        byte[] cached = cache.get(stored);
+        if (cached == null) {
+            lookUps.begin(new Miss(loadId, key, stored, cache.ticket(stored)));
+        } else {
+            loaded(loadId, cached);
         }
     }
 
-    private void onReadBlocking(long loadId, @Nullable Read read) {
-        if (read instanceof Read.Found(byte[] value)) {
-            loaded(loadId, value);
-        } else if (read instanceof Read.Absent) {
-            loop.take(new Loaded(loadId, KvObject.ABSENT));
+    private void onRead(Miss miss, Read read) {
+        switch (read) {
+            case Read.Found(byte[] value) -> onFound(miss, value);
+            case Read.Absent() -> loop.take(new Loaded(miss.loadId(), KvObject.ABSENT));
+            case Read.Damaged _, Read.NeedsIo _ -> loadFailed(miss.loadId());
+            case Read.Closed() -> loop.take(new LoadFailed(miss.loadId()));
+        }
+    }
+
+    /**
+     * Verifies the checksum of an object that was read from the store, and caches the object. A mismatch is reported as
+     * damage, even though RocksDB noticed nothing.
+     */
+    private void onFound(Miss miss, byte[] value) {
+        if (KvObject.isIntact(value)) {
+            cache.fill(miss.storedKey(), value, miss.ticket());
+            loaded(miss.loadId(), value);
         } else {
-            loadFailed(loadId);
+            storage.damaged(miss.key().slot(), miss.key().bucket(), miss.key().bytes());
+            loadFailed(miss.loadId());
         }
     }
 
@@ -150,36 +165,6 @@ final class StoreAccess {
     private void loadFailed(long loadId) {
         loop.take(new LoadFailed(loadId));
         loop.onStoreTrouble();
-    }
-
-    private Read read(Key key) {
-        byte[] stored = stored(key);
-        byte[] cached = cache.get(stored);
-        if (cached != null) {
-            return new Read.Found(cached);
-        }
-        return kept(key, storage.get(key.slot(), key.bucket(), key.bytes()), cache.ticket(stored));
-    }
-
-    private Future<Read> readBlocking(Key key) {
-        byte[] stored = stored(key);
-        int ticket = cache.ticket(stored);
-        return Workers.call(vertx, () -> storage.getBlocking(key.slot(), key.bucket(), key.bytes()))
-                .map(read -> kept(key, read, ticket));
-    }
-
-    /**
-     * Verifies the checksum of an object that was read from the store, and caches the object. A mismatch is reported as
-     * damage, even though RocksDB noticed nothing.
-     */
-    private Read kept(Key key, Read read, int ticket) {
-        if (read instanceof Read.Found(byte[] value)) {
-            if (!KvObject.isIntact(value)) {
-                return new Read.Damaged(storage.damaged(key.slot(), key.bucket(), key.bytes()));
-            }
-            cache.fill(stored(key), value, ticket);
-        }
-        return read;
     }
 
     private static byte[] stored(Key key) {

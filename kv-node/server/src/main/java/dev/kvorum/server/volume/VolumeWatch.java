@@ -28,15 +28,18 @@ import org.slf4j.LoggerFactory;
  * space of deleted data.
  *
  * <p>Runs on threads of its own, because a large table or a compaction can take minutes. The shared worker threads must
- * stay free for reads, and Vert.x logs a warning if one is blocked for 60 s.
+ * stay free for scans, and Vert.x logs a warning if one is blocked for 60 s.
  */
 public final class VolumeWatch {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeWatch.class);
     private static final int LOOK_MS = 1_000;
-    private static final int TASKS = 4;
+    private static final int TASKS = 5;
     private static final int AFTER_FAILURE_MS = 30_000;
 
-    /** After freeing the space of deleted values, the node rests this many times as long as that took. */
+    /** A delay that ends the repetition of a task. */
+    private static final long NEVER = -1;
+
+    /** After a compaction that it has asked for, the node rests this many times as long as that took. */
     private static final int REST_FACTOR = 4;
 
     private final Vertx vertx;
@@ -70,6 +73,7 @@ public final class VolumeWatch {
         discard.begin();
         repeat(LOOK_MS, new DroppedShards(store, node)::look);
         repeat(LOOK_MS, this::reclaimDeleted);
+        repeat(LOOK_MS, this::partitionOneTable);
         if (config.fileCheckIntervalMs() > 0) {
             repeat(LOOK_MS, this::checkNext);
         }
@@ -91,7 +95,9 @@ public final class VolumeWatch {
      * before the next.
      */
     private void repeat(long delayMs, Callable<Long> task) {
-        vertx.setTimer(delayMs, due -> Workers.call(threads, task).onSuccess(nextMs -> repeat(nextMs, task)));
+        if (delayMs != NEVER) {
+            vertx.setTimer(delayMs, due -> Workers.call(threads, task).onSuccess(nextMs -> repeat(nextMs, task)));
+        }
     }
 
     private long reclaimDeleted() {
@@ -102,6 +108,20 @@ public final class VolumeWatch {
             LOG.warn("the space of deleted values is not free yet: {}", failed.getMessage());
             return AFTER_FAILURE_MS;
         }
+        return restAfter(begunMs);
+    }
+
+    private long partitionOneTable() {
+        long begunMs = Clock.nowMs();
+        try {
+            return upkeep.partitionOneTable() ? restAfter(begunMs) : NEVER;
+        } catch (IOException failed) {
+            LOG.info("a table file without partitions is rewritten later: {}", failed.getMessage());
+            return AFTER_FAILURE_MS;
+        }
+    }
+
+    private static long restAfter(long begunMs) {
         return Math.max(LOOK_MS, REST_FACTOR * (Clock.nowMs() - begunMs));
     }
 

@@ -13,6 +13,7 @@ import org.rocksdb.CompressionOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.HyperClockCache;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.MutableColumnFamilyOptions;
@@ -48,12 +49,14 @@ public final class RocksOptions implements AutoCloseable {
     private static final int USUAL_COMPACTION_TRIGGER = 4;
 
     private final NativeHandles handles = new NativeHandles();
+    private final StorageConfig.Memory memory;
     private final Cache blockCache;
     private final BloomFilter bloom;
     private final FileSizes sizes;
     private final DBOptions database;
 
     public RocksOptions(StorageConfig.Memory memory, LogReplay replay, FileSizes sizes) {
+        this.memory = memory;
         this.sizes = sizes;
         NativeLibrary.load();
         blockCache = handles.own(new HyperClockCache(memory.blockCacheBytes(), 0, -1, false));
@@ -156,7 +159,13 @@ public final class RocksOptions implements AutoCloseable {
                 // Indexes and filters count against the cache: otherwise memory would grow with the data.
                 .setCacheIndexAndFilterBlocks(true)
                 .setCacheIndexAndFilterBlocksWithHighPriority(true)
-                .setPinL0FilterAndIndexBlocksInCache(true);
+                .setPinL0FilterAndIndexBlocksInCache(true)
+                // Once they outgrow the cache, a look-up reads one block of each instead of those of a whole file.
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setMetadataBlockSize(BLOCK_BYTES)
+                .setPinTopLevelIndexAndFilter(true)
+                .setEnableIndexCompression(false);
     }
 
     private ColumnFamilyOptions common() {
@@ -178,6 +187,10 @@ public final class RocksOptions implements AutoCloseable {
                 .setBottommostCompressionOptions(handles.own(new CompressionOptions())
                         .setLevel(ZSTD_LEVEL)
                         .setEnabled(true));
+    }
+
+    long blockCacheBytes() {
+        return memory.blockCacheBytes();
     }
 
     long blockCacheUsageBytes() {

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -181,9 +182,16 @@ public final class RocksStore implements AutoCloseable {
     }
 
     /**
-     * Looks a key up in memory only, and throws if the answer would need the disk. RocksDB also has calls that report
-     * this without an exception, but this one is 20 % faster for a found key and 45 % for an absent one. The exception
-     * costs 5 µs more, which is little beside the disk read that follows.
+     * Looks keys up together, which costs a fifth less than one by one; may wait for the disk. <b>A null does not mean
+     * that the key is absent</b>: RocksDB's Java API also returns it for a key that it failed to read.
+     */
+    public List<? extends byte @Nullable []> getReadable(Family family, List<byte[]> keys) throws RocksDBException {
+        return database.multiGetAsList(fromAnywhere, Collections.nCopies(keys.size(), family(family)), keys);
+    }
+
+    /**
+     * Looks a key up in memory only, and throws if the answer would need the disk. RocksDB's calls that report this
+     * without an exception take some errors for an absent key.
      *
      * @throws RocksDBException with the status Incomplete when the answer is not in memory
      */
@@ -308,6 +316,10 @@ public final class RocksStore implements AutoCloseable {
     /** Makes a running {@link #compact}, and every later one, fail with the status Incomplete. No data are lost. */
     public void cancelCompactions() {
         manualCompactions.setCanceled(true);
+    }
+
+    long blockCacheBytes() {
+        return options.blockCacheBytes();
     }
 
     public long blockCacheUsageBytes() {

@@ -1,0 +1,98 @@
+package dev.kvorum.server.data;
+
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.storage.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Looks up the keys that one event loop's object cache lacks. The misses of a turn go to another thread as one batch,
+ * and come back together. On a slow disk they go as several batches, so that their waits overlap.
+ *
+ * <p>While few keys need the disk, the loop first asks RocksDB's memory, where Bloom filters answer for absent keys at
+ * once. A try that fails costs more than half as much as the look-up itself, so a turn has at most one such, and none
+ * while the batches are full of stored keys.
+ */
+final class LookUps {
+
+    /** A batch should take about this long, because each of its keys waits for all the others. */
+    private static final long BATCH_NANOS = 1_000_000;
+
+    private static final int MOST_BATCH_KEYS = 64;
+
+    /** After a batch that found this many keys, the loop does not try RocksDB's memory. */
+    private static final int MANY_FOUND = 3;
+
+    /** Each batch changes the estimated time of a look-up by this part of the difference. */
+    private static final int SMOOTHING = 8;
+
+    /**
+     * A key that the object cache lacks.
+     *
+     * @param ticket the object cache's ticket for the key, taken before the look-up
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Miss(long loadId, Key key, byte[] storedKey, int ticket) {}
+
+    /** The answers for a batch, in its order, and how long the store took for them. */
+    record Answers(List<Read> reads, long nanos) {}
+
+    /** The store, as an event loop reaches it. Calls back on that loop. */
+    interface Store {
+        /** Never waits for the disk, and may answer {@link Read.NeedsIo} instead. */
+        Read fromMemory(Key key);
+
+        void fromDisk(List<Miss> batch, Consumer<Answers> then);
+
+        /** Runs the task when the loop has handled the inputs that wait now. */
+        void afterTurn(Runnable task);
+    }
+
+    private final Store store;
+    private final BiConsumer<Miss, Read> listener;
+    private List<Miss> misses = new ArrayList<>();
+    private boolean triesMemory = true;
+    private long nanosPerKey;
+
+    /** @param listener gets the answer for each miss once, possibly before {@link #begin} returns */
+    LookUps(Store store, BiConsumer<Miss, Read> listener) {
+        this.store = store;
+        this.listener = listener;
+    }
+
+    void begin(Miss miss) {
+        if (misses.isEmpty()) {
+            Read read = triesMemory ? store.fromMemory(miss.key()) : new Read.NeedsIo();
+            if (!(read instanceof Read.NeedsIo)) {
+                listener.accept(miss, read);
+                return;
+            }
+            store.afterTurn(this::send);
+        }
+        misses.add(miss);
+    }
+
+    private void send() {
+        List<Miss> all = misses;
+        misses = new ArrayList<>();
+        int mostKeys = Math.clamp(BATCH_NANOS / Math.max(1, nanosPerKey), 1, MOST_BATCH_KEYS);
+        int batches = Math.ceilDiv(all.size(), mostKeys);
+        for (int i = 0; i < batches; i++) {
+            List<Miss> batch = all.subList(all.size() * i / batches, all.size() * (i + 1) / batches);
+            store.fromDisk(batch, answers -> onAnswers(batch, answers));
+        }
+    }
+
+    private void onAnswers(List<Miss> batch, Answers answers) {
+        nanosPerKey += (answers.nanos() / batch.size() - nanosPerKey) / SMOOTHING;
+        int found = 0;
+        for (int i = 0; i < batch.size(); i++) {
+            Read read = answers.reads().get(i);
+            found += read instanceof Read.Found ? 1 : 0;
+            listener.accept(batch.get(i), read);
+        }
+        triesMemory = found < MANY_FOUND;
+    }
+}

@@ -1,0 +1,67 @@
+package dev.kvorum.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.storage.rocks.StoredKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests look-ups in batches. */
+class LookUpsIT {
+
+    private final Volume volume;
+
+    LookUpsIT(@TempDir Path directory) {
+        this.volume = new Volume(directory);
+    }
+
+    @Test
+    void aBatchAnswersForEachKeyInItsOrder() {
+        NodeStorage storage = volume.open();
+        try (storage) {
+            Volume.writeTogether(storage, 1, 10);
+            List<Read> reads = storage.getAllBlocking(keys(LongStream.of(7, 11, 2, 7)));
+            assertThat(reads).hasSize(4);
+            assertThat(Volume.value(reads.get(0))).isEqualTo(Volume.value(7));
+            assertThat(reads.get(1)).isEqualTo(new Read.Absent());
+            assertThat(Volume.value(reads.get(2))).isEqualTo(Volume.value(2));
+            assertThat(Volume.value(reads.get(3))).isEqualTo(Volume.value(7));
+        }
+        assertThat(storage.getAllBlocking(keys(LongStream.of(7, 11))))
+                .containsExactly(new Read.Closed(), new Read.Closed());
+    }
+
+    @Test
+    void keysInADamagedBlockAreDamagedAndTheOthersOfTheBatchAreFound() throws IOException {
+        try (NodeStorage storage = volume.open()) {
+            Volume.writeTogether(storage, 1, 5_000);
+        }
+        Path table;
+        try (NodeStorage storage = volume.open()) {
+            table = storage.upkeep().tables().stream()
+                    .max(Comparator.comparingLong(Upkeep.Table::sizeBytes))
+                    .orElseThrow()
+                    .file();
+        }
+        Harm.FLIP.to(table, table, Files.size(table) / 3);
+        try (NodeStorage storage = volume.open()) {
+            List<Read> reads = storage.getAllBlocking(keys(LongStream.rangeClosed(1, 5_000)));
+            assertThat(reads)
+                    .filteredOn(read -> !(read instanceof Read.Found))
+                    .hasSizeBetween(1, 30)
+                    .hasOnlyElementsOfType(Read.Damaged.class);
+            assertThat(storage.damage()).isPresent();
+        }
+    }
+
+    private static List<byte[]> keys(LongStream numbers) {
+        return numbers.mapToObj(number -> StoredKey.of(Volume.slot(number), 1, Volume.key(number)))
+                .toList();
+    }
+}
