@@ -2,6 +2,7 @@ package dev.kvorum.storage;
 
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.storage.commit.AwaitedCommit;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.CommitStats;
 import dev.kvorum.storage.commit.Committer;
@@ -17,13 +18,16 @@ import dev.kvorum.storage.files.StoreFiles;
 import dev.kvorum.storage.files.VolumeFiles;
 import dev.kvorum.storage.recovery.Arrival;
 import dev.kvorum.storage.recovery.ArrivalRecord;
+import dev.kvorum.storage.recovery.Passage;
+import dev.kvorum.storage.rocks.RocksErrors;
 import dev.kvorum.storage.rocks.RocksStore;
 import dev.kvorum.storage.rocks.StorageConfig;
 import dev.kvorum.storage.rocks.StoredKey;
+import dev.kvorum.storage.transfer.StoreParts;
+import dev.kvorum.storage.transfer.Transfers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -46,10 +50,11 @@ public final class NodeStorage implements AutoCloseable {
     private final Gate reading = new Gate();
     private final Garbage garbage = new Garbage();
     private final StoreReader reader;
+    private final Transfers transfers;
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Arrival arrival;
 
-    NodeStorage(OpenStore open, Arrival arrival, long queueLimitBytes) {
+    NodeStorage(OpenStore open, Arrival arrival, long queueLimitBytes, Passage passage) {
         this.open = open;
         this.arrival = arrival;
         this.reader = new StoreReader(open.store(), open.damages(), reading);
@@ -58,6 +63,9 @@ public final class NodeStorage implements AutoCloseable {
         String volumeId = volume.identity().volumeId();
         this.start = new VolumeStarted(volumeId, volume.boot(), new SecureRandom().nextLong(), mark.synced());
         this.committer = new Committer(open.sink(), open.space(), mark.committed(), queueLimitBytes);
+        this.transfers = new Transfers(
+                new StoreParts(open.store(), volume, open.sink(), open.damages(), open.space(), committer, passage),
+                reading);
         committer.start();
     }
 
@@ -318,8 +326,7 @@ public final class NodeStorage implements AutoCloseable {
 
     /** Records damage that RocksDB did not notice: an object that does not match its own checksum. */
     public Damage damaged(int slot, int bucket, byte[] key) {
-        String place = "%d/%d/%s".formatted(slot, bucket, HexFormat.of().formatHex(key));
-        Damage damage = new Damage(StoreFiles.ROCKSDB, "the object " + place + " does not match its checksum");
+        Damage damage = RocksErrors.damagedObject(StoredKey.of(slot, bucket, key));
         if (reading.enter()) {
             try {
                 open.damages().meet(damage);
@@ -346,6 +353,10 @@ public final class NodeStorage implements AutoCloseable {
 
     public Upkeep upkeep() {
         return new Upkeep(open, reading, committer, garbage);
+    }
+
+    public Transfers transfers() {
+        return transfers;
     }
 
     /** Statistics of the write batches and syncs so far. Never blocks. */
@@ -393,6 +404,7 @@ public final class NodeStorage implements AutoCloseable {
             // that the node stops before Kubernetes kills it for taking too long.
             open.store().cancelCompactions();
             reading.close();
+            transfers.closeAll();
             if (broken().isEmpty()) {
                 open.sink().catchUp();
             }

@@ -240,10 +240,20 @@ final class Opening {
         // as both acknowledged and synced.
         CommitMark start = new CommitMark(reached, reached, cache, found.completeness(), starts.boot() + 1);
         NodeStorage storage = openForWriting(lock, starts, start, found.replay());
+        recoverImports(storage);
         return switch (found.completeness()) {
             case COMPLETE -> new Recovery.Clean(storage);
             case OWES_MERGE -> new Recovery.AfterKernelRestart(storage, reached, synced);
         };
+    }
+
+    private static void recoverImports(NodeStorage storage) throws IOException, RocksDBException {
+        try {
+            storage.transfers().recover(slots -> storage.tree().rehash(slots).isPresent());
+        } catch (IOException | RocksDBException failed) {
+            storage.close();
+            throw failed;
+        }
     }
 
     /**
@@ -269,7 +279,7 @@ final class Opening {
             RocksSink sink = opened.own(new RocksSink(store, volume, damages, kept(store), room));
             OpenStore open = new OpenStore(lock, store, volume, sink, damages, space);
             Arrival arrival = ArrivalRecord.read(store.get(Family.META, RocksStore.arrivalKey()));
-            return new NodeStorage(open, arrival, config.memory().queueBytes());
+            return new NodeStorage(open, arrival, config.memory().queueBytes(), passage);
         } catch (IOException | RocksDBException failed) {
             opened.close();
             throw failed;

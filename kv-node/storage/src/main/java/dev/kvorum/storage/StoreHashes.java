@@ -2,6 +2,7 @@ package dev.kvorum.storage;
 
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.storage.commit.AwaitedCommit;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.storage.rocks.Rehash;

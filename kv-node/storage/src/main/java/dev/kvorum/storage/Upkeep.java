@@ -2,6 +2,7 @@ package dev.kvorum.storage;
 
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.storage.commit.AwaitedCommit;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.Committer;
 import dev.kvorum.storage.commit.Gate;
@@ -152,13 +153,13 @@ public final class Upkeep {
         }
     }
 
-    /** Marks the volume with the newest format number, so that older releases refuse it. Durable on return. */
-    public void raiseFormat() throws IOException {
+    /** Marks the volume with at least this format number, so that older releases refuse it. Durable on return. */
+    public void raiseFormat(int format) throws IOException {
         if (!gate.enter()) {
             throw new IOException("the storage is closed");
         }
         try {
-            open.volume().raiseFormat();
+            open.volume().raiseFormat(format);
         } finally {
             gate.exit();
         }

@@ -36,7 +36,7 @@ class FormatIT {
         // This release takes an empty file "commit" for damage, but a newer format may allow one. So the open must
         // refuse the format before it looks at that file.
         Harm.EMPTY.to(volume.dataDir().resolve(StoreFiles.COMMIT), volume.directory(), 0);
-        assertRefused("it has format 3, the newest one known here is 2");
+        assertRefused("it has format 4, the newest one known here is 3");
     }
 
     @Test
@@ -51,7 +51,7 @@ class FormatIT {
         Path file = volume.dataDir().resolve(StoreFiles.IDENTITY);
         try (NodeStorage storage = volume.open()) {
             assertThat(IdentityFile.format(file)).isOne();
-            storage.upkeep().raiseFormat();
+            storage.upkeep().raiseFormat(IdentityFile.RING_CHANGES);
             storage.becomeNode(new NodeId(1, 2, 3));
         }
         volume.open().close();

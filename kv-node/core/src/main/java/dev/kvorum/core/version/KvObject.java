@@ -204,7 +204,12 @@ public final class KvObject {
 
     /** Whether the checksum of an encoded object matches its bytes. Works for every version of the binary form. */
     public static boolean isIntact(byte[] bytes) {
-        return KvObjectCodec.isIntact(bytes);
+        return isIntact(bytes, 0, bytes.length);
+    }
+
+    /** The same for an encoded object within a larger array. */
+    public static boolean isIntact(byte[] bytes, int offset, int length) {
+        return KvObjectCodec.isIntact(bytes, offset, length);
     }
 
     /**

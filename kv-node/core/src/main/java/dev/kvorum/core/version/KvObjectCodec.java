@@ -45,17 +45,18 @@ final class KvObjectCodec {
         for (Sibling sibling : siblings) {
             write(sibling, out);
         }
-        return out.putInt(checksum(out.array(), out.size())).toBytes();
+        return out.putInt(checksum(out.array(), 0, out.size())).toBytes();
     }
 
-    static boolean isIntact(byte[] bytes) {
-        int end = bytes.length - CHECKSUM_BYTES;
-        return end >= 0 && checksum(bytes, end) == new WireReader(bytes, end, CHECKSUM_BYTES).getInt();
+    static boolean isIntact(byte[] bytes, int offset, int length) {
+        int covered = length - CHECKSUM_BYTES;
+        return covered >= 0
+                && checksum(bytes, offset, covered) == new WireReader(bytes, offset + covered, CHECKSUM_BYTES).getInt();
     }
 
     static KvObject decode(byte[] bytes) {
         int end = bytes.length - CHECKSUM_BYTES;
-        if (!isIntact(bytes)) {
+        if (!isIntact(bytes, 0, bytes.length)) {
             throw new MalformedException("object of " + bytes.length + " bytes is damaged: its checksum differs");
         }
         WireReader in = new WireReader(bytes, 0, end);
@@ -136,9 +137,9 @@ final class KvObjectCodec {
         return capacity;
     }
 
-    private static int checksum(byte[] bytes, int length) {
+    private static int checksum(byte[] bytes, int offset, int length) {
         CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
+        crc.update(bytes, offset, length);
         return (int) crc.getValue();
     }
 }

@@ -276,7 +276,10 @@ final class AuthorityShell implements CommitListener {
                 links.send(to, new ControlMessage.Command(message));
             case AuthorityEffect.Call(String host, var ports, AuthorityMessage message) ->
                 links.call(host, ports.membership(), new ControlMessage.Command(message));
-            case AuthorityEffect.RingChanged(Ring ring, AuthorityState state) -> node.adopt(ring, state);
+            case AuthorityEffect.RingChanged(Ring ring, AuthorityState state) -> {
+                format.before(state);
+                node.adopt(ring, state);
+            }
             case AuthorityEffect.Registered(Answer.Registered answer) -> node.onRegistered(answer);
             case AuthorityEffect.RegistrationRefused(RefusalCode code, String detail) -> node.onRefused(code, detail);
             case AuthorityEffect.RegistrationWaits(RefusalCode code, String reason) -> node.onWaits(code, reason);

@@ -5,36 +5,51 @@ import dev.kvorum.core.authority.state.StoredState;
 import dev.kvorum.core.node.AuthorityGroupWrite;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.files.IdentityFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * Raises the volume's format number before the node first stores a state of the authority that may contain ring
- * changes. An older release then refuses to start. Otherwise it would mistake that state for damage, and discard the
- * node's data.
+ * Raises the volume's format number before the node stores what an older release would misread, so that the release
+ * refuses to start. It would mistake a state of the authority with ring changes for damage, and discard the node's
+ * data. And it would neither replay staged writes nor finish an ingestion.
  */
 final class VolumeFormat {
     private final NodeStorage store;
-    private boolean raised;
+    private int raisedTo;
 
     VolumeFormat(NodeStorage store) {
         this.store = store;
     }
 
-    /**
-     * Raises the volume's format number if this write of the authority's state is the first that older releases cannot
-     * read. In that case it blocks until the number is on disk, so that the new state is never stored under the old
-     * number.
-     */
+    /** Raises the number for the state that this write stores. */
     void before(AuthorityGroupWrite write, AuthorityState applied) {
-        if (!raised && stateAfter(write, applied).features().contains(Feature.RING_CHANGES)) {
+        if (raisedTo < IdentityFile.FORMAT) {
+            before(stateAfter(write, applied));
+        }
+    }
+
+    /**
+     * Raises the number if this state is the first whose features need a higher one. In that case it blocks until the
+     * number is on disk. Called before the state is stored, and before the lanes hear of it.
+     */
+    void before(AuthorityState state) {
+        if (state.features().contains(Feature.STREAMS)) {
+            raiseTo(IdentityFile.STREAMS);
+        } else if (state.features().contains(Feature.RING_CHANGES)) {
+            raiseTo(IdentityFile.RING_CHANGES);
+        }
+    }
+
+    private void raiseTo(int format) {
+        if (raisedTo < format) {
             try {
-                store.upkeep().raiseFormat();
+                store.upkeep().raiseFormat(format);
                 new FoundingDocument(store).raiseForm();
             } catch (IOException failed) {
                 throw new UncheckedIOException(failed);
             }
-            raised = true;
+            raisedTo = format;
         }
     }
 

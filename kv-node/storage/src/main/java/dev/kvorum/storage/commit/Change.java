@@ -1,5 +1,6 @@
 package dev.kvorum.storage.commit;
 
+import java.io.IOException;
 import java.util.List;
 
 /**
@@ -54,6 +55,32 @@ public sealed interface Change {
         @Override
         public int sizeBytes() {
             return 2 * Short.BYTES;
+        }
+    }
+
+    /** XORs these hashes into the leaves of the hash tree, the first of them into that of slot {@code first}. */
+    record AddHashes(int first, long[] hashes) implements Change {
+        @Override
+        public int sizeBytes() {
+            return hashes.length * Long.BYTES;
+        }
+    }
+
+    /**
+     * A change that the committer computes when all earlier operations are written, and that begins the next batch. So
+     * no write comes between a look at the store and the change. It is never part of {@link Together}.
+     */
+    record Deferred(Step step) implements Change {
+
+        /** Holds up all writes while it runs. If it throws, that counts as a failed write. */
+        @FunctionalInterface
+        public interface Step {
+            Change run() throws IOException;
+        }
+
+        @Override
+        public int sizeBytes() {
+            return 0;
         }
     }
 

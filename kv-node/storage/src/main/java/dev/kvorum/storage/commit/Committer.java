@@ -265,7 +265,7 @@ public final class Committer implements AutoCloseable {
      */
     private Durability fillBatch(WriteOp first) throws IOException {
         Durability strongest = first.durability();
-        sink.add(first.change());
+        sink.add(first.change() instanceof Change.Deferred(var step) ? step.run() : first.change());
         for (WriteOp op = next(); op != null; op = next()) {
             answers.add(take(op));
             sink.add(op.change());
@@ -276,7 +276,11 @@ public final class Committer implements AutoCloseable {
 
     private @Nullable WriteOp next() {
         WriteOp next = takenBytes < BATCH_BYTES ? queue.peek() : null;
-        return next == null || next.change() instanceof Change.FreeSlots ? null : queue.poll();
+        return next == null || beginsBatch(next.change()) ? null : queue.poll();
+    }
+
+    private static boolean beginsBatch(Change change) {
+        return change instanceof Change.FreeSlots || change instanceof Change.Deferred;
     }
 
     /**

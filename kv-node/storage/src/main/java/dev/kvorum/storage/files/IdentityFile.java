@@ -12,11 +12,14 @@ import java.util.Optional;
  */
 public final class IdentityFile {
 
-    /**
-     * The newest format of the volume that this release knows. Unlike in format 1, the authority's state in it may
-     * describe shards that are moving between nodes.
-     */
-    public static final int FORMAT = 2;
+    /** The format in which the authority's state may describe shards that are moving between nodes. */
+    public static final int RING_CHANGES = 2;
+
+    /** The format that may also hold staged writes and ingested files. */
+    public static final int STREAMS = 3;
+
+    /** The newest format of the volume that this release knows. */
+    public static final int FORMAT = STREAMS;
 
     /** The format of a new volume. It is raised only when the cluster uses features that need a later one. */
     private static final int FIRST = 1;

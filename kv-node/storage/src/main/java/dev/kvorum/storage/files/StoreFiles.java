@@ -64,6 +64,11 @@ public record StoreFiles(Path dataDir) {
         return dataDir.resolve(ROCKSDB);
     }
 
+    /** Where imports write their table files. Whatever a crash left here may be deleted. */
+    public Path imports() {
+        return store().resolve("imports");
+    }
+
     public Path identity() {
         return dataDir.resolve(IDENTITY);
     }

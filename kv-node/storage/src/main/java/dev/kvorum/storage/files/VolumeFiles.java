@@ -64,9 +64,9 @@ public final class VolumeFiles implements AutoCloseable {
         }
     }
 
-    public synchronized void raiseFormat() throws IOException {
-        if (IdentityFile.format(names.identity()) < IdentityFile.FORMAT) {
-            IdentityFile.write(names.identity(), starts.owner(), IdentityFile.FORMAT);
+    public synchronized void raiseFormat(int format) throws IOException {
+        if (IdentityFile.format(names.identity()) < format) {
+            IdentityFile.write(names.identity(), starts.owner(), format);
         }
     }
 

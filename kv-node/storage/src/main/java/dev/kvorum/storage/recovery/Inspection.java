@@ -103,10 +103,16 @@ public final class Inspection {
         RocksOptions options = new RocksOptions(config.memory(), replay, FileSizes.LARGEST);
         try (RocksStore store = RocksStore.openReadOnly(files.rocksdb(), options)) {
             Optional<BatchMark> last = store.lastBatch();
-            return last.isPresent()
+            Finding finding = last.isPresent()
                     ? judge(last.get(), FlushedBatches.last(store), replay)
                     : unsound(StoreFiles.ROCKSDB, "does not say whose it is");
+            return finding instanceof Finding.Sound ? lostIngestion(store).orElse(finding) : finding;
         }
+    }
+
+    private Optional<Finding> lostIngestion(RocksStore store) throws IOException, RocksDBException {
+        Optional<ManifestMark> ingested = ManifestMark.read(store);
+        return ingested.isPresent() ? ingested.get().flaw(files).map(Finding.Unsound::new) : Optional.empty();
     }
 
     private Finding judge(BatchMark last, long flushed, LogReplay replay) throws IOException {

@@ -3,7 +3,7 @@ package dev.kvorum.storage.recovery;
 import java.io.IOException;
 
 /**
- * A test hook that is called after each step in which a store is created, opened or replaced. Tests throw from it to
+ * A test hook that is called after each step in which a store is created, opened or replaced, or ingests files. Tests throw from it to
  * stop the work after that step, as a power cut would.
  */
 @FunctionalInterface
@@ -17,7 +17,7 @@ public interface Passage {
      */
     void passed(Step step) throws IOException;
 
-    /** The steps of creating, replacing and opening a store, in order. Each kind of open takes only some of them. */
+    /** The steps of creating, replacing and opening a store, in order, then those of an ingestion. Each kind of open takes only some of them. */
     enum Step {
         FORMER_START_COUNTED,
         DATABASE_MADE,
@@ -28,6 +28,8 @@ public interface Passage {
         STORE_IN_PLACE,
         START_COUNTED,
         DATABASE_OPENED,
-        MARK_WRITTEN
+        MARK_WRITTEN,
+        SLOTS_ARRIVING,
+        FILES_INGESTED
     }
 }

@@ -2,6 +2,7 @@ package dev.kvorum.storage.rocks;
 
 import dev.kvorum.storage.files.Damage;
 import dev.kvorum.storage.files.StoreFiles;
+import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.rocksdb.RocksDBException;
@@ -66,6 +67,13 @@ public final class RocksErrors {
     public static Damage damage(RocksDBException failure) {
         String said = BLAME.matcher(text(failure)).replaceAll("");
         return new Damage(StoreFiles.ROCKSDB + "/" + file(said), said);
+    }
+
+    /** Describes damage that RocksDB does not notice: an object that does not match its own checksum. */
+    public static Damage damagedObject(byte[] stored) {
+        String key = HexFormat.of().formatHex(StoredKey.key(stored));
+        String place = "%d/%d/%s".formatted(StoredKey.slot(stored), StoredKey.bucket(stored), key);
+        return new Damage(StoreFiles.ROCKSDB, "the object " + place + " does not match its checksum");
     }
 
     private static String file(String text) {

@@ -78,6 +78,8 @@ public final class RocksSink implements CommitSink, AutoCloseable {
             }
             case Change.FreeSlots(int first, int end) ->
                 batch.deleteRange(id(Family.DATA), StoredKey.firstOf(first), StoredKey.firstOf(end));
+            case Change.AddHashes(int first, long[] hashes) -> tree.add(first, hashes);
+            case Change.Deferred deferred -> throw new IllegalArgumentException("only the committer runs " + deferred);
             case Change.Delete(Family family, byte[] key) -> batch.delete(id(family), key);
             case Change.DeleteRange(Family family, byte[] from, byte[] to) -> batch.deleteRange(id(family), from, to);
             case Change.Together(List<Change> changes) -> changes.forEach(this::add);
@@ -140,7 +142,12 @@ public final class RocksSink implements CommitSink, AutoCloseable {
 
     @Override
     public long tableBytes() {
-        return room.manager().getTotalSize();
+        try {
+            // The file manager's total lacks the files that were ingested since the open.
+            return store.tableBytes();
+        } catch (RocksDBException unknown) {
+            return room.manager().getTotalSize();
+        }
     }
 
     @Override

@@ -95,6 +95,16 @@ public final class RocksStore implements AutoCloseable {
         return new byte[] {2};
     }
 
+    /** The key in the column family {@code meta} of the slots whose files are being ingested. */
+    public static byte[] arrivingKey() {
+        return new byte[] {3};
+    }
+
+    /** The key in the column family {@code meta} of where the manifest ended after the last ingestion. */
+    public static byte[] manifestKey() {
+        return new byte[] {4};
+    }
+
     /** Makes a database with all families in an empty or missing directory. */
     public static RocksStore create(Path directory, RocksOptions options) throws RocksDBException {
         return new RocksStore(
@@ -156,7 +166,7 @@ public final class RocksStore implements AutoCloseable {
         return database;
     }
 
-    ColumnFamilyHandle family(Family family) {
+    public ColumnFamilyHandle family(Family family) {
         return Objects.requireNonNull(families.get(family));
     }
 
@@ -271,7 +281,7 @@ public final class RocksStore implements AutoCloseable {
      *
      * @throws RocksDBException with the status Incomplete if too many deleted keys are in the way
      */
-    boolean isEmpty(SlotRange slots) throws RocksDBException {
+    public boolean isEmpty(SlotRange slots) throws RocksDBException {
         try (Slice end = new Slice(StoredKey.firstOf(slots.end()));
                 ReadOptions range = new ReadOptions();
                 RocksIterator at = database.newIterator(

@@ -1,5 +1,6 @@
 package dev.kvorum.storage.rocks;
 
+import dev.kvorum.core.version.Limits;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -14,6 +15,9 @@ public final class StoredKey {
 
     private static final int BUCKET_AT = Short.BYTES;
     private static final int KEY_AT = BUCKET_AT + Integer.BYTES;
+
+    public static final int LEAST_BYTES = KEY_AT + Limits.KEY_LEAST_BYTES;
+    public static final int MOST_BYTES = KEY_AT + Limits.KEY_MOST_BYTES;
 
     private StoredKey() {}
 

@@ -10,6 +10,8 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
@@ -45,6 +47,7 @@ public final class StoredTree {
      */
     private final WireWriter corrections = new WireWriter();
 
+    private final Lock ingesting = new ReentrantLock();
     private boolean isSealed;
     private boolean owesCheckpoint;
     private long lastBatch;
@@ -83,7 +86,21 @@ public final class StoredTree {
         return tree.hashes(ranges);
     }
 
+    /**
+     * Held from before an ingestion until the batch with its hashes is written. In between, the tree does not match the
+     * objects, and a {@link Rehash} that began then would add the same hashes a second time.
+     */
+    public Lock ingesting() {
+        return ingesting;
+    }
+
     // ---- the committer
+
+    void add(int first, long[] hashes) {
+        for (int i = 0; i < hashes.length; i++) {
+            add(first + i, hashes[i]);
+        }
+    }
 
     void add(int slot, long change) {
         TreeRecords.add(changes, slot, change);
@@ -138,7 +155,16 @@ public final class StoredTree {
     // ---- checks
 
     /** Takes a RocksDB snapshot together with the hashes of these slots. The caller must release the snapshot. */
-    synchronized Moment moment(RocksDB database, SlotRange slots) {
+    Moment moment(RocksDB database, SlotRange slots) {
+        ingesting.lock();
+        try {
+            return momentBetweenIngestions(database, slots);
+        } finally {
+            ingesting.unlock();
+        }
+    }
+
+    private synchronized Moment momentBetweenIngestions(RocksDB database, SlotRange slots) {
         List<SlotRange> leaves = slots.split(slots.size());
         List<Long> before = tree.hashes(leaves);
         toggleSealed();

@@ -1,20 +1,19 @@
-package dev.kvorum.storage;
+package dev.kvorum.storage.commit;
 
-import dev.kvorum.storage.commit.CommitListener;
-import dev.kvorum.storage.commit.Submitted;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the thread that has submitted an operation wait until the operation is durable. */
-final class AwaitedCommit implements CommitListener {
+public final class AwaitedCommit implements CommitListener {
 
     private final String what;
     private final CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
 
     /** @param what names what is written, for the message of the exception if that fails */
-    AwaitedCommit(String what) {
+    public AwaitedCommit(String what) {
         this.what = what;
     }
 
@@ -33,10 +32,8 @@ final class AwaitedCommit implements CommitListener {
      *
      * @throws IOException when it was not written, or when nobody knows whether it was
      */
-    void await(Submitted submitted) throws IOException {
-        if (submitted != Submitted.ACCEPTED) {
-            throw new IOException(what + " was not written: " + submitted);
-        }
+    public void await(Submitted submitted) throws IOException {
+        checkAccepted(submitted);
         try {
             done.get();
         } catch (ExecutionException failed) {
@@ -44,6 +41,22 @@ final class AwaitedCommit implements CommitListener {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while " + what + " was being written", stopped);
+        }
+    }
+
+    /** Like {@link #await}, for a caller who must not go on while the committer may still work on the operation. */
+    public void awaitUninterruptibly(Submitted submitted) throws IOException {
+        checkAccepted(submitted);
+        try {
+            done.join();
+        } catch (CompletionException failed) {
+            throw new IOException(what + " may not have been written", failed.getCause());
+        }
+    }
+
+    private void checkAccepted(Submitted submitted) throws IOException {
+        if (submitted != Submitted.ACCEPTED) {
+            throw new IOException(what + " was not written: " + submitted);
         }
     }
 }

@@ -1,0 +1,92 @@
+package dev.kvorum.storage.transfer;
+
+import dev.kvorum.core.lane.HashTree;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.storage.commit.Change;
+import dev.kvorum.storage.commit.Family;
+import dev.kvorum.storage.rocks.StoredKey;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.rocksdb.RocksDBException;
+
+/** Checks the objects of an import, computes the hashes of their slots, and keeps them in memory or in table files. */
+final class ImportedObjects implements StreamReader.Receiver {
+
+    /**
+     * An import of at most this size is written as an ordinary batch. That holds up other writes less than an
+     * ingestion, and leaves no tiny file in the last level, where no compaction would merge it with its neighbours.
+     */
+    static final int BATCH_MOST_BYTES = 64 << 10;
+
+    private final SlotRange slots;
+    private final TableFiles files;
+    private final long[] hashes;
+    private final List<Change.Put> held = new ArrayList<>();
+    private byte[] lastKey = {};
+    private long keys;
+    private long bytes;
+
+    ImportedObjects(SlotRange slots, TableFiles files) {
+        this.slots = slots;
+        this.files = files;
+        this.hashes = new long[slots.size()];
+    }
+
+    long keys() {
+        return keys;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** The part of the import that goes into a batch: the hashes, and the objects if they are in no file. */
+    Change change() {
+        List<Change> changes = new ArrayList<>(held);
+        changes.add(new Change.AddHashes(slots.first(), hashes));
+        return new Change.Together(changes);
+    }
+
+    @Override
+    public void receive(byte[] stored, byte[] object) throws IOException, RocksDBException {
+        Key key = checked(stored);
+        hashes[key.slot() - slots.first()] ^= HashTree.hashOf(key, KvObject.decode(object));
+        lastKey = stored;
+        keys++;
+        bytes += stored.length + object.length;
+        if (bytes <= BATCH_MOST_BYTES) {
+            held.add(new Change.Put(Family.DATA, stored, object));
+        } else {
+            writeHeld();
+            files.put(stored, object);
+        }
+    }
+
+    private Key checked(byte[] stored) {
+        Key key = new Key(StoredKey.bucket(stored), StoredKey.key(stored));
+        if (key.slot() != StoredKey.slot(stored)) {
+            throw new MalformedException("a key of slot " + key.slot() + " is stored under " + StoredKey.slot(stored));
+        }
+        if (!slots.contains(key.slot())) {
+            throw new MalformedException("a key of slot " + key.slot() + " is outside " + slots);
+        }
+        if (Arrays.compareUnsigned(lastKey, stored) >= 0) {
+            throw new MalformedException("a key of slot " + key.slot() + " is out of order");
+        }
+        return key;
+    }
+
+    private void writeHeld() throws IOException, RocksDBException {
+        if (!held.isEmpty()) {
+            for (Change.Put put : held) {
+                files.put(put.key(), put.value());
+            }
+            held.clear();
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package dev.kvorum.storage.transfer;
+
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.storage.commit.Family;
+import dev.kvorum.storage.files.Damage;
+import dev.kvorum.storage.rocks.NativeHandles;
+import dev.kvorum.storage.rocks.RocksErrors;
+import dev.kvorum.storage.rocks.RocksStore;
+import dev.kvorum.storage.rocks.StoredKey;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.function.Consumer;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
+
+/**
+ * Reads the objects that a range of slots held when the export began, as a stream in the {@link StreamForm}. It does
+ * not fill the block cache. Until it is closed, it keeps the table files of that moment on the disk. All methods block,
+ * and may be called from any thread.
+ */
+public final class SlotExport implements AutoCloseable {
+
+    private static final int USUAL_RECORD_BYTES = 16 << 10;
+
+    private final StoreParts parts;
+    private final Consumer<SlotExport> onClosed;
+    private final NativeHandles handles = new NativeHandles();
+    private final byte[] key = new byte[StoredKey.MOST_BYTES];
+    private final CRC32C keysChecksum = new CRC32C();
+
+    /** What is left of the record that is being copied into chunks. */
+    private ByteBuffer record =
+            ByteBuffer.allocate(USUAL_RECORD_BYTES).put(StreamForm.FORM).flip();
+
+    /** At the next object; null when the last one was read. */
+    private @Nullable RocksIterator at;
+
+    private @Nullable ExportStep failure;
+    private long keys;
+    private long bytes;
+
+    SlotExport(StoreParts parts, Consumer<SlotExport> onClosed) {
+        this.parts = parts;
+        this.onClosed = onClosed;
+    }
+
+    /** The caller has entered the gate. */
+    synchronized void begin(SlotRange slots) {
+        RocksStore store = parts.store();
+        Slice end = handles.own(new Slice(StoredKey.firstOf(slots.end())));
+        ReadOptions range = handles.own(new ReadOptions());
+        at = handles.own(store.database()
+                .newIterator(
+                        store.family(Family.DATA),
+                        range.setIterateUpperBound(end).setFillCache(false)));
+        at.seek(StoredKey.firstOf(slots.first()));
+    }
+
+    /**
+     * Puts the next bytes of the stream into the buffer, and advances its position. Only the last chunk leaves room.
+     *
+     * @param chunk direct or not, with room for at least one byte
+     */
+    public synchronized ExportStep next(ByteBuffer chunk) {
+        if (failure == null && at == null && !record.hasRemaining()) {
+            return new ExportStep.End(keys, bytes);
+        }
+        try {
+            fill(chunk);
+        } catch (RocksDBException unread) {
+            failure = new ExportStep.Damaged(parts.damages().met(unread));
+        }
+        return failure == null ? new ExportStep.Chunk() : failure;
+    }
+
+    private void fill(ByteBuffer chunk) throws RocksDBException {
+        while (failure == null && chunk.hasRemaining()) {
+            if (record.hasRemaining()) {
+                int length = Math.min(record.remaining(), chunk.remaining());
+                chunk.put(record.array(), record.position(), length);
+                record.position(record.position() + length);
+            } else if (at == null) {
+                return;
+            } else if (at.isValid()) {
+                readObject(at);
+                at.next();
+            } else {
+                at.status();
+                readEnd();
+            }
+        }
+    }
+
+    private void readObject(RocksIterator object) {
+        int keyBytes = object.key(key);
+        int valueAt = StreamForm.HEADER_BYTES + keyBytes;
+        int valueBytes = object.value(record.array(), valueAt, record.capacity() - valueAt);
+        if (valueAt + valueBytes > record.capacity()) {
+            record = ByteBuffer.allocate(valueAt + valueBytes);
+            object.value(record.array(), valueAt, valueBytes);
+        }
+        record.clear().putShort((short) keyBytes).putInt(valueBytes).put(key, 0, keyBytes);
+        record.position(valueAt + valueBytes).flip();
+        keysChecksum.update(key, 0, keyBytes);
+        keys++;
+        bytes += keyBytes + valueBytes;
+        // The target checks this too. But it could only refuse the stream, again and again.
+        if (!KvObject.isIntact(record.array(), valueAt, valueBytes)) {
+            Damage damage = RocksErrors.damagedObject(Arrays.copyOf(key, keyBytes));
+            parts.damages().meet(damage);
+            failure = new ExportStep.Damaged(damage);
+        }
+    }
+
+    private void readEnd() {
+        record.clear()
+                .putShort(StreamForm.END)
+                .putInt((int) keysChecksum.getValue())
+                .flip();
+        at = null;
+        handles.close();
+    }
+
+    @Override
+    public synchronized void close() {
+        failure = new ExportStep.Closed();
+        handles.close();
+        onClosed.accept(this);
+    }
+}

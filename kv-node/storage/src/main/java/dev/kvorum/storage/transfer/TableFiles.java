@@ -1,0 +1,95 @@
+package dev.kvorum.storage.transfer;
+
+import dev.kvorum.storage.commit.Family;
+import dev.kvorum.storage.files.DurableFiles;
+import dev.kvorum.storage.rocks.NativeHandles;
+import dev.kvorum.storage.rocks.RocksStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
+import org.rocksdb.EnvOptions;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileWriter;
+
+/**
+ * The table files of one import, in a directory of their own. They get the options that the family {@code data} has at
+ * that moment, so they are small on a disk that is getting full. But they use LZ4, because ZSTD would add half to the
+ * processor time of a copy.
+ */
+final class TableFiles implements AutoCloseable {
+
+    private static final long MOST_BYTES = 64 << 20;
+
+    /** One sync of a whole file would hold up the syncs of the write-ahead log. */
+    private static final long SYNC_EVERY_BYTES = 1 << 20;
+
+    private final RocksStore store;
+    private final Path directory;
+    private final List<String> paths = new ArrayList<>();
+    private final NativeHandles handles = new NativeHandles();
+    private @Nullable SstFileWriter writer;
+
+    /** How many more bytes the present file takes, before compression. */
+    private long roomBytes;
+
+    TableFiles(RocksStore store, Path directory) {
+        this.store = store;
+        this.directory = directory;
+    }
+
+    List<String> paths() {
+        return paths;
+    }
+
+    /** Keys must come in ascending order. */
+    void put(byte[] key, byte[] value) throws IOException, RocksDBException {
+        int bytes = key.length + value.length;
+        if (writer == null || bytes > roomBytes) {
+            finish();
+            writer = begin();
+        }
+        writer.put(key, value);
+        roomBytes -= bytes;
+    }
+
+    private SstFileWriter begin() throws IOException, RocksDBException {
+        ColumnFamilyOptions family =
+                handles.own(store.family(Family.DATA).getDescriptor().getOptions());
+        family.setBottommostCompressionType(CompressionType.DISABLE_COMPRESSION_OPTION);
+        roomBytes = Math.min(MOST_BYTES, family.targetFileSizeBase());
+        Options options = handles.own(new Options(handles.own(new DBOptions()), family));
+        EnvOptions writing = handles.own(new EnvOptions()).setBytesPerSync(SYNC_EVERY_BYTES);
+        SstFileWriter begun = handles.own(new SstFileWriter(writing, options));
+        Path file = Files.createDirectories(directory).resolve(paths.size() + ".sst");
+        paths.add(file.toString());
+        begun.open(file.toString());
+        return begun;
+    }
+
+    /** Ends the present file and syncs it. */
+    void finish() throws RocksDBException {
+        if (writer != null) {
+            writer.finish();
+            writer = null;
+            handles.close();
+        }
+    }
+
+    /** Deletes the files. Those that were ingested stay under the names that RocksDB has linked to them. */
+    @Override
+    public void close() {
+        handles.close();
+        try {
+            DurableFiles.deleteTree(directory);
+        } catch (IOException notDeleted) {
+            // The next open deletes them.
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package dev.kvorum.storage.transfer;
+
+import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.storage.commit.AwaitedCommit;
+import dev.kvorum.storage.commit.Gate;
+import dev.kvorum.storage.commit.WriteOp;
+import dev.kvorum.storage.files.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Begins the exports and imports of a storage. All methods block, and may be called from any thread, also after the
+ * storage was closed. The storage's close waits for the steps under way, and then closes each export and import.
+ */
+public final class Transfers {
+
+    private final StoreParts parts;
+    private final Gate gate;
+    private final Set<SlotExport> exports = ConcurrentHashMap.newKeySet();
+    private final Set<SlotImport> imports = ConcurrentHashMap.newKeySet();
+    private final AtomicLong lastImport = new AtomicLong();
+
+    public Transfers(StoreParts parts, Gate gate) {
+        this.parts = parts;
+        this.gate = gate;
+    }
+
+    /** Begins to read the objects that the slots hold now. That includes every write that was answered. */
+    public SlotExport export(SlotRange slots) {
+        SlotExport export = new SlotExport(parts, exports::remove);
+        Runnable begin = () -> {
+            exports.add(export);
+            export.begin(slots);
+        };
+        if (!whileOpen(begin)) {
+            export.close();
+        }
+        return export;
+    }
+
+    /** Begins an import into these slots. */
+    public SlotImport begin(SlotRange slots) {
+        Path directory = parts.volume().names().imports().resolve(Long.toString(lastImport.incrementAndGet()));
+        SlotImport begun = new SlotImport(parts, slots, directory, imports::remove);
+        if (!whileOpen(() -> imports.add(begun))) {
+            begun.close();
+        }
+        return begun;
+    }
+
+    /** Whether an import into these slots would be accepted now, because they are known to hold no object. */
+    public boolean isEmpty(SlotRange slots) {
+        if (!gate.enter()) {
+            return false;
+        }
+        try {
+            return parts.isEmpty(slots);
+        } finally {
+            gate.exit();
+        }
+    }
+
+    private boolean whileOpen(Runnable work) {
+        if (!gate.enter()) {
+            return false;
+        }
+        try {
+            work.run();
+            return true;
+        } finally {
+            gate.exit();
+        }
+    }
+
+    /**
+     * Clears up after the imports that a crash has cut off. The open calls this before anybody else uses the storage.
+     *
+     * @param rehash corrects the hashes of these slots; false if their objects could not be read
+     */
+    public void recover(Predicate<SlotRange> rehash) throws IOException, RocksDBException {
+        DurableFiles.deleteTree(parts.volume().names().imports());
+        Optional<SlotRange> arriving = Ingestion.arriving(parts.store());
+        if (arriving.isPresent() && rehash.test(arriving.get())) {
+            AwaitedCommit awaited = new AwaitedCommit("the hashes of " + arriving.get());
+            WriteOp settled = new WriteOp(Ingestion.settled(parts.store()), Durability.FSYNC, 0, awaited);
+            awaited.await(parts.committer().submitAnyway(settled));
+        }
+    }
+
+    /** For the storage's close, after it has closed the gate. */
+    public void closeAll() {
+        exports.forEach(SlotExport::close);
+        imports.forEach(SlotImport::close);
+    }
+}
