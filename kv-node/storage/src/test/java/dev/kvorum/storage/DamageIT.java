@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.files.Damage;
@@ -67,11 +68,24 @@ class DamageIT {
 
     @Test
     void noHarmToAnyFileGoesUnnoticedOrLosesAnything() throws Exception {
+        tryEveryHarm(DamageIT::makeTemplate);
+    }
+
+    @Test
+    void noHarmAfterAnIngestionGoesUnnoticedOrLosesAnything() throws Exception {
+        tryEveryHarm(DamageIT::makeTemplateByIngestions);
+    }
+
+    private interface Making {
+        void make(Volume template, Path older, NodeId node) throws IOException;
+    }
+
+    private void tryEveryHarm(Making making) throws Exception {
         Volume template = new Volume(directory.resolve("template"));
         Path older = directory.resolve("older");
-        makeTemplate(template, older, ADOPTED);
+        making.make(template, older, ADOPTED);
         // A second node with the same name and writes. Harm.FOREIGN replaces the template's files by this node's.
-        makeTemplate(new Volume(directory.resolve("foreign")), directory.resolve("earlier"), new NodeId(8, 8, 8));
+        making.make(new Volume(directory.resolve("foreign")), directory.resolve("earlier"), new NodeId(8, 8, 8));
         long content = content(template);
         assertThat(files(template).stream().map(DamageIT::kind))
                 .containsAll(NEEDED)
@@ -138,6 +152,24 @@ class DamageIT {
             Volume.writeTogether(storage, 12_001, 15_000);
             Volume.apply(storage, new Change.Put(Family.RAFT, Volume.key(1), Volume.value(1)));
             Volume.write(storage, 15_001, 15_020, Durability.FSYNC);
+        }
+    }
+
+    /**
+     * Builds a volume that has ingested a file in each of its last two runs. The last ingestion is the last entry of the
+     * manifest, and the newest outdated files are from just before it.
+     */
+    private static void makeTemplateByIngestions(Volume template, Path older, NodeId node) throws IOException {
+        open(template).close();
+        Tree.copy(template.dataDir(), older.resolve("0"));
+        try (NodeStorage storage = open(template)) {
+            Shard.ingested(new SlotRange(0, 1_024)).importInto(storage);
+            storage.becomeNode(node);
+        }
+        try (NodeStorage storage = open(template)) {
+            storage.putMeta("bootstrap", Volume.value(1));
+            Tree.copy(template.dataDir(), older.resolve("1"));
+            Shard.ingested(new SlotRange(1_024, 2_048)).importInto(storage);
         }
     }
 

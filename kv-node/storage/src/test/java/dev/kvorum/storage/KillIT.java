@@ -2,17 +2,22 @@ package dev.kvorum.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.storage.files.StoreFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Kills a real process again and again in the middle of writing, and checks that no acknowledged write is lost. */
+/** Kills a real process again and again in the middle of writing or importing, and checks that no acknowledged write is lost. */
 class KillIT {
 
     private static final int ROUNDS = 8;
+    private static final int KILLED = 128 + 9;
 
     @Test
     void everyAcknowledgedWriteOfAKilledProcessIsThereAndTheVolumeVotesAtOnce(@TempDir Path directory)
@@ -34,14 +39,77 @@ class KillIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"HALF_ADDED, 0", "FINISHED, 0", "SLOTS_ARRIVING, 0", "FILES_INGESTED, 1", "ANSWERED, 1"})
+    void killAtEachStepOfAnImportLeavesAllOfTheShardOrNothing(String step, int whole, @TempDir Path directory)
+            throws Exception {
+        Volume volume = new Volume(directory);
+        volume.open().close();
+        importUntilKilled(volume, 0, step, 1);
+        Volume rebooted = volume.copy("rebooted");
+        rebooted.restartKernel();
+
+        assertShards(volume.recover(), Recovery.Clean.class, whole);
+        assertThat(new StoreFiles(volume.dataDir()).imports()).doesNotExist();
+        assertShards(volume.recover(), Recovery.Clean.class, whole);
+        assertShards(rebooted.recover(), Recovery.AfterKernelRestart.class, whole);
+    }
+
+    /** The process does not stand still, so the kill hits it somewhere after the record, often inside RocksDB. */
+    @Test
+    void killDuringIngestionsLeavesNoShardByHalf(@TempDir Path directory) throws Exception {
+        Volume volume = new Volume(directory);
+        volume.open().close();
+        int whole = 0;
+        for (int round = 1; round <= 3; round++) {
+            whole += importUntilKilled(volume, whole, "none", 2 * round);
+            try (NodeStorage storage = volume.open()) {
+                whole += storage.transfers()
+                                .isEmpty(ImportingProcess.shard(whole).slots())
+                        ? 0
+                        : 1;
+            }
+            assertShards(volume.recover(), Recovery.Clean.class, whole);
+        }
+    }
+
+    private static void assertShards(Recovery verdict, Class<? extends Recovery> expected, int whole) {
+        assertThat(verdict).isInstanceOf(expected);
+        try (NodeStorage storage = Volume.storage(verdict)) {
+            for (int number = 0; number < whole; number++) {
+                ImportingProcess.shard(number).assertIsIn(storage);
+            }
+            ImportingProcess.shard(whole).emptied().assertIsIn(storage);
+        }
+    }
+
+    /**
+     * Starts an importing process, and kills it at its last step, or when it has begun so many ingestions after the
+     * first. Returns how many imports it has answered.
+     */
+    private static int importUntilKilled(Volume volume, int first, String lastStep, int ingestions) throws Exception {
+        Process child = start(ImportingProcess.class, volume.directory().toString(), Integer.toString(first), lastStep);
+        try (BufferedReader steps = child.inputReader()) {
+            int answered = 0;
+            for (String step = steps.readLine(); step != null; step = steps.readLine()) {
+                answered += step.equals(ImportingProcess.ANSWERED) ? 1 : 0;
+                if (step.equals(lastStep) || (answered >= ingestions && step.equals("SLOTS_ARRIVING"))) {
+                    child.toHandle().destroyForcibly();
+                }
+            }
+            assertThat(child.waitFor()).as("exit code").isEqualTo(KILLED);
+            return answered;
+        } finally {
+            child.destroyForcibly();
+        }
+    }
+
     /**
      * Starts a writing process, and kills it after this many acknowledgements. Returns the number of the last object
      * that it acknowledged.
      */
     private static long writeUntilKilled(Volume volume, long from, int acknowledgements) throws IOException {
-        Process writer = new ProcessBuilder(command(volume, from))
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        Process writer = start(AckingWriter.class, volume.directory().toString(), Long.toString(from));
         try (BufferedReader acks = writer.inputReader()) {
             long last = from - 1;
             for (String line = acks.readLine(); line != null; line = acks.readLine()) {
@@ -58,8 +126,8 @@ class KillIT {
         }
     }
 
-    private static List<String> command(Volume volume, long from) {
-        return List.of(
+    private static Process start(Class<?> main, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
                 ProcessHandle.current().info().command().orElseThrow(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
@@ -67,8 +135,10 @@ class KillIT {
                 "--sun-misc-unsafe-memory-access=allow",
                 "-cp",
                 System.getProperty("java.class.path"),
-                AckingWriter.class.getName(),
-                volume.directory().toString(),
-                Long.toString(from));
+                main.getName()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
     }
 }
