@@ -238,15 +238,21 @@ final class Gathers {
      * nodes in this node's zone. Among equals, takes the one with the fewest unanswered reads from this node.
      */
     private @Nullable NodeId nextCandidate(Gather gather) {
+        List<NodeId> voters = voters(gather.shard);
+        if (voters.contains(here.self) && isCandidate(gather, here.self)) {
+            return here.self;
+        }
         NodeId best = null;
-        for (NodeId replica : voters(gather.shard)) {
-            if (mayAsk(gather, replica)
-                    && !mayBackAnother(gather, replica)
-                    && (best == null || isBetter(replica, best))) {
+        for (NodeId replica : voters) {
+            if (isCandidate(gather, replica) && (best == null || isBetter(replica, best))) {
                 best = replica;
             }
         }
         return best;
+    }
+
+    private boolean isCandidate(Gather gather, NodeId replica) {
+        return mayAsk(gather, replica) && !mayBackAnother(gather, replica);
     }
 
     private List<NodeId> voters(int shard) {
@@ -313,10 +319,17 @@ final class Gathers {
     }
 
     private void moreOutstanding(NodeId node) {
-        outstanding.merge(node, 1, Integer::sum);
+        addOutstanding(node, 1);
     }
 
     private void lessOutstanding(NodeId node) {
-        outstanding.merge(node, -1, Integer::sum);
+        addOutstanding(node, -1);
+    }
+
+    /** This node's own reads are not counted, because it is preferred whatever their number. */
+    private void addOutstanding(NodeId node, int reads) {
+        if (!node.equals(here.self)) {
+            outstanding.merge(node, reads, Integer::sum);
+        }
     }
 }

@@ -52,6 +52,9 @@ public final class KvObject {
 
     /** The siblings that are neither tombstones nor expired at this time; only these are shown to clients. */
     public List<Sibling> live(long nowMs) {
+        if (siblings.length == 1) {
+            return siblings[0].isLive(nowMs) ? List.of(siblings[0]) : List.of();
+        }
         return Arrays.stream(siblings).filter(sibling -> sibling.isLive(nowMs)).toList();
     }
 
