@@ -16,7 +16,6 @@ import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.web.Answers;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -77,15 +76,14 @@ final class KeyExchange implements ReplySink {
     private void onValue(ClientReply.Value value) {
         KvObject object = value.object();
         List<Sibling> live = values(object, value.nowHlcMs());
-        HttpServerResponse response = request.response();
-        response.putHeader(CONTEXT, shown(object, value.nowHlcMs()));
-        achieved(value.achieved(), response);
+        header(CONTEXT, shown(object, value.nowHlcMs()));
+        achieved(value.achieved());
         if (live.isEmpty()) {
             Answers.problem(request, Problem.of(404, "not_found", "this key has no value"));
             return;
         }
         long digest = object.digest();
-        response.putHeader(ETAG, Etag.of(digest));
+        header(ETAG, Etag.of(digest));
         if (ifNoneMatch != null && Etag.isNamedIn(ifNoneMatch, digest)) {
             Answers.empty(request, 304);
         } else if (live.size() == 1) {
@@ -115,30 +113,28 @@ final class KeyExchange implements ReplySink {
     }
 
     private void onWritten(ClientReply.Written written) {
-        HttpServerResponse response = request.response();
-        response.putHeader(CONTEXT, token(new ContextToken(written.context(), written.contextHlc())));
-        achieved(written.achieved(), response);
-        response.putHeader(ZONES, Integer.toString(written.achieved().zones()));
-        response.putHeader(DURABILITY, written.achieved().durability() == Durability.FSYNC ? "fsync" : "os");
-        response.putHeader(SLOPPY, String.valueOf(written.achieved().repair() == Achieved.Repair.HINTED));
+        header(CONTEXT, token(new ContextToken(written.context(), written.contextHlc())));
+        achieved(written.achieved());
+        header(ZONES, Integer.toString(written.achieved().zones()));
+        header(DURABILITY, written.achieved().durability() == Durability.FSYNC ? "fsync" : "os");
+        header(SLOPPY, String.valueOf(written.achieved().repair() == Achieved.Repair.HINTED));
         boolean puts = operation instanceof Operation.Put;
         if (puts) {
-            response.putHeader(ETAG, Etag.of(written.digest()));
+            header(ETAG, Etag.of(written.digest()));
         }
         boolean isNew = puts && written.previous().newest(written.nowHlcMs()) == null;
         if (isNew) {
-            response.putHeader(HttpHeaders.CONTENT_LENGTH, "0");
+            header(HttpHeaders.CONTENT_LENGTH, "0");
         }
         Answers.empty(request, isNew ? 201 : 204);
     }
 
     private void onConditionFailed(ClientReply.ConditionFailed failed) {
         KvObject object = failed.object();
-        HttpServerResponse response = request.response();
-        response.putHeader(CONTEXT, shown(object, failed.nowHlcMs()));
+        header(CONTEXT, shown(object, failed.nowHlcMs()));
         boolean live = object.newest(failed.nowHlcMs()) != null;
         if (live) {
-            response.putHeader(ETAG, Etag.of(object.digest()));
+            header(ETAG, Etag.of(object.digest()));
         }
         String detail =
                 live ? "the key has a value with another ETag than the condition asks for" : "the key has no value";
@@ -156,11 +152,16 @@ final class KeyExchange implements ReplySink {
         return token.encode(target.bucket().name(), target.key());
     }
 
-    private static void achieved(Achieved achieved, HttpServerResponse response) {
-        response.putHeader(REPLICAS, Integer.toString(achieved.replicas()));
-        response.putHeader(EPOCH, Long.toString(achieved.epoch()));
+    private void achieved(Achieved achieved) {
+        header(REPLICAS, Integer.toString(achieved.replicas()));
+        header(EPOCH, Long.toString(achieved.epoch()));
         if (achieved.repair() == Achieved.Repair.PENDING) {
-            response.putHeader(REPAIR, "pending");
+            header(REPAIR, "pending");
         }
+    }
+
+    /** Netty checks and writes a String character by character, and the optimized form in one piece. */
+    private void header(CharSequence name, String value) {
+        request.response().putHeader(name, HttpHeaders.createOptimized(value));
     }
 }

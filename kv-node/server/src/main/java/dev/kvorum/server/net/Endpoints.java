@@ -41,7 +41,10 @@ public final class Endpoints {
                 .setMaxHeaderSize(headerBytes)
                 .setMaxInitialLineLength(headerBytes)
                 .setHandle100ContinueAutomatically(false)
-                .setHttp2ClearTextEnabled(true));
+                .setHttp2ClearTextEnabled(true)
+                // No door has WebSockets, and every request and answer would pass the handler for their compression.
+                .setPerFrameWebSocketCompressionSupported(false)
+                .setPerMessageWebSocketCompressionSupported(false));
     }
 
     /** The server of the RESP door, on the node's own port or on that of the single endpoint. */
