@@ -46,6 +46,23 @@ class OverloadIT {
     }
 
     @Test
+    void aCommandThatCanNeverSucceedIsNotToldToRetry() {
+        try (RawSocket first = fillQueue();
+                RawSocket second = resp()) {
+            String key = "k".repeat(1_025);
+            assertThat(second.send("MSET a 1 " + key + " 2\r\n").readThrough("\r\n"))
+                    .startsWith("-ERR key_too_large");
+            assertThat(second.send("MGET a " + key + "\r\n").readThrough("\r\n"))
+                    .startsWith("-ERR key_too_large");
+            assertThat(second.send("MSET a 1 b " + "v".repeat(10_240) + "\r\n").readThrough("\r\n"))
+                    .startsWith("-ERR value_too_large");
+            assertThat(second.send("MGET a b\r\n").readThrough("\r\n")).isEqualTo(BUSY);
+            fixture.run(fixture.requests::release);
+            assertThat(first.read(5)).isEqualTo("+OK\r\n");
+        }
+    }
+
+    @Test
     void httpIsToldWhenToRetry() {
         var door = new HttpDoor(fixture.vertx, DoorFixture.doors(), gated, fixture.node, fixture.metrics.meter("http"));
         try (RawSocket first = fillQueue();

@@ -99,14 +99,23 @@ final class KeyCommands {
             throw new Refusal("ERR wrong number of arguments for 'mset' command");
         }
         CurrentRing.Bucket bucket = bucket();
+        for (int key = 1; key < arguments.count(); key += 2) {
+            arguments.checkPair(key);
+        }
+        // Most commands of a flood are refused, so their arguments are copied only when the gate has admitted them.
+        Operation first = plainPut(arguments.bytes(2));
+        if (!connection.pipeline().admit(first)) {
+            return;
+        }
         byte[][] keys = new byte[arguments.count() / 2][];
         Operation[] writes = new Operation[keys.length];
-        for (int i = 0; i < keys.length; i++) {
-            keys[i] = arguments.key(2 * i + 1);
-            byte[] value = arguments.value(2 * i + 2, keys[i].length);
-            writes[i] = new Operation.Put(Kind.BYTES, CONTENT_TYPE, value, Expiry.NEVER, Condition.NONE);
-        }
-        submitAll(connection, bucket, keys, writes, ManyKeysReply.Total.OK);
+        Arrays.setAll(keys, i -> arguments.bytes(2 * i + 1));
+        Arrays.setAll(writes, i -> i == 0 ? first : plainPut(arguments.bytes(2 * i + 2)));
+        connection.submitAll(new ManyKeysReply(connection, bucket, ManyKeysReply.Total.OK, keys, writes));
+    }
+
+    private static Operation plainPut(byte[] value) {
+        return new Operation.Put(Kind.BYTES, CONTENT_TYPE, value, Expiry.NEVER, Condition.NONE);
     }
 
     void one(RespConnection connection, Arguments arguments, Operation operation, KeyShape shape) {
@@ -130,23 +139,16 @@ final class KeyCommands {
 
     private void many(RespConnection connection, Arguments arguments, Operation operation, ManyKeysReply.Total total) {
         CurrentRing.Bucket bucket = bucket();
+        for (int key = 1; key < arguments.count(); key++) {
+            arguments.checkKey(key);
+        }
+        if (!connection.pipeline().admit(operation)) {
+            return;
+        }
         byte[][] keys = new byte[arguments.count() - 1][];
-        for (int i = 0; i < keys.length; i++) {
-            keys[i] = arguments.key(i + 1);
-        }
         Operation[] operations = new Operation[keys.length];
+        Arrays.setAll(keys, i -> arguments.bytes(i + 1));
         Arrays.fill(operations, operation);
-        submitAll(connection, bucket, keys, operations, total);
-    }
-
-    private static void submitAll(
-            RespConnection connection,
-            CurrentRing.Bucket bucket,
-            byte[][] keys,
-            Operation[] operations,
-            ManyKeysReply.Total total) {
-        if (connection.pipeline().admit(operations[0])) {
-            connection.submitAll(new ManyKeysReply(connection, bucket, total, keys, operations));
-        }
+        connection.submitAll(new ManyKeysReply(connection, bucket, total, keys, operations));
     }
 }

@@ -64,6 +64,12 @@ public final class Arguments {
 
     /** A copy of a key. Throws a {@link Refusal} if the key is empty or too long. */
     public byte[] key(int argument) {
+        checkKey(argument);
+        return bytes(argument);
+    }
+
+    /** Throws a {@link Refusal} if the key is empty or too long. */
+    public void checkKey(int argument) {
         int length = parser.length(argument);
         if (length == 0) {
             throw new Refusal("ERR bad_request key is empty; a key has 1 to " + Limits.KEY_MOST_BYTES + " bytes");
@@ -72,17 +78,26 @@ public final class Arguments {
             throw new Refusal(
                     "ERR key_too_large key of " + length + " bytes; a key has at most " + Limits.KEY_MOST_BYTES);
         }
-        return bytes(argument);
     }
 
     /** A copy of a value. Throws a {@link Refusal} if the value and its key are too long together. */
     public byte[] value(int argument, int keyLength) {
+        checkValue(argument, keyLength);
+        return bytes(argument);
+    }
+
+    /** Throws a {@link Refusal} if this key and the value that follows it cannot be stored. */
+    public void checkPair(int key) {
+        checkKey(key);
+        checkValue(key + 1, length(key));
+    }
+
+    private void checkValue(int argument, int keyLength) {
         int together = keyLength + parser.length(argument);
         if (together > Limits.ENTRY_MOST_BYTES) {
             throw new Refusal("ERR value_too_large key and value of " + together + " bytes; together they have at most "
                     + Limits.ENTRY_MOST_BYTES);
         }
-        return bytes(argument);
     }
 
     /** A whole number in the form that Redis accepts: no blanks, no plus sign, no leading zeros. */
