@@ -1,6 +1,7 @@
 package dev.kvorum.sim;
 
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Move;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.sim.check.DotChecker;
@@ -35,6 +36,9 @@ final class MoveChecker {
      */
     void onReported(Node node, Row row) {
         Move move = row.move();
+        if (node.disk().hasStagedWrites(SlotRange.of(node.ring(), row.shard()))) {
+            throw new Violation("copy: " + node + " reports shard " + row.shard() + ", but keeps staged writes of it");
+        }
         for (Key key : keys) {
             if (move == null || node.ring().shardOf(key.slot()) != row.shard()) {
                 continue;

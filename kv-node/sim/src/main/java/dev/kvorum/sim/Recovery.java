@@ -5,6 +5,7 @@ import dev.kvorum.core.node.data.Replication;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.check.DotChecker;
@@ -86,6 +87,9 @@ final class Recovery {
     }
 
     private void requireNoLeftovers(Node node) {
+        if (node.disk().hasStagedWrites(SlotRange.ALL)) {
+            throw new Violation("copy: " + node + " never replays a staged write");
+        }
         for (Key key : node.disk().contents().keySet()) {
             if (!chaos.newest().isComplete(shardOf(key), node.id())) {
                 throw new Violation("ring: " + node + " keeps " + key + " of a shard that has moved away");

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Stores the lanes' notes by name in the column family {@code hints}. A note is a small record beside the objects: a
- * hint, a horizon or the mark of a stray.
+ * Stores the lanes' notes by name in the column family {@code hints}. A note is a small record beside the objects,
+ * such as a hint, a horizon or a staged write.
  */
 public final class StoreNotes {
     private final NodeStorage storage;
@@ -22,6 +22,11 @@ public final class StoreNotes {
     /** Builds one atomic change that stores notes. A note with empty content is deleted instead. */
     public static Change change(List<Note> notes) {
         return new Change.Together(notes.stream().map(StoreNotes::change).toList());
+    }
+
+    /** Builds the change that deletes all notes of a range. */
+    public static Change deletion(Note.Range range) {
+        return new Change.DeleteRange(Family.HINTS, range.from(), range.to());
     }
 
     /** Writes the notes in one step, also on a full disk. Blocks until they are synced. */

@@ -1,9 +1,12 @@
 package dev.kvorum.core.lane;
 
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.wire.WireWriter;
 import java.util.Arrays;
+import java.util.List;
 
 /**
- * A small record in the store beside the objects: a hint, a horizon or the mark of a stray. Notes are sorted by name,
+ * A small record in the store beside the objects: for example a hint, a horizon or a staged write. Notes are sorted by name,
  * as unsigned bytes. The first byte of the name says which kind it is.
  *
  * @param content empty to delete the note
@@ -15,6 +18,15 @@ public record Note(byte[] name, byte[] content) {
 
     /** Marks slots whose objects are left from a move that a recovery by force has forgotten. */
     public static final byte STRAY = 3;
+
+    /** A write of a shard that the node is still copying. The slot follows the kind, so a split changes no name. */
+    public static final byte STAGED = 4;
+
+    /** The last epoch in which the node may have reported its copy of a shard, and so must not stage its writes. */
+    public static final byte OPEN = 5;
+
+    /** The kinds of notes that lanes need at their start. Of each there is at most one for each shard. */
+    public static final List<Byte> RESTORED = List.of(HORIZON, STRAY, OPEN);
 
     public Note deleted() {
         return new Note(name, new byte[0]);
@@ -38,6 +50,13 @@ public record Note(byte[] name, byte[] content) {
             byte[] to = Arrays.copyOf(prefix, length);
             to[length - 1]++;
             return new Range(prefix, to);
+        }
+
+        /** The range of the staged writes of these slots. */
+        public static Range staged(SlotRange slots) {
+            return new Range(
+                    new WireWriter().putByte(STAGED).putShort(slots.first()).toBytes(),
+                    new WireWriter().putByte(STAGED).putShort(slots.end()).toBytes());
         }
 
         public Range after(Note last) {

@@ -1,6 +1,8 @@
 package dev.kvorum.core.lane;
 
 import dev.kvorum.core.lane.ReplicationMessage.Comparing;
+import dev.kvorum.core.lane.ReplicationMessage.CopyHashAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.CopyHashRequest;
 import dev.kvorum.core.lane.ReplicationMessage.End;
 import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.FetchRequest;
@@ -29,6 +31,8 @@ final class RepairCodec {
     private static final int HASH_ANSWER = 16;
     private static final int FETCH_REQUEST = 17;
     private static final int FETCH_ANSWER = 18;
+    private static final int COPY_HASH_REQUEST = 40;
+    private static final int COPY_HASH_ANSWER = 41;
 
     /**
      * A fetch answer that also carries the sender's horizon. Older builds cannot decode it, but never get it, because
@@ -61,6 +65,12 @@ final class RepairCodec {
             }
             case HashAnswer(long id, List<Long> hashes) ->
                 writeHashes(hashes, out.putByte(HASH_ANSWER).putLong(id));
+            case CopyHashRequest(long id, long epoch, SlotRange slots) ->
+                slots.write(out.putByte(COPY_HASH_REQUEST).putLong(id).putVar(epoch));
+            case CopyHashAnswer(long id, List<Long> hashes, long horizonMs) -> {
+                writeHashes(hashes, out.putByte(COPY_HASH_ANSWER).putLong(id));
+                out.putVar(horizonMs);
+            }
             case FetchRequest request -> {
                 out.putByte(FETCH_REQUEST).putLong(request.id()).putVar(request.epoch());
                 request.slots().write(out);
@@ -92,6 +102,8 @@ final class RepairCodec {
             }
             case HASH_REQUEST -> new HashRequest(id, readList(in, RANGE_BYTES, () -> SlotRange.read(in)));
             case HASH_ANSWER -> new HashAnswer(id, readHashes(in));
+            case COPY_HASH_REQUEST -> new CopyHashRequest(id, in.getVar(), SlotRange.read(in));
+            case COPY_HASH_ANSWER -> new CopyHashAnswer(id, readHashes(in), in.getVar());
             case FETCH_REQUEST ->
                 new FetchRequest(id, in.getVar(), SlotRange.read(in), readKey(in), readKey(in), readHashes(in));
             case FETCH_ANSWER -> new FetchAnswer(id, readObjects(in), readKey(in), 0);

@@ -40,7 +40,7 @@ public final class ReplicationCodec {
     private static final int READ_REPLICA = 5;
     private static final int READ_ANSWER = 6;
     private static final int REFUSED = 7;
-    // Message kinds 8, 9 and 15 to 19 are defined in RepairCodec, those from 20 on in UpkeepCodec.
+    // Message kinds 8, 9, 15 to 19, 40 and 41 are defined in RepairCodec, 20 to 25 in UpkeepCodec.
     private static final int PROBE = 10;
     private static final int PROBE_ANSWER = 11;
     private static final int NOT_HOME = 12;

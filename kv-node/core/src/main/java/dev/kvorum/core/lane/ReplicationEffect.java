@@ -62,7 +62,7 @@ public sealed interface ReplicationEffect {
     record WriteNotes(long id, List<Note> notes) implements ReplicationEffect {}
 
     /**
-     * Delete all objects whose keys hash to these slots, and reset their hashes. This is one synced write that must
+     * Delete all objects whose keys hash to these slots and their staged writes ({@link Note.Range#staged}), and reset their hashes. This is one synced write that must
      * succeed even on a full disk, and take effect before any later {@link Store}. Report success with
      * {@link ReplicationInput.NotesWritten} and failure with {@link ReplicationInput.NotesFailed}, under the same id.
      */
@@ -128,6 +128,10 @@ public sealed interface ReplicationEffect {
         /** This node paused for so long that another node may have replaced it as a home. */
         STOOD_STILL,
         PAGE_MERGED,
+        /** A write of a shard that this node is still copying was kept as a note, to be replayed after the stream. */
+        WRITE_STAGED,
+        /** The table files of a stream were added to the store. */
+        SHARD_INGESTED,
         /** Hinted handoff sent an object to a replica that had missed a write of its key. */
         HINT_SENT,
         /** A write kept for hinted handoff was given up, for example for lack of space or because it was too old. */

@@ -254,6 +254,15 @@ public sealed interface ReplicationMessage {
     /** Answers a {@link HashRequest} with the hash of each range of slots, in the order of the request. */
     record HashAnswer(long id, List<Long> hashes) implements Comparing {}
 
+    /** Asks a source of a copy for the hash of each slot of the shard. Only a complete replica of this epoch answers. */
+    record CopyHashRequest(long id, long epoch, SlotRange slots) implements Comparing {}
+
+    /** Answers a {@link CopyHashRequest} with the hashes in the order of the slots, and the shard's horizon. */
+    record CopyHashAnswer(long id, List<Long> hashes, long horizonMs) implements Comparing {
+        /** Matches no hash. It stands for a slot that is empty, or whose hash has not been computed yet. */
+        public static final long UNKNOWN = 0;
+    }
+
     /**
      * Asks for the objects in a key range of a shard that the sender lacks or has in another state.
      *

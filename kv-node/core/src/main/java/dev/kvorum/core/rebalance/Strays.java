@@ -15,6 +15,7 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * force has forgotten ({@code Leftovers}). It may hold acknowledged writes that the shard's replicas lack, and values
  * that they have deleted since.
  *
- * <p>The node delivers the objects to the replicas, deletes them, and last deletes the note that marks the stray. So a
+ * <p>The node replays the stray's staged writes, delivers the objects to the replicas, deletes them, and last deletes the note that marks the stray. So a
  * crash only makes it repeat a step. Until then it takes no writes for the shard and does not copy it, so the deletion
  * hits no new write, and a move to this node begins on an empty range.
  */
@@ -39,6 +40,9 @@ public final class Strays {
     private final LaneState here;
     private final Lane lane;
 
+    /** Merges the staged writes of a shard into its objects, and tells whether that has ended. */
+    private final IntPredicate replay;
+
     /** The slots of the node's strays. Those of other lanes are never looked at. */
     private final BitSet marked = new BitSet();
 
@@ -53,9 +57,10 @@ public final class Strays {
     private long storeId;
     private long dueMs = Long.MIN_VALUE;
 
-    public Strays(LaneState here, Lane lane) {
+    public Strays(LaneState here, Lane lane, IntPredicate replay) {
         this.here = here;
         this.lane = lane;
+        this.replay = replay;
     }
 
     /** The note that marks these slots as a stray. */
@@ -91,7 +96,7 @@ public final class Strays {
             beginNext();
         } else if (running.isOver() || isOwn(running.row)) {
             end(running);
-        } else {
+        } else if (replay.test(running.row.shard())) {
             running.onTick();
         }
     }

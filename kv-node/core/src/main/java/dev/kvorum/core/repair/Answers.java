@@ -3,6 +3,8 @@ package dev.kvorum.core.repair;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput.HashesRead;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
+import dev.kvorum.core.lane.ReplicationMessage.CopyHashAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.CopyHashRequest;
 import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.FetchRequest;
 import dev.kvorum.core.lane.ReplicationMessage.HashAnswer;
@@ -11,12 +13,14 @@ import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LongMap;
 import dev.kvorum.core.shard.Replica;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Answers other replicas that compare their data with this node's. Keeps no state between their requests. */
@@ -26,12 +30,15 @@ final class Answers {
 
     private final LaneState here;
     private final Replica replica;
+    private final Rehashes rehashes;
+    private final LongMap<Asked<CopyHashRequest>> copyHashes = new LongMap<>();
     private final LongMap<Asked<HashRequest>> hashes = new LongMap<>();
     private final LongMap<Asked<FetchRequest>> scans = new LongMap<>();
 
-    Answers(LaneState here, Replica replica) {
+    Answers(LaneState here, Replica replica, Rehashes rehashes) {
         this.here = here;
         this.replica = replica;
+        this.rehashes = rehashes;
     }
 
     /**
@@ -44,10 +51,36 @@ final class Answers {
         here.emit(new ReplicationEffect.ReadHashes(id, request.ranges()));
     }
 
+    void onCopyHashRequest(NodeId from, CopyHashRequest request) {
+        SlotRange slots = request.slots();
+        int shard = here.ring().shardOf(slots.first());
+        if (replica.admits(from, request, shard, request.epoch(), Exchange.PATIENCE_MS)
+                && replica.shows(from, request.id(), shard)) {
+            long id = here.nextId();
+            copyHashes.put(id, new Asked<>(from, request));
+            here.emit(new ReplicationEffect.ReadHashes(id, slots.split(slots.size())));
+        }
+    }
+
     void onHashesRead(HashesRead read) {
         Asked<HashRequest> asked = hashes.remove(read.id());
         if (asked != null) {
             here.send(asked.from, new HashAnswer(asked.request.id(), read.hashes()));
+        }
+        Asked<CopyHashRequest> forCopy = copyHashes.remove(read.id());
+        if (forCopy != null) {
+            answer(forCopy, read.hashes());
+        }
+    }
+
+    private void answer(Asked<CopyHashRequest> asked, List<Long> leaves) {
+        int first = asked.request.slots().first();
+        int shard = here.ring().shardOf(first);
+        if (replica.shows(asked.from, asked.request.id(), shard)) {
+            List<Long> trusted = IntStream.range(0, leaves.size())
+                    .mapToObj(i -> rehashes.has(first + i) ? CopyHashAnswer.UNKNOWN : leaves.get(i))
+                    .toList();
+            here.send(asked.from, new CopyHashAnswer(asked.request.id(), trusted, here.horizons.ms(shard)));
         }
     }
 

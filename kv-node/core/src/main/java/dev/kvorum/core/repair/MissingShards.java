@@ -50,11 +50,11 @@ public final class MissingShards {
      */
     private boolean merged;
 
-    MissingShards(LaneState here, LocalObjects objects, Lane lane, IntPredicate hasStray) {
+    MissingShards(LaneState here, LocalObjects objects, Staging staging, Lane lane, IntPredicate hasStray) {
         this.hasStray = hasStray;
         this.here = here;
         this.lane = lane;
-        this.copies = new Copies(here, objects, this::onCopied);
+        this.copies = new Copies(here, objects, staging, lane, this::onCopied);
     }
 
     /**
@@ -80,7 +80,7 @@ public final class MissingShards {
         } else if (!merging) {
             copies.clear();
         }
-        copies.openStreams();
+        copies.start();
         endIfMerged();
     }
 
@@ -93,7 +93,7 @@ public final class MissingShards {
     }
 
     private void expectMerge(int shard) {
-        if (lane.owns(shard) && here.isComplete(shard) && here.table().copySources(shard) > 0) {
+        if (lane.owns(shard) && here.isComplete(shard)) {
             copies.add(shard);
         }
     }
@@ -105,12 +105,7 @@ public final class MissingShards {
         if (!lane.owns(shard) || !isSettled || isReported || row.loss() == Loss.POSSIBLE || copies.has(shard)) {
             return;
         }
-        if (here.table().copySources(shard) > 0) {
-            copies.add(shard);
-        } else {
-            // No replica is left to copy from, and a person has accepted the data loss. Report the shard as copied.
-            onCopied(shard);
-        }
+        copies.add(shard);
     }
 
     private void onCopied(int shard) {
@@ -156,23 +151,11 @@ public final class MissingShards {
         copies.onPage(from, page);
     }
 
-    public void onObjectMerged(long streamId) {
-        copies.onObjectMerged(streamId);
+    public void onObjectMerged(long id) {
+        copies.onObjectMerged(id);
     }
 
-    public void onFailed(long streamId) {
-        copies.onFailed(streamId);
-    }
-
-    /**
-     * Handles the retry timer of a shard copy: repeats an unanswered request, and starts copies that could not start
-     * before.
-     */
-    public void onRetry(long streamId) {
-        boolean wasStreaming = copies.onRetry(streamId);
-        reconsider();
-        if (!wasStreaming) {
-            copies.retryIfIdle();
-        }
+    public void onFailed(long id) {
+        copies.onFailed(id);
     }
 }

@@ -38,6 +38,11 @@ final class Rehashes {
         return wanted.cardinality() + (piece == null ? 0 : piece.slots.size());
     }
 
+    /** Whether the hash of this slot is yet to be recomputed, and so may be wrong. */
+    boolean has(int slot) {
+        return wanted.get(slot) || (piece != null && piece.slots.contains(slot));
+    }
+
     void add(SlotRange slots) {
         wanted.set(slots.first(), slots.end());
     }

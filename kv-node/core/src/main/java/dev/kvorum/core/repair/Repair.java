@@ -2,15 +2,17 @@ package dev.kvorum.core.repair;
 
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.ReplicationInput.HashesRead;
-import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.lane.ReplicationInput.Rehashed;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationMessage.Comparing;
+import dev.kvorum.core.lane.ReplicationMessage.CopyHashAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.CopyHashRequest;
 import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.FetchRequest;
 import dev.kvorum.core.lane.ReplicationMessage.HashAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.HashRequest;
+import dev.kvorum.core.lane.StreamInput;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.Fetching;
@@ -29,7 +31,9 @@ public final class Repair implements Fetching {
     private final LaneState here;
     private final Lane lane;
 
+    private final Staging staging;
     private final MissingShards missingShards;
+    private final Exports exports;
     private final Rehashes rehashes;
     private final AntiEntropy antiEntropy;
     private final Answers answers;
@@ -40,10 +44,16 @@ public final class Repair implements Fetching {
         this.here = here;
         this.lane = lane;
 
-        missingShards = new MissingShards(here, objects, lane, hasStray);
+        staging = new Staging(here, objects, replica);
+        missingShards = new MissingShards(here, objects, staging, lane, hasStray);
+        exports = new Exports(here, lane);
         rehashes = new Rehashes(here, here.throttle);
         antiEntropy = new AntiEntropy(here, objects, lane, rehashes);
-        answers = new Answers(here, replica);
+        answers = new Answers(here, replica, rehashes);
+    }
+
+    public Staging staging() {
+        return staging;
     }
 
     public MissingShards missingShards() {
@@ -77,10 +87,19 @@ public final class Repair implements Fetching {
     }
 
     public void onNotes(OfNotes answer) {
-        if (answer instanceof NotesWritten) {
-            missingShards.onObjectMerged(answer.id());
-        } else {
-            missingShards.onFailed(answer.id());
+        missingShards.copies.onNotes(answer);
+    }
+
+    public void onStream(StreamInput news) {
+        switch (news) {
+            case StreamInput.Asked asked -> exports.onAsked(asked);
+            case StreamInput.Exported(long id) -> exports.onExported(id);
+            case StreamInput.Pulled files -> missingShards.copies.onPulled(files);
+            case StreamInput.Ingested(long id) -> missingShards.copies.onIngested(id);
+            case StreamInput.Failed(long id, StreamInput.Cause cause) -> {
+                exports.onFailed(id);
+                missingShards.copies.onStreamFailed(id, cause);
+            }
         }
     }
 
@@ -88,6 +107,7 @@ public final class Repair implements Fetching {
         if (!here.hasRing()) {
             return;
         }
+        staging.goOn();
         missingShards.copies.onTick();
         antiEntropy.onTick();
         rehashes.onTick();
@@ -109,6 +129,7 @@ public final class Repair implements Fetching {
     }
 
     public void onEntryChanged(int shard) {
+        staging.onEntryChanged(shard);
         missingShards.onEntryChanged(shard);
         antiEntropy.onEntryChanged(shard);
     }
@@ -117,6 +138,8 @@ public final class Repair implements Fetching {
         switch (message) {
             case HashRequest request -> answers.onHashRequest(from, request);
             case HashAnswer answer -> antiEntropy.onHashAnswer(answer);
+            case CopyHashRequest request -> answers.onCopyHashRequest(from, request);
+            case CopyHashAnswer answer -> missingShards.copies.onHashAnswer(from, answer);
             case FetchRequest request -> answers.onFetchRequest(from, request);
             case FetchAnswer answer -> {
                 antiEntropy.onFetchAnswer(answer);
@@ -128,6 +151,7 @@ public final class Repair implements Fetching {
     public void onHashesRead(HashesRead read) {
         answers.onHashesRead(read);
         antiEntropy.onHashesRead(read);
+        missingShards.copies.onHashesRead(read);
     }
 
     public void onScanned(Scanned page) {

@@ -179,16 +179,11 @@ public final class Coordinator implements Settling.Requests {
         }
     }
 
-    /**
-     * Handles a retry timer, which ends a read's wait for read repair. Returns false if the timer belongs to no read in
-     * progress.
-     */
-    public boolean onRetry(long operationId) {
+    /** Handles a retry timer, which ends a read's wait for read repair. */
+    public void onRetry(long operationId) {
         if (operations.get(operationId) instanceof ReadOperation read) {
             reads.onRepairLate(read);
-            return true;
         }
-        return false;
     }
 
     // ---- changes of the ring and of the reachable nodes

@@ -60,11 +60,7 @@ public final class Replica {
 
     public void onWrite(NodeId from, WriteReplica write) {
         int shard = here.shardOf(write.key());
-        if (!here.serves()) {
-            refuse(from, write.id(), Reason.NOT_COMPLETE);
-        } else if (here.isDiskFull()) {
-            refuse(from, write.id(), Reason.STORAGE_FULL);
-        } else if (admits(from, write, shard, write.epoch(), write.remainingMs())) {
+        if (takes(from, write)) {
             objects.modify(new Merge(
                     write.key(),
                     write.object(),
@@ -72,6 +68,19 @@ public final class Replica {
                     here.nowMs() + write.remainingMs(),
                     new AfterStore.AckTo(from, write.id(), shard, write.epoch())));
         }
+    }
+
+    /** Whether the write can be stored now. If not, it is refused, or waits for a newer ring. */
+    public boolean takes(NodeId from, WriteReplica write) {
+        if (!here.serves()) {
+            refuse(from, write.id(), Reason.NOT_COMPLETE);
+            return false;
+        }
+        if (here.isDiskFull()) {
+            refuse(from, write.id(), Reason.STORAGE_FULL);
+            return false;
+        }
+        return admits(from, write, here.shardOf(write.key()), write.epoch(), write.remainingMs());
     }
 
     /**

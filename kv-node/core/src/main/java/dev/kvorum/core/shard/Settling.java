@@ -69,7 +69,7 @@ public final class Settling {
         }
     }
 
-    /** The client requests that this node is working on. */
+    /** The client requests that this node is working on, and the work on shards that it stages. */
     public interface Requests {
         /**
          * Whether a client request that began before a ring change, or before a step of a sweep, is still in progress.

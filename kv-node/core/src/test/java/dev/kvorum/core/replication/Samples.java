@@ -2,6 +2,8 @@ package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.Pace;
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationMessage.CopyHashAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.CopyHashRequest;
 import dev.kvorum.core.lane.ReplicationMessage.DeadKey;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.lane.ReplicationMessage.End;
@@ -104,8 +106,11 @@ final class Samples {
         List<Long> hashes = random.longs(random.nextInt(5)).boxed().toList();
         Key through = random.nextBoolean() ? key() : null;
         return switch (kind) {
-            case 14 -> new HashRequest(id, slots.split(random.nextInt(1, 5)));
-            case 15 -> new HashAnswer(id, hashes);
+            case 14 ->
+                random.nextBoolean()
+                        ? new HashRequest(id, slots.split(random.nextInt(1, 5)))
+                        : new CopyHashRequest(id, epoch, slots);
+            case 15 -> random.nextBoolean() ? new HashAnswer(id, hashes) : new CopyHashAnswer(id, hashes, epoch);
             case 16 -> new FetchRequest(id, epoch, slots, random.nextBoolean() ? key() : null, through, hashes);
             default ->
                 random.nextBoolean() ? new FetchAnswer(id, page(), through, random.nextInt(3)) : upkeep(id, epoch);

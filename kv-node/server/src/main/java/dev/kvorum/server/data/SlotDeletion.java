@@ -1,16 +1,19 @@
 package dev.kvorum.server.data;
 
+import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput.NotesFailed;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.StoreNotes;
 import dev.kvorum.storage.cache.ObjectCache;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.CommitListener;
 import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
+import java.util.List;
 
 /** Deletes the objects of a shard that has moved away, from the store and from the cache of its event loop. */
 final class SlotDeletion implements CommitListener {
@@ -26,12 +29,13 @@ final class SlotDeletion implements CommitListener {
     }
 
     /**
-     * Queues the deletion of the shard's objects. The store accepts it even when the disk is full, because lack of
+     * Queues the deletion of the shard's objects and staged writes. The store accepts it even when the disk is full, because lack of
      * space may be why the shard was moved.
      */
     void begin(NodeStorage storage) {
-        Change change =
-                new Change.DeleteSlots(drop.slots().first(), drop.slots().end());
+        Change change = new Change.Together(List.of(
+                new Change.DeleteSlots(drop.slots().first(), drop.slots().end()),
+                StoreNotes.deletion(Note.Range.staged(drop.slots()))));
         if (storage.submitAnyway(new WriteOp(change, Durability.FSYNC, drop.id(), this)) != Submitted.ACCEPTED) {
             end(new NotesFailed(drop.id()));
         }

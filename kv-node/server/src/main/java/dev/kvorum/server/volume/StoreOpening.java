@@ -115,8 +115,10 @@ public final class StoreOpening {
 
     private static List<Note> horizons(NodeStorage opened) throws IOException {
         try {
-            List<Note> notes = new ArrayList<>(new StoreNotes(opened).readAll(Note.HORIZON));
-            notes.addAll(new StoreNotes(opened).readAll(Note.STRAY));
+            List<Note> notes = new ArrayList<>();
+            for (byte kind : Note.RESTORED) {
+                notes.addAll(new StoreNotes(opened).readAll(kind));
+            }
             return notes;
         } catch (IOException unreadable) {
             opened.close();

@@ -6,6 +6,7 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,13 @@ public final class Contents {
     /** Corrupts the hash tree's leaf for this slot, to test that anti-entropy corrects it. */
     public void spoil(int slot) {
         tree.apply(slot, 1);
+    }
+
+    /** A snapshot of the objects of these slots. */
+    SortedMap<Key, byte[]> of(SlotRange slots) {
+        TreeMap<Key, byte[]> snapshot = new TreeMap<>(objects);
+        snapshot.keySet().removeIf(key -> !slots.contains(key.slot()));
+        return snapshot;
     }
 
     void put(Key key, byte[] object, long hashChange) {

@@ -28,7 +28,7 @@ public record Decided(
     }
 
     ReplicationInput told(Healing healing) {
-        return new ReplicationInput.RingChanged(ring, buckets, rows, unsettled, healing.features());
+        return new ReplicationInput.RingChanged(ring, buckets, rows, unsettled, healing.featuresAt(number));
     }
 
     /** The complete replicas of the shard. */

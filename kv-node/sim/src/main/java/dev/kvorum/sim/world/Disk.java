@@ -1,5 +1,7 @@
 package dev.kvorum.sim.world;
 
+import dev.kvorum.core.lane.HashTree;
+import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationInput.NotesFailed;
@@ -7,6 +9,7 @@ import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.Horizons;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.engine.Action;
@@ -86,7 +89,23 @@ public final class Disk {
     }
 
     public boolean hasHints() {
-        return notes.hasHints();
+        return notes.has(Note.Range.of(Note.HINT));
+    }
+
+    public boolean hasStagedWrites(SlotRange slots) {
+        return notes.has(Note.Range.staged(slots));
+    }
+
+    /** Whether these slots hold no object, and no write of them is queued. */
+    boolean isEmpty(SlotRange slots) {
+        return visible.of(slots).isEmpty()
+                && queue.stream().noneMatch(write -> slots.contains(write.key().slot()));
+    }
+
+    /** Adds an object of a table file. It is durable at once, and syncs no other write. */
+    void ingest(Key key, byte[] object) {
+        visible.put(key, object, HashTree.hashOf(key, KvObject.decode(object)));
+        durable.put(key, object);
     }
 
     public Contents visible() {
@@ -201,7 +220,7 @@ public final class Disk {
     }
 
     /**
-     * Deletes all objects in a range of slots, as a node does when a shard has moved away. The deletion is durable with
+     * Deletes all objects and staged writes in a range of slots, as a node does when a shard has moved away. The deletion is durable with
      * the next sync. It fails at random now and then.
      */
     void drop(ReplicationEffect.Drop drop, Consumer<OfNotes> out) {
@@ -216,6 +235,7 @@ public final class Disk {
             }
         }
         visible.rehash(drop.slots());
+        notes.delete(Note.Range.staged(drop.slots()));
         node.later(syncUs(), () -> {
             sync();
             out.accept(new NotesWritten(drop.id()));

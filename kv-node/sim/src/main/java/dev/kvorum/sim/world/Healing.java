@@ -10,14 +10,16 @@ import java.util.EnumSet;
  * anti-entropy, because each would hide bugs of the other.
  *
  * @param sloppy whether the first bucket uses sloppy quorums, in which hints count towards W
+ * @param streamsFrom the number of the authority's decision with which {@link Feature#STREAMS} comes on, if it is among
+ *     the features
  */
-public record Healing(EnumSet<Feature> features, RepairLimits limits, boolean sloppy) {
+public record Healing(EnumSet<Feature> features, RepairLimits limits, boolean sloppy, int streamsFrom) {
     /**
      * The least repair that a cluster can have: the coordinator of a write keeps hints for absent replicas. No other
      * node keeps hints, and there is no anti-entropy and no sweep. A cluster runs like this after an upgrade from an
      * old build, until these features are switched on.
      */
-    public static final Healing LEAST = new Healing(EnumSet.noneOf(Feature.class), RepairLimits.STANDARD, false);
+    public static final Healing LEAST = new Healing(EnumSet.noneOf(Feature.class), RepairLimits.STANDARD, false, 0);
 
     public static Healing any(Dice dice) {
         return switch (dice.below(4)) {
@@ -28,11 +30,12 @@ public record Healing(EnumSet<Feature> features, RepairLimits limits, boolean sl
     }
 
     public static Healing hintsAlone(Dice dice) {
-        return new Healing(EnumSet.of(Feature.FALLBACKS), RepairLimits.STANDARD, dice.chance(300));
+        return new Healing(EnumSet.of(Feature.FALLBACKS), RepairLimits.STANDARD, dice.chance(300), 0);
     }
 
     public static Healing antiEntropyAlone(Dice dice) {
-        return new Healing(EnumSet.of(Feature.ANTI_ENTROPY), limits(0, dice), false);
+        return new Healing(
+                EnumSet.of(Feature.ANTI_ENTROPY, Feature.STREAMS), limits(0, dice), false, streamsFrom(dice));
     }
 
     /**
@@ -41,7 +44,15 @@ public record Healing(EnumSet<Feature> features, RepairLimits limits, boolean sl
      */
     public static Healing all(Dice dice) {
         return new Healing(
-                EnumSet.allOf(Feature.class), limits(dice.of(2_000, 1 << 20, 1 << 20), dice), dice.chance(200));
+                EnumSet.allOf(Feature.class),
+                limits(dice.of(2_000, 1 << 20, 1 << 20), dice),
+                dice.chance(200),
+                streamsFrom(dice));
+    }
+
+    /** Most runs stream from their start. In others the feature comes on amid the copies, or never. */
+    private static int streamsFrom(Dice dice) {
+        return dice.of(0, 0, 0, 0, dice.between(5, 60), Integer.MAX_VALUE);
     }
 
     private static RepairLimits limits(int hintBytes, Dice dice) {
@@ -50,6 +61,12 @@ public record Healing(EnumSet<Feature> features, RepairLimits limits, boolean sl
                 hintBytes,
                 dice.of(2_000, 10_800_000, 10_800_000),
                 dice.of(1, 100, 1_000));
+    }
+
+    EnumSet<Feature> featuresAt(long decision) {
+        EnumSet<Feature> known = EnumSet.copyOf(features);
+        known.removeIf(feature -> feature == Feature.STREAMS && decision < streamsFrom);
+        return known;
     }
 
     public boolean has(Feature feature) {

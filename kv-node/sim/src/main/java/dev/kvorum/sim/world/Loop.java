@@ -9,7 +9,6 @@ import dev.kvorum.core.lane.ReplicationInput.Rehashed;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.StreamEffect;
-import dev.kvorum.core.lane.StreamInput;
 import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.data.LaneLoop;
 import dev.kvorum.core.node.data.Lanes;
@@ -20,6 +19,7 @@ import dev.kvorum.core.node.link.FrameWriter;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -182,11 +182,11 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             case ReplicationEffect.Load(long loadId, Key key) -> load(loadId, key);
             case ReplicationEffect.Scan scan -> node.later(node.disk().readUs() + 20, () -> scan(scan));
             case ReplicationEffect.WriteNotes write -> node.disk().notes.write(write, this::step);
-            case ReplicationEffect.Drop drop -> node.disk().drop(drop, this::step);
+            case ReplicationEffect.Drop drop -> drop(drop);
             case ReplicationEffect.ReadNotes read -> node.disk().notes.read(read, this::step);
             case ReplicationEffect.ReadHashes read -> readHashes(read);
             case ReplicationEffect.Rehash rehash -> node.later(node.disk().readUs() + 20, () -> rehash(rehash));
-            case StreamEffect stream -> step(new StreamInput.Failed(stream.id(), StreamInput.Cause.BROKEN));
+            case StreamEffect stream -> node.streams().perform(stream);
             case ReplicationEffect.RingBehind(var ahead, int shard, long epoch) ->
                 node.rows().onRingBehind(world.indexOf(ahead));
             case ReplicationEffect.Settled(int lane, long epoch) -> node.take(new NodeInput.LaneSettled(lane, epoch));
@@ -213,7 +213,13 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
 
     // ---- disk
 
+    private void drop(ReplicationEffect.Drop drop) {
+        node.requireNoIngestion(drop.slots());
+        node.disk().drop(drop, this::step);
+    }
+
     private void store(ReplicationEffect.Store store) {
+        node.requireNoIngestion(SlotRange.ofSlot(store.key().slot()));
         if (store.object().isAbsent()) {
             world.witness().onRemove(node, store.key(), node.disk().newest(store.key()));
         } else {

@@ -13,6 +13,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Life;
@@ -47,6 +48,7 @@ public final class Node implements Victim {
     private final Rows rows;
     private final Lanes lanes;
     private Links links;
+    private @Nullable Streams streams;
     private @Nullable Gossiper gossiper;
     private StandingShell shell;
     private boolean serving;
@@ -166,6 +168,19 @@ public final class Node implements Victim {
         return links;
     }
 
+    /** The streams of the running process. They are made at their first use, so runs without any draw no luck. */
+    Streams streams() {
+        streams = streams == null ? new Streams(this, dice.split()) : streams;
+        return streams;
+    }
+
+    /** Fails the run if files are being ingested into these slots. */
+    void requireNoIngestion(SlotRange slots) {
+        if (streams != null) {
+            streams.requireNoIngestion(slots);
+        }
+    }
+
     Loop loop(int number) {
         return loops.get(number);
     }
@@ -276,7 +291,7 @@ public final class Node implements Victim {
         SplittableRandom luck =
                 has(ShellFlaw.ACTOR_SURVIVES_RESTART) ? new SplittableRandom(firstLuck + lane) : dice.splitSource();
         var machine = new Replication(id(), world.replicationConfig(), new Lane(lane, lanes.count()), luck);
-        machine.restore(disk.notes.horizons());
+        machine.restore(disk.notes.restored());
         return machine;
     }
 
@@ -371,6 +386,7 @@ public final class Node implements Victim {
         serving = false;
         shell = new StandingShell(this, lanes.count());
         loops.clear();
+        streams = null;
         gossiper = null;
         callers.cutOff();
     }

@@ -55,19 +55,24 @@ final class Notes {
         node.later(disk.readUs() + 20, () -> out.accept(answer));
     }
 
-    List<Note> horizons() {
-        return in(Note.Range.of(Note.HORIZON)).toList();
+    List<Note> restored() {
+        return Note.RESTORED.stream().flatMap(kind -> in(Note.Range.of(kind))).toList();
     }
 
     boolean hasHad(byte[] end) {
         return written.reversed().stream()
+                .filter(note -> note.name()[0] == Note.HINT)
                 .map(Note::content)
                 .anyMatch(content -> content.length >= end.length
                         && Arrays.equals(content, content.length - end.length, content.length, end, 0, end.length));
     }
 
-    boolean hasHints() {
-        return in(Note.Range.of(Note.HINT)).findAny().isPresent();
+    boolean has(Note.Range range) {
+        return in(range).findAny().isPresent();
+    }
+
+    void delete(Note.Range range) {
+        kept.subMap(range.from(), range.to()).clear();
     }
 
     private Stream<Note> in(Note.Range range) {

@@ -97,10 +97,13 @@ final class MessageRouting {
     }
 
     private void onWrite(NodeId from, WriteReplica write) {
-        if (strays.has(here.shardOf(write.key()))) {
+        int shard = here.shardOf(write.key());
+        if (here.isComplete(shard)) {
+            replica.onWrite(from, write);
+        } else if (strays.has(shard)) {
             replica.refuse(from, write.id(), Reason.NOT_COMPLETE);
         } else {
-            replica.onWrite(from, write);
+            repair.staging().onWrite(from, write);
         }
     }
 

@@ -97,23 +97,30 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         replica = new Replica(here, objects);
         hints = new Hints(here, objects, lane);
         coordinator = new Coordinator(here, objects, replica, hints::onAnswered);
-        strays = new Strays(here, lane);
+        strays = new Strays(here, lane, this::replay);
         repair = new Repair(here, objects, replica, lane, strays::has);
         missingShards = repair.missingShards();
-        settling = new Settling(here, coordinator, objects, replica);
+        settling = new Settling(here, this::hasEarlierWork, objects, replica);
         removal = new Removal(here, objects, settling, repair, lane);
         departures = new Departures(here, settling, lane, strays);
         messages = new MessageRouting(this);
     }
 
-    /**
-     * Loads the stored notes of the kinds {@link Note#HORIZON} and {@link Note#STRAY}. Must be called before the first
-     * {@link #step}.
-     */
+    private boolean replay(int shard) {
+        return repair.staging().replay(shard);
+    }
+
+    private boolean hasEarlierWork(Settling.Round round, long lastId) {
+        return coordinator.hasAny(round, lastId) || repair.staging().hasAny(round, lastId);
+    }
+
+    /** Loads the stored notes of the kinds {@link Note#RESTORED}. Must be called before the first {@link #step}. */
     public void restore(List<Note> notes) {
         for (Note note : notes) {
             if (note.name()[0] == Note.STRAY) {
                 strays.restore(note);
+            } else if (note.name()[0] == Note.OPEN) {
+                repair.staging().restore(note);
             } else {
                 here.horizons.restore(note);
             }
@@ -193,7 +200,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             case HashesRead read -> repair.onHashesRead(read);
             case Rehashed done -> repair.onRehashed(done);
             case OfNotes answer -> onNotes(answer);
-            case StreamInput ignored -> {}
+            case StreamInput news -> repair.onStream(news);
             case CheckAsked() -> repair.onCheckAsked();
             case RingChanged change -> onRingChanged(change);
             case MembersChanged(SortedSet<NodeId> alive) -> links.onAlive(alive);
@@ -259,11 +266,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             case DEADLINE -> coordinator.onDeadline(id);
             case HEDGE -> coordinator.onHedge(id);
             case HOLD -> coordinator.onHeldLongEnough(id);
-            case RETRY -> {
-                if (!coordinator.onRetry(id)) {
-                    missingShards.onRetry(id);
-                }
-            }
+            case RETRY -> coordinator.onRetry(id);
         }
     }
 
