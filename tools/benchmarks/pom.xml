@@ -22,6 +22,7 @@
 
   <dependencies>
     <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-client</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-storage</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier></dependency>

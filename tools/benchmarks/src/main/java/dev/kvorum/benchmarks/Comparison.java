@@ -9,10 +9,13 @@ import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Compares two builds of Kvorum, each running as a cluster of its own. The load goes to one cluster at a time. A shared
+ * Compares Kvorum with another build or with Valkey, each running as a cluster of its own. The load goes to one cluster at a time. A shared
  * machine changes its speed within minutes, so each ratio between the builds comes from two consecutive measurements.
  */
 record Comparison(Meter own, Meter other, int pairs, int warmUpSeconds) {
+
+    /** The name of the other build in the column "target". */
+    static final String OTHER_BUILD = "other";
 
     /**
      * Seconds of load before each recording. Meanwhile the connections open, and the cluster that was measured before
@@ -30,6 +33,8 @@ record Comparison(Meter own, Meter other, int pairs, int warmUpSeconds) {
      */
     String run(String operation, Workload workload, Consumer<Row> report)
             throws InterruptedException, ExecutionException {
+        other.fill(workload);
+        own.fill(workload);
         other.measure(operation, workload, warmUpSeconds);
         own.measure(operation, workload, warmUpSeconds);
         List<Pair> measured = new ArrayList<>();
@@ -46,9 +51,17 @@ record Comparison(Meter own, Meter other, int pairs, int warmUpSeconds) {
     }
 
     static String summary(List<Pair> measured) {
-        return "  against the other build, median (least to most): rate " + ratios(measured, Row::perSecond)
+        String other = measured.getFirst().other.target();
+        return "  against " + (other.equals(OTHER_BUILD) ? "the other build" : other)
+                + ", median (least to most): rate " + ratios(measured, Row::perSecond)
                 + ", p99 " + ratios(measured, row -> row.recorder().latencies().getValueAtPercentile(99))
-                + ", cpu " + ratios(measured, Row::cpuSecondsPer100k);
+                + ", cpu " + ratios(measured, Row::cpuSecondsPer100k)
+                + (measured.getFirst().own.breakdown() == null ? "" : withoutCompilers(measured));
+    }
+
+    private static String withoutCompilers(List<Pair> measured) {
+        return "\n  cpu without compilers: requests alone " + ratios(measured, Row::requestUs)
+                + ", with flushes and compactions " + ratios(measured, Row::withCompactionsUs);
     }
 
     private static String ratios(List<Pair> measured, ToDoubleFunction<Row> figure) {

@@ -6,6 +6,7 @@ import dev.kvorum.benchmarks.load.Operation;
 import dev.kvorum.benchmarks.load.Requests;
 import dev.kvorum.benchmarks.load.Workload;
 import dev.kvorum.benchmarks.overload.Overload;
+import dev.kvorum.benchmarks.servers.KvorumCluster;
 import dev.kvorum.benchmarks.servers.Servers;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -44,10 +47,14 @@ public final class Main implements Callable<Integer> {
     private static final int MOST_VALUE_BYTES = 10_240 - Requests.KEY_BYTES;
 
     private static final int DEFAULT_KEYS = 1_000_000;
+    private static final int DEFAULT_COLD_KEYS = 2_000_000;
     private static final int DEFAULT_KEYS_MOST_BYTES = 1 << 30;
 
     @Mixin
     private Subject subject = new Subject();
+
+    @Mixin
+    private CopyOptions copy = new CopyOptions();
 
     @Option(names = "--ops", split = ",", defaultValue = "put,get,mixed", description = "put, get, mixed")
     private List<String> operations = List.of();
@@ -113,7 +120,11 @@ public final class Main implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         check();
+        subject.checkOtherJar();
         List<Workload> workloads = workloads();
+        if (copy.isChosen()) {
+            return measureCopies(workloads.getFirst());
+        }
         return overload == null ? measureAll(workloads) : measureOverload(workloads.getFirst(), overload);
     }
 
@@ -133,6 +144,11 @@ public final class Main implements Callable<Integer> {
         if (overload != null) {
             checkOverload(overload);
         }
+        copy.check(subject);
+        Subject.require(
+                !copy.isChosen() || (values.size() == 1 && overload == null && json == null && pairs == null),
+                "--copy takes one --value, and no --overload, --json or --pairs");
+        Subject.require(!subject.isCold() || values.size() == 1, "--cold takes one --value");
         values.forEach(value -> outstanding.forEach(width -> requireSensible(width, value)));
     }
 
@@ -152,16 +168,18 @@ public final class Main implements Callable<Integer> {
         }
     }
 
+    private int measureCopies(Workload workload) {
+        Supplier<KvorumCluster> other = subject.hasOtherBuild() ? subject::startOtherBuild : null;
+        return copy.of(workload, warmUp).run(subject::startOwnBuild, other) ? 0 : FAILED;
+    }
+
     private int measureAll(List<Workload> workloads) throws InterruptedException, ExecutionException {
         Vertx vertx = Vertx.vertx(
                 new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(1).setPreferNativeTransport(true));
         try (Servers servers = subject.start();
-                Servers others = subject.startOtherBuild()) {
-            Meter own = meter(subject.name(), vertx, servers);
-            Comparison comparison = others == null
-                    ? null
-                    : new Comparison(
-                            own, meter("other", vertx, others), Objects.requireNonNullElse(pairs, PAIRS), warmUp);
+                Servers others = subject.startOther()) {
+            Meter own = meter(subject.name(), vertx, servers, subject::client);
+            Comparison comparison = others == null ? null : comparison(own, vertx, others);
             System.out.println(Row.HEAD);
             for (Workload workload : workloads) {
                 String operation = subject.nameOf(workload.operation());
@@ -177,14 +195,23 @@ public final class Main implements Callable<Integer> {
         return isClean ? 0 : FAILED;
     }
 
-    private Meter meter(String name, Vertx vertx, Servers servers) {
-        Client client = subject.client(new Clients(vertx, servers.addresses()), Collections.max(outstanding));
+    private Comparison comparison(Meter own, Vertx vertx, Servers others) {
+        Meter other = meter(subject.otherName(), vertx, others, subject::otherClient);
+        return new Comparison(own, other, Objects.requireNonNullElse(pairs, PAIRS), warmUp);
+    }
+
+    private Meter meter(String name, Vertx vertx, Servers servers, BiFunction<Clients, Integer, Client> choice) {
+        Client client = choice.apply(new Clients(vertx, servers.addresses()), Collections.max(outstanding));
+        if (subject.isCold() && servers instanceof KvorumCluster cluster) {
+            return new Meter(name, vertx, servers, new ColdClient(name, cluster, client));
+        }
         return new Meter(name, vertx, servers, client);
     }
 
     /** Prints and saves the result of one measurement. An error, a miss or a lack of answers fails the whole run. */
     private void report(Row row) {
         System.out.println(row.line());
+        row.detail().ifPresent(System.out::println);
         if (!row.isClean()) {
             System.out.println("  " + row.recorder().firstError());
             isClean = false;
@@ -205,7 +232,8 @@ public final class Main implements Callable<Integer> {
     }
 
     private int keysOf(int valueBytes) {
-        return keys != null ? keys : Math.min(DEFAULT_KEYS, DEFAULT_KEYS_MOST_BYTES / valueBytes);
+        int most = subject.isCold() ? DEFAULT_COLD_KEYS : DEFAULT_KEYS;
+        return keys != null ? keys : Math.min(most, DEFAULT_KEYS_MOST_BYTES / valueBytes);
     }
 
     private void requireSensible(int width, int value) {

@@ -4,18 +4,27 @@ import dev.kvorum.benchmarks.load.Client;
 import dev.kvorum.benchmarks.load.Load;
 import dev.kvorum.benchmarks.load.Recorder;
 import dev.kvorum.benchmarks.load.Workload;
+import dev.kvorum.benchmarks.servers.KvorumAdmin;
 import dev.kvorum.benchmarks.servers.ProcessUsage;
 import dev.kvorum.benchmarks.servers.Servers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.regex.Pattern;
 
 /** Measures running servers through one client: the answers, and the processor time and disk writes that they cost. */
 final class Meter {
 
     /** The counters of the operating system at one moment. */
-    private record Usage(long nanos, long serverCpuMs, long clientCpuMs, long writtenBytes) {}
+    private record Usage(long nanos, long serverCpuMs, long clientCpuMs, long writtenBytes, Threads threads) {}
+
+    private record Threads(long compilersMs, long compactionsMs) {}
+
+    private record LookUps(long hits, long misses) {}
+
+    private static final Pattern COMPILERS = Pattern.compile("C[12] Compiler");
+    private static final Pattern COMPACTIONS = Pattern.compile("rocksdb:");
 
     private final String name;
     private final Servers servers;
@@ -36,10 +45,8 @@ final class Meter {
     /** Runs the workload. First writes all its keys, unless they already have values of this size. */
     Row measure(String operation, Workload workload, int warmUpSeconds)
             throws InterruptedException, ExecutionException {
-        if (workload.valueBytes() != filledValueBytes) {
-            await(client.fill(workload));
-            filledValueBytes = workload.valueBytes();
-        }
+        fill(workload);
+        LookUps before = lookUps();
         Usage[] at = new Usage[2];
         Recorder recorder = await(load.run(workload, warmUpSeconds, () -> at[0] = usage(), () -> at[1] = usage()));
         boolean known = !servers.pids().isEmpty();
@@ -52,7 +59,36 @@ final class Meter {
                 known ? at[1].serverCpuMs - at[0].serverCpuMs : -1,
                 at[1].clientCpuMs - at[0].clientCpuMs,
                 known ? ProcessUsage.largestRssMib(servers.pids()) : -1,
-                known ? at[1].writtenBytes - at[0].writtenBytes : -1);
+                known ? at[1].writtenBytes - at[0].writtenBytes : -1,
+                client instanceof ColdClient ? breakdown(at[0].threads, at[1].threads, before) : null);
+    }
+
+    void fill(Workload workload) throws InterruptedException, ExecutionException {
+        if (workload.valueBytes() != filledValueBytes) {
+            await(client.fill(workload));
+            filledValueBytes = workload.valueBytes();
+        }
+    }
+
+    private Breakdown breakdown(Threads atStart, Threads atEnd, LookUps before) {
+        LookUps after = lookUps();
+        double misses = (double) (after.misses - before.misses);
+        return new Breakdown(
+                atEnd.compilersMs - atStart.compilersMs,
+                atEnd.compactionsMs - atStart.compactionsMs,
+                misses / (misses + after.hits - before.hits));
+    }
+
+    /** Asking the nodes costs them CPU time, so it is done outside the recording. */
+    private LookUps lookUps() {
+        if (!(client instanceof ColdClient cold)) {
+            return new LookUps(0, 0);
+        }
+        KvorumAdmin admin = cold.cluster().admin();
+        int nodes = servers.pids().size();
+        return new LookUps(
+                admin.sum(nodes, "storage_object_cache_hits_total"),
+                admin.sum(nodes, "storage_object_cache_misses_total"));
     }
 
     private Usage usage() {
@@ -60,7 +96,10 @@ final class Meter {
                 System.nanoTime(),
                 ProcessUsage.cpuMs(servers.pids()),
                 ProcessUsage.cpuMs(List.of(ProcessHandle.current().pid())),
-                ProcessUsage.writtenBytes(servers.pids()));
+                ProcessUsage.writtenBytes(servers.pids()),
+                new Threads(
+                        ProcessUsage.threadsCpuMs(servers.pids(), COMPILERS),
+                        ProcessUsage.threadsCpuMs(servers.pids(), COMPACTIONS)));
     }
 
     static <T> T await(Future<T> future) throws InterruptedException, ExecutionException {

@@ -4,7 +4,9 @@ import dev.kvorum.benchmarks.load.Recorder;
 import dev.kvorum.benchmarks.load.Workload;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
+import java.util.Optional;
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of one workload, printed as one row of the table.
@@ -13,6 +15,7 @@ import org.HdrHistogram.Histogram;
  * @param clientCpuMs CPU time of this process while recording
  * @param rssMib memory of the largest server process at the end, in MiB; −1 if unknown
  * @param writtenBytes bytes that all servers together have written to storage; −1 if unknown
+ * @param breakdown null without {@code --cold}
  */
 record Row(
         String target,
@@ -23,7 +26,8 @@ record Row(
         long serverCpuMs,
         long clientCpuMs,
         long rssMib,
-        long writtenBytes) {
+        long writtenBytes,
+        @Nullable Breakdown breakdown) {
 
     static final String HEAD = String.format(
             Locale.ROOT,
@@ -54,6 +58,29 @@ record Row(
 
     double cpuSecondsPer100k() {
         return serverCpuMs < 0 || operations() == 0 ? Double.NaN : serverCpuMs * 100.0 / operations();
+    }
+
+    /** The servers' CPU time for a request, in microseconds, without their compilers, flushes and compactions. */
+    double requestUs() {
+        return withCompactionsUs() - (breakdown == null ? 0 : us(breakdown.compactionsMs()));
+    }
+
+    /** Like {@link #requestUs}, but with flushes and compactions. */
+    double withCompactionsUs() {
+        return us(serverCpuMs - (breakdown == null ? 0 : breakdown.compilersMs()));
+    }
+
+    /** A second line for the row, if it has a breakdown. */
+    Optional<String> detail() {
+        return Optional.ofNullable(breakdown)
+                .map(parts -> String.format(
+                        Locale.ROOT,
+                        "  cpu us a request: %.1f, and %.1f in flushes and compactions, %.1f in compilers;"
+                                + " %.0f %% of look-ups missed the object cache",
+                        requestUs(),
+                        us(parts.compactionsMs()),
+                        us(parts.compilersMs()),
+                        100 * parts.missShare()));
     }
 
     boolean isClean() {
@@ -103,6 +130,10 @@ record Row(
                 .put("writtenBytes", writtenBytes)
                 .put("misses", recorder.misses())
                 .put("errors", recorder.errors());
+    }
+
+    private double us(long cpuMs) {
+        return 1e3 * cpuMs / operations();
     }
 
     private static double ms(long ns) {

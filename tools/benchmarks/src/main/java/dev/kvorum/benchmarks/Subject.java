@@ -10,8 +10,10 @@ import dev.kvorum.benchmarks.servers.GivenServers;
 import dev.kvorum.benchmarks.servers.KvorumCluster;
 import dev.kvorum.benchmarks.servers.RedisServer;
 import dev.kvorum.benchmarks.servers.Servers;
+import dev.kvorum.benchmarks.servers.ValkeyCluster;
 import dev.kvorum.client.ClientOptions;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -21,7 +23,8 @@ import picocli.CommandLine.Option;
 /** The options that say what is measured: which servers, and through which client. */
 final class Subject {
 
-    private static final List<String> TARGETS = List.of("kvorum", "redis", "redis-fsync", "etcd", "cassandra");
+    private static final String VALKEY = "valkey";
+    private static final List<String> TARGETS = List.of("kvorum", "redis", "redis-fsync", "etcd", "cassandra", VALKEY);
     private static final List<String> LIBRARIES = List.of("vertx-redis", "jedis", "jedis-pipeline");
     private static final int LEAST_NODES = 3;
     private static final int MOST_NODES = 30;
@@ -30,7 +33,7 @@ final class Subject {
     @Option(
             names = "--target",
             description = "kvorum (default), redis (one, in memory), redis-fsync (one, syncs each write),"
-                    + " etcd or cassandra (three nodes, a quorum syncs each write)")
+                    + " etcd, cassandra or valkey (three nodes, a quorum syncs each write)")
     private String target = "kvorum";
 
     @Option(names = "--server", description = "HOST:PORT[,HOST:PORT…] of RESP servers that run already")
@@ -51,6 +54,15 @@ final class Subject {
                     + " jedis (a thread for each outstanding request) or jedis-pipeline (a thread for each 64)")
     private @Nullable String library;
 
+    @Option(names = "--http", description = "sends the load to Kvorum's HTTP door, one request on each connection")
+    private boolean isHttp;
+
+    @Option(
+            names = "--cold",
+            description = "restarts the nodes with caches that hold a tenth of the --keys (default: 2000000), and"
+                    + " breaks their processor time down; uses --client unless another client is given")
+    private boolean isCold;
+
     @Option(names = "--read", description = "replicas that a read consults: quorum (default) or one")
     private String read = "quorum";
 
@@ -67,9 +79,10 @@ final class Subject {
 
     @Option(
             names = "--against",
-            paramLabel = "JAR",
-            description = "also starts a cluster from this server jar of another build, measures both in turn,"
-                    + " and prints the ratios")
+            paramLabel = "JAR|valkey",
+            description =
+                    "also starts a cluster from this server jar of another build, or Valkey, measures both in turn,"
+                            + " and prints the ratios")
     private @Nullable Path against;
 
     @Option(
@@ -101,6 +114,7 @@ final class Subject {
                 "--nodes, --loops and --jar take neither --server nor another --target than kvorum");
         require(startsKvorum() || !hasDefaultJit, "--default-jit is only for Kvorum nodes that the bench starts");
         require(startsKvorum() || against == null, "--against is only for Kvorum nodes that the bench starts");
+        require(!isCold || (startsKvorum() && !isAgainstValkey()), "--cold compares only builds of Kvorum");
         require(nodes == null || (nodes >= LEAST_NODES && nodes <= MOST_NODES), "--nodes is 3 to 30");
         require(loops == null || (loops >= 1 && loops <= MOST_LOOPS), "--loops is 1 to 64");
     }
@@ -108,6 +122,8 @@ final class Subject {
     private void checkClient() {
         require(client == null || client >= 1, "--client starts at 1");
         require(client == null || target.equals("kvorum"), "--client takes no other --target than kvorum");
+        require(!isHttp || startsKvorum(), "--http is only for Kvorum nodes that the bench starts");
+        require(!isHttp || (client == null && library == null), "--http takes neither --client nor --library");
         if (library != null) {
             require(
                     LIBRARIES.contains(library),
@@ -122,6 +138,22 @@ final class Subject {
         require(
                 client == null && library == null && speaksResp(),
                 "--overload uses plain RESP connections: it takes no --client, --library, etcd or cassandra");
+        require(!isHttp && !isCold && !startsValkey(), "--overload takes no --http, --cold or --target valkey");
+    }
+
+    void checkCopy() {
+        require(startsKvorum() && !isAgainstValkey(), "--copy compares only builds of Kvorum that the bench starts");
+        require(
+                nodes == null && client == null && library == null && !isHttp && !isCold,
+                "--copy takes no --nodes, --client, --library, --http or --cold");
+        require(readLevel() == ReadLevel.QUORUM, "--copy checks what reads return, so it takes no --read one");
+    }
+
+    /** Fails at once if {@code --against} names no file, which would otherwise show only after a long run. */
+    void checkOtherJar() {
+        require(
+                against == null || isAgainstValkey() || Files.isRegularFile(against),
+                "--against takes valkey or a server's jar, and there is no file at " + against);
     }
 
     void checkOpenLoop() {
@@ -132,14 +164,22 @@ final class Subject {
         if (server != null) {
             return GivenServers.parse(server);
         }
-        Path home = Path.of(System.getProperty("kvorum.home", "."));
         return switch (target) {
             case "redis" -> RedisServer.inMemory();
             case "redis-fsync" -> RedisServer.synced();
             case "etcd" -> EtcdCluster.start();
-            case "cassandra" -> CassandraCluster.start(home, cassandraJava);
-            default -> KvorumCluster.start(shape(home));
+            case "cassandra" -> CassandraCluster.start(home(), cassandraJava);
+            case VALKEY -> ValkeyCluster.start();
+            default -> startOwnBuild();
         };
+    }
+
+    KvorumCluster startOwnBuild() {
+        return KvorumCluster.start(shape(home()));
+    }
+
+    private static Path home() {
+        return Path.of(System.getProperty("kvorum.home", "."));
     }
 
     KvorumCluster.Shape shape(Path home) {
@@ -150,23 +190,40 @@ final class Subject {
                 Objects.requireNonNullElse(nodes, LEAST_NODES),
                 loops,
                 read,
-                hasDefaultJit && against == null);
+                hasDefaultJit && (against == null || isAgainstValkey()));
     }
 
     boolean hasOtherBuild() {
         return against != null;
     }
 
-    /**
-     * Starts a second cluster for comparison, from the server jar that the option {@code --against} names. Returns null
-     * without that option.
-     */
+    boolean isCold() {
+        return isCold;
+    }
+
+    /** Starts what the option {@code --against} names, as a second cluster. Returns null without that option. */
     @Nullable
-    Servers startOtherBuild() {
+    Servers startOther() {
+        return against == null ? null : isAgainstValkey() ? ValkeyCluster.start() : startOtherBuild();
+    }
+
+    KvorumCluster startOtherBuild() {
         int size = Objects.requireNonNullElse(nodes, LEAST_NODES);
-        return against == null
-                ? null
-                : KvorumCluster.startSecond(new KvorumCluster.Shape(against, size, loops, read, hasDefaultJit));
+        return KvorumCluster.startSecond(
+                new KvorumCluster.Shape(Objects.requireNonNull(against), size, loops, read, hasDefaultJit));
+    }
+
+    String otherName() {
+        return isAgainstValkey() ? VALKEY : Comparison.OTHER_BUILD;
+    }
+
+    /** The client for {@link #startOther}. Valkey gets as many connections as Kvorum's client has to all nodes. */
+    Client otherClient(Clients clients, int outstanding) {
+        if (!isAgainstValkey()) {
+            return client(clients, outstanding);
+        }
+        return clients.valkey(
+                client == null ? Integer.MAX_VALUE : client * Objects.requireNonNullElse(nodes, LEAST_NODES));
     }
 
     /**
@@ -175,16 +232,19 @@ final class Subject {
      * @param outstanding the most requests that a closed loop will have in flight
      */
     Client client(Clients clients, int outstanding) {
-        if (client != null) {
+        if (clientConnections() > 0) {
             // A high limit, so the client refuses nothing even if a fixed-rate load falls some seconds behind.
             int open = Math.max(1_000_000, outstanding);
-            return clients.kvorum(
-                    ClientOptions.defaults().withConnections(client).withOpenRequests(open));
+            return clients.kvorum(ClientOptions.defaults()
+                    .withConnections(clientConnections())
+                    .withOpenRequests(open));
         }
-        if (library == null && speaksResp()) {
+        if (library == null && speaksResp() && !isHttp && !startsValkey()) {
             return clients.resp();
         }
         return switch (name()) {
+            case "http" -> clients.http();
+            case VALKEY -> clients.valkey(Integer.MAX_VALUE);
             case "etcd" -> clients.etcd(readLevel());
             case "cassandra" -> clients.cassandra(readLevel());
             case "jedis" -> clients.jedis();
@@ -195,7 +255,7 @@ final class Subject {
 
     /** The name of the measured client library or server, for the column "target" of the result table. */
     String name() {
-        return client != null ? "client" : Objects.requireNonNullElse(library, target);
+        return clientConnections() > 0 ? "client" : Objects.requireNonNullElse(library, isHttp ? "http" : target);
     }
 
     /** The name of an operation for the column "op" of the result table; "-one" marks reads from a single replica. */
@@ -220,7 +280,20 @@ final class Subject {
         return !target.equals("etcd") && !target.equals("cassandra");
     }
 
-    private static void require(boolean holds, String otherwise) {
+    private boolean startsValkey() {
+        return server == null && target.equals(VALKEY);
+    }
+
+    private boolean isAgainstValkey() {
+        return Path.of(VALKEY).equals(against);
+    }
+
+    /** The connections of the Java client to each node; 0 if it is not used. */
+    private int clientConnections() {
+        return client != null ? client : isCold && library == null && !isHttp ? 1 : 0;
+    }
+
+    static void require(boolean holds, String otherwise) {
         if (!holds) {
             throw new IllegalArgumentException(otherwise);
         }

@@ -46,6 +46,19 @@ class MainTest {
             --against old.jar --overload 2       | it takes no --against
             --against old.jar --pairs 0          | --pairs starts at 1
             --pairs 3                            | needs --against
+            --against valkey --cold              | --cold compares only builds of Kvorum
+            --against valkey --copy move         | --copy compares only builds of Kvorum
+            --copy split                         | --copy takes rebuild and move
+            --copy move --nodes 6                | --copy takes no --nodes
+            --copy move --read one               | it takes no --read one
+            --copy move --value 1,2              | --copy takes one --value
+            --copy move --give-up soon           | --give-up takes seconds
+            --copy move --give-up 6x             | a multiple needs --against
+            --give-up 60                         | --give-up needs --copy
+            --cold --value 1,2                   | --cold takes one --value
+            --http --client                      | --http takes neither
+            --http --target redis                | --http is only for Kvorum
+            --target valkey --overload 2         | --overload takes no --http
             """)
     void comparisonsThatMakeNoSenseAreRefused(String arguments, String message) {
         assertThatIllegalArgumentException().isThrownBy(parse(arguments)::check).withMessageContaining(message);
@@ -58,6 +71,8 @@ class MainTest {
             --library vertx-redis --rate 100     | vertx-redis | get
             --target cassandra --read one        | cassandra   | get-one
             --target valkey --server 127.0.0.1:1 | valkey      | get
+            --http                               | http        | get
+            --cold                               | client      | get
             """)
     void aRowNamesItsClientAndReadLevel(String arguments, String target, String read) {
         Main main = parse(arguments);

@@ -5,6 +5,7 @@ import dev.kvorum.benchmarks.load.ReadLevel;
 import dev.kvorum.benchmarks.load.Recorder;
 import dev.kvorum.benchmarks.load.RespClient;
 import dev.kvorum.benchmarks.load.Sender;
+import dev.kvorum.benchmarks.load.ValkeyClient;
 import dev.kvorum.benchmarks.load.Workload;
 import dev.kvorum.client.ClientOptions;
 import io.vertx.core.Future;
@@ -50,6 +51,14 @@ public final class Clients {
 
     public Client resp() {
         return resp;
+    }
+
+    public Client http() {
+        return new Library(resp::fill, senderOf(() -> Future.succeededFuture(new HttpStore(vertx, servers))));
+    }
+
+    public Client valkey(int mostConnections) {
+        return new ValkeyClient(vertx, servers, mostConnections);
     }
 
     public Client kvorum(ClientOptions options) {

@@ -15,6 +15,9 @@ public final class Load {
     private final Vertx vertx;
     private final Client client;
 
+    /** Each run draws other keys. With the same ones, it would find those of the run before in the caches. */
+    private final SplittableRandom seeds = new SplittableRandom(1);
+
     public Load(Vertx vertx, Client client) {
         this.vertx = vertx;
         this.client = client;
@@ -26,8 +29,7 @@ public final class Load {
      */
     public Future<Recorder> run(Workload workload, int warmUpSeconds, Runnable atStart, Runnable atEnd) {
         Recorder recorder = new Recorder();
-        SplittableRandom random = new SplittableRandom(workload.hashCode());
-        Future<List<Sender>> opened = client.open(workload, recorder, random);
+        Future<List<Sender>> opened = client.open(workload, recorder, seeds.split());
         // Switch to the event loop first: a client that connects by blocking completes "opened" on this thread.
         return after(0).compose(onLoop -> opened).compose(senders -> {
             long schedule = begin(workload, senders);

@@ -42,6 +42,9 @@ final class Replies {
         }
         switch (bytes[from]) {
             case '+', ':', '#' -> listener.onValue();
+            case '*' -> {
+                // The elements of an array follow as replies of their own.
+            }
             case '_' -> listener.onMiss();
             case '-' -> listener.onError(new String(bytes, from, lineEnd - from, StandardCharsets.UTF_8));
             case '$' -> {

@@ -50,7 +50,7 @@ public final class RespClient implements Client {
         return Future.all(opening).map(opened -> opened.list());
     }
 
-    private Future<NetSocket> connect(int number) {
+    Future<NetSocket> connect(int number) {
         return client.connect(servers.get(number % servers.size()));
     }
 }

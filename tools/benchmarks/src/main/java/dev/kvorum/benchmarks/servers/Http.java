@@ -8,10 +8,12 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Blocking HTTP requests to servers that are starting. */
+/** Blocking HTTP requests to servers that may be starting or busy. */
 final class Http {
 
     private static final int OK = 200;
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration PAUSE = Duration.ofMillis(200);
 
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -29,11 +31,24 @@ final class Http {
 
     void post(String url, String json) {
         try {
-            send(request(url)
-                    .header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofString(json)));
+            send(request("POST", url, json));
         } catch (IOException failed) {
             throw new IllegalStateException("POST " + url + " failed: " + failed.getMessage(), failed);
+        }
+    }
+
+    /** Sends a request that does no harm if it is repeated, until it succeeds or half a minute has passed. */
+    String insist(String method, String url, String json) {
+        long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                return send(request(method, url, json));
+            } catch (IOException failed) {
+                if (System.nanoTime() > deadlineNs) {
+                    throw new IllegalStateException(method + " " + url + " failed: " + failed, failed);
+                }
+                Pause.of(PAUSE);
+            }
         }
     }
 
@@ -48,6 +63,12 @@ final class Http {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", interrupted);
         }
+    }
+
+    private static HttpRequest.Builder request(String method, String url, String json) {
+        return request(url)
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(json));
     }
 
     private static HttpRequest.Builder request(String url) {

@@ -9,14 +9,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Starts Kvorum nodes in three zones, each on a loopback address of its own. Then it bootstraps a cluster of them
- * through the admin API, as the Kubernetes operator does.
+ * through the admin API, as the Kubernetes operator does. Later it can restart, replace and add nodes.
  */
-public final class KvorumCluster {
+public final class KvorumCluster implements Servers {
 
     /**
      * The cluster to start.
@@ -38,61 +39,159 @@ public final class KvorumCluster {
     /** The number of zones. It is also the replication factor, and the number of voters. */
     private static final int ZONES = 3;
 
+    /** The directories that hold a data directory for each node: those in use, and those that were saved. */
+    private static final String NODES = "nodes";
+
+    private static final String SAVED = "saved";
+
     private static final int RESP_PORT = 6379;
-    private static final int ADMIN_PORT = 9600;
     private static final Duration PATIENCE_PER_NODE = Duration.ofSeconds(20);
 
-    private final Http http = new Http();
     private final OwnProcesses processes;
     private final Shape shape;
     private final String subnet;
+    private final KvorumAdmin admin;
+    private JsonObject document = new JsonObject();
+    private Map<String, String> settings = Map.of();
 
     private KvorumCluster(OwnProcesses processes, Shape shape, String subnet) {
         this.processes = processes;
         this.shape = shape;
         this.subnet = subnet;
+        this.admin = new KvorumAdmin(this::host);
     }
 
-    /** Starts the nodes, bootstraps the cluster, and returns when every node is ready. */
-    public static Servers start(Shape shape) {
+    /** Starts the nodes, bootstraps the cluster, and returns when every node is ready and at its feature level. */
+    public static KvorumCluster start(Shape shape) {
         return start(shape, "127.8.0.");
     }
 
     /** Starts a cluster on other addresses than {@link #start(Shape)}, so that both can run at the same time. */
-    public static Servers startSecond(Shape shape) {
+    public static KvorumCluster startSecond(Shape shape) {
         return start(shape, "127.8.4.");
     }
 
-    private static Servers start(Shape shape, String subnet) {
+    private static KvorumCluster start(Shape shape, String subnet) {
         if (!Files.isRegularFile(shape.jar())) {
             throw new IllegalArgumentException(
                     "no server to start at " + shape.jar() + ": build it first, or give --server");
         }
-        return OwnProcesses.startAll("kvorum", processes -> new KvorumCluster(processes, shape, subnet).found());
+        return OwnProcesses.startAs("kvorum", processes -> new KvorumCluster(processes, shape, subnet).found());
     }
 
-    private void found() {
+    private KvorumCluster found() {
         IntStream.range(0, shape.nodes()).forEach(this::startNode);
         List<JsonObject> nodes =
                 IntStream.range(0, shape.nodes()).mapToObj(this::awaitIdentity).toList();
-        String document = document(nodes, shape.read()).encode();
+        document = document(nodes, shape.read());
+        IntStream.range(0, shape.nodes()).forEach(node -> admin.found(node, document));
+        int level = FeatureLevel.knownTo(shape.jar());
         for (int node = 0; node < shape.nodes(); node++) {
-            http.post(url(node, "/admin/v1/cluster"), document);
+            int asked = node;
+            processes.await(node, patience(), () -> admin.isReady(asked) && admin.featureLevel(asked) >= level);
         }
-        for (int node = 0; node < shape.nodes(); node++) {
-            String ready = url(node, "/health/ready");
-            processes.await(node, patience(), () -> http.get(ready).isPresent());
+        return this;
+    }
+
+    public KvorumAdmin admin() {
+        return admin;
+    }
+
+    public static String name(int node) {
+        return "bench-" + node;
+    }
+
+    /** Stops all nodes, and keeps their data for {@link #restore}. */
+    public void save() {
+        processes.stopAll();
+        processes.killAtTheEnd();
+        processes.withFiles(all -> Directories.copyStores(all.resolve(NODES), all.resolve(SAVED)));
+    }
+
+    /**
+     * Starts the first nodes on the data of {@link #save}, whatever has happened since.
+     *
+     * @param variables settings of the nodes, as environment variables
+     */
+    public void restore(Map<String, String> variables) {
+        IntStream.range(0, pids().size()).forEach(processes::kill);
+        processes.stopAll();
+        processes.withFiles(all -> Directories.copyStores(all.resolve(SAVED), all.resolve(NODES)));
+        settings = variables;
+        IntStream.range(0, shape.nodes()).forEach(this::startNode);
+        IntStream.range(0, shape.nodes()).forEach(this::awaitSteady);
+    }
+
+    /** Hands {@code work} a copy of the first node's saved data directory, and an empty directory. Deletes both. */
+    public <T> T withSavedData(BiFunction<Path, Path, T> work) {
+        return processes.withFiles(all -> {
+            Path scratch = processes.directory("scratch");
+            Path copy = Directories.copyStores(all.resolve(SAVED).resolve(name(0)), scratch.resolve("source"));
+            T result = work.apply(copy, processes.directory("scratch/target"));
+            Directories.delete(scratch);
+            return result;
+        });
+    }
+
+    /** Kills the node, deletes its data, and starts it again. Returns when it has its former place in the cluster. */
+    public void replaceVolume(int node) {
+        processes.kill(node);
+        processes.withFiles(all -> Directories.delete(all.resolve(NODES).resolve(name(node))));
+        startNode(node);
+        awaitIdentity(node);
+        admin.found(node, document);
+        processes.await(node, patience(), () -> !processes.isAlive(node) || admin.hasItsPlace(node));
+        if (!processes.isAlive(node)) {
+            // The process may end once, to come back under the node's former id.
+            startNode(node);
+            processes.await(node, patience(), () -> admin.hasItsPlace(node));
         }
+    }
+
+    /** Starts further nodes, which join the cluster without shards. */
+    public void join(List<Integer> nodes) {
+        nodes.forEach(this::startNode);
+        for (int node : nodes) {
+            awaitIdentity(node);
+            admin.send(node, "POST", "join", admin.get(0, "invitation"));
+        }
+        nodes.forEach(this::awaitSteady);
+    }
+
+    /** Fails with the log of a node whose process has ended. */
+    public void requireAlive() {
+        processes.requireAlive();
+    }
+
+    @Override
+    public List<SocketAddress> addresses() {
+        return List.copyOf(processes.addresses());
+    }
+
+    @Override
+    public List<Long> pids() {
+        return processes.pids();
+    }
+
+    @Override
+    public void close() {
+        processes.close();
+    }
+
+    private void awaitSteady(int node) {
+        processes.await(node, patience(), () -> admin.isReady(node) && admin.isSteady(node));
     }
 
     private void startNode(int node) {
         ProcessBuilder builder = command();
         Map<String, String> environment = builder.environment();
-        environment.put("KVORUM_NAME", "bench-" + node);
+        environment.put("KVORUM_NAME", name(node));
         environment.put("KVORUM_ZONE", "zone-" + node % ZONES);
         environment.put("KVORUM_BIND_HOST", host(node));
         environment.put("KVORUM_ADVERTISE_HOST", host(node));
-        environment.put("KVORUM_DATA_DIR", processes.directory("node-" + node).toString());
+        environment.put(
+                "KVORUM_DATA_DIR", processes.directory(NODES + "/" + name(node)).toString());
+        environment.putAll(settings);
         if (shape.loops() != null) {
             environment.put("KVORUM_LOOPS", shape.loops().toString());
         }
@@ -132,9 +231,7 @@ public final class KvorumCluster {
     }
 
     private Optional<JsonObject> identity(int node) {
-        return http.get(url(node, "/admin/v1/node"))
-                .map(JsonObject::new)
-                .filter(seen -> "empty".equals(seen.getString("state")));
+        return admin.find(node, "node").filter(seen -> "empty".equals(seen.getString("state")));
     }
 
     private static JsonObject ports(JsonObject addresses) {
@@ -148,13 +245,6 @@ public final class KvorumCluster {
     static JsonObject document(List<JsonObject> nodes, String read) {
         List<String> voters =
                 nodes.stream().limit(ZONES).map(node -> node.getString("id")).toList();
-        JsonObject bucket = new JsonObject()
-                .put("name", "default")
-                .put("mode", "quorum")
-                .put("conflict", "siblings")
-                .put("read", read)
-                .put("write", "quorum")
-                .put("sloppy", false);
         return new JsonObject()
                 .put("clusterId", "bench")
                 .put("generation", 1)
@@ -165,15 +255,11 @@ public final class KvorumCluster {
                 .put("durability", "fsync")
                 .put("nodes", new JsonArray(nodes))
                 .put("voters", new JsonArray(voters))
-                .put("buckets", new JsonArray().add(bucket));
+                .put("buckets", new JsonArray().add(KvorumAdmin.bucket(read)));
     }
 
     private Duration patience() {
         return PATIENCE_PER_NODE.multipliedBy(shape.nodes());
-    }
-
-    private String url(int node, String path) {
-        return "http://" + host(node) + ":" + ADMIN_PORT + path;
     }
 
     private String host(int node) {

@@ -6,11 +6,8 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Server processes that are started for one measurement. After it they are stopped, and their directory is deleted. */
 final class OwnProcesses implements Servers {
@@ -49,10 +47,17 @@ final class OwnProcesses implements Servers {
 
     /** Lets {@code starter} start the servers and wait for them. If it throws, all processes and files are removed. */
     static Servers startAll(String name, Consumer<OwnProcesses> starter) {
-        OwnProcesses processes = new OwnProcesses(name);
-        try {
+        return startAs(name, processes -> {
             starter.accept(processes);
             return processes;
+        });
+    }
+
+    /** Like {@link #startAll}, but returns what {@code starter} makes of the processes. */
+    static <T> T startAs(String name, Function<OwnProcesses, T> starter) {
+        OwnProcesses processes = new OwnProcesses(name);
+        try {
+            return starter.apply(processes);
         } catch (RuntimeException failed) {
             processes.close();
             throw failed;
@@ -76,11 +81,48 @@ final class OwnProcesses implements Servers {
         stop = Process::destroyForcibly;
     }
 
-    /** Starts a server that will listen at the address. */
+    /** Works on files in the servers' directory. The cleanup waits meanwhile, or it would miss the newest files. */
+    synchronized <T> T withFiles(Function<Path, T> work) {
+        requireOpen();
+        return work.apply(directory);
+    }
+
+    /** Starts a server that will listen at the address. It takes the index of an ended server with that address. */
     void start(ProcessBuilder builder, SocketAddress address) {
         requireFree(address);
-        processes.add(spawn(builder, logOf(address)));
-        addresses.add(address);
+        Process process = spawn(builder, logOf(address));
+        if (addresses.contains(address)) {
+            processes.set(addresses.indexOf(address), process);
+        } else {
+            processes.add(process);
+            addresses.add(address);
+        }
+    }
+
+    void kill(int index) {
+        processes.get(index).destroyForcibly().onExit().join();
+    }
+
+    /** Asks all servers to stop, waits for that, and forgets them. Their files stay. */
+    void stopAll() {
+        processes.forEach(Process::destroy);
+        processes.forEach(OwnProcesses::awaitEnd);
+        processes.clear();
+        addresses.clear();
+    }
+
+    boolean isAlive(int index) {
+        return processes.get(index).isAlive();
+    }
+
+    /** Fails with the log of a server that has ended. */
+    void requireAlive() {
+        requireOpen();
+        for (int index = 0; index < processes.size(); index++) {
+            if (!isAlive(index)) {
+                throw new IllegalStateException(name + " has ended at " + addresses.get(index) + ":\n" + log(index));
+            }
+        }
     }
 
     /** Runs a tool to its end, and returns its output. */
@@ -184,40 +226,22 @@ final class OwnProcesses implements Servers {
     public synchronized void close() {
         closed = true;
         children.forEach(stop);
-        for (Process process : children) {
-            try {
-                if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
-                    process.destroyForcibly().waitFor();
-                }
-            } catch (InterruptedException interrupted) {
-                process.destroyForcibly();
-                Thread.currentThread().interrupt();
-            }
+        children.forEach(OwnProcesses::awaitEnd);
+        try {
+            Directories.delete(directory);
+        } catch (UncheckedIOException left) {
+            System.err.println("bench: " + directory + " was not removed: " + left.getMessage());
         }
-        deleteDirectory();
     }
 
-    private void deleteDirectory() {
-        if (!Files.exists(directory)) {
-            return;
-        }
+    private static void awaitEnd(Process process) {
         try {
-            Files.walkFileTree(directory, new SimpleFileVisitor<>() {
-                @Override
-                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                    Files.delete(file);
-                    return FileVisitResult.CONTINUE;
-                }
-
-                @Override
-                public FileVisitResult postVisitDirectory(
-                        Path visited, @org.jspecify.annotations.Nullable IOException failed) throws IOException {
-                    Files.delete(visited);
-                    return FileVisitResult.CONTINUE;
-                }
-            });
-        } catch (IOException left) {
-            System.err.println("bench: " + directory + " was not removed: " + left.getMessage());
+            if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+                process.destroyForcibly().waitFor();
+            }
+        } catch (InterruptedException interrupted) {
+            process.destroyForcibly();
+            Thread.currentThread().interrupt();
         }
     }
 }

@@ -1,9 +1,12 @@
 package dev.kvorum.benchmarks.servers;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
 
 /** CPU and memory of processes, read from {@code /proc}. */
 public final class ProcessUsage {
@@ -18,11 +21,35 @@ public final class ProcessUsage {
     public static long cpuMs(List<Long> pids) {
         long ticks = 0;
         for (long pid : pids) {
-            String stat = read(Path.of("/proc", Long.toString(pid), "stat"));
-            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-            ticks += Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS]);
+            ticks += ticks(read(Path.of("/proc", Long.toString(pid), "stat")));
         }
         return ticks * 1_000 / TICKS_PER_SECOND;
+    }
+
+    /** CPU time of those threads of these processes whose names begin with a match, in milliseconds. */
+    public static long threadsCpuMs(List<Long> pids, Pattern name) {
+        long ticks = 0;
+        for (long pid : pids) {
+            File[] threads = new File("/proc/" + pid + "/task").listFiles();
+            for (File thread : Objects.requireNonNullElse(threads, new File[0])) {
+                ticks += ticksIfNamed(thread.toPath(), name);
+            }
+        }
+        return ticks * 1_000 / TICKS_PER_SECOND;
+    }
+
+    private static long ticksIfNamed(Path thread, Pattern name) {
+        try {
+            String stat = Files.readString(thread.resolve("stat"));
+            return name.matcher(stat.substring(stat.indexOf('(') + 1)).lookingAt() ? ticks(stat) : 0;
+        } catch (IOException ended) {
+            return 0;
+        }
+    }
+
+    private static long ticks(String stat) {
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        return Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS]);
     }
 
     /** Memory of the largest of these processes (resident set), in MiB. */

@@ -1,0 +1,61 @@
+package dev.kvorum.benchmarks.copy;
+
+import dev.kvorum.benchmarks.dataset.RespLink;
+import dev.kvorum.benchmarks.dataset.Sweep;
+import io.vertx.core.net.SocketAddress;
+import java.io.IOException;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** A client's pool of connections to one node. Each carries one request at a time. Thread-safe. */
+final class Door implements AutoCloseable {
+
+    private static final int MOST_LINKS = 128;
+    private static final int PATIENCE_SECONDS = 2;
+
+    private final SocketAddress address;
+    private final Semaphore free = new Semaphore(MOST_LINKS, true);
+    private final Deque<RespLink> idle = new ConcurrentLinkedDeque<>();
+
+    Door(SocketAddress address) {
+        this.address = address;
+    }
+
+    /** Sends the command, and returns the value of its reply. */
+    byte @Nullable [] call(Sweep.Command command, int key)
+            throws IOException, RespLink.ErrorReply, InterruptedException {
+        if (!free.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            throw new IOException("all " + MOST_LINKS + " connections wait for answers");
+        }
+        try {
+            RespLink link = idle.poll();
+            return call(link == null ? new RespLink(address) : link, command, key);
+        } finally {
+            free.release();
+        }
+    }
+
+    private byte @Nullable [] call(RespLink link, Sweep.Command command, int key)
+            throws IOException, RespLink.ErrorReply {
+        try {
+            command.send(link, key);
+            byte[] value = link.reply();
+            idle.push(link);
+            return value;
+        } catch (RespLink.ErrorReply error) {
+            idle.push(link);
+            throw error;
+        } catch (IOException broken) {
+            link.close();
+            throw broken;
+        }
+    }
+
+    @Override
+    public void close() {
+        idle.forEach(RespLink::close);
+    }
+}

@@ -1,0 +1,135 @@
+package dev.kvorum.benchmarks.copy;
+
+import dev.kvorum.benchmarks.dataset.RespLink;
+import dev.kvorum.benchmarks.dataset.Sweep;
+import io.vertx.core.net.SocketAddress;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.SynchronizedHistogram;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and writes in turn at a fixed rate, whatever the answers. A request that fails is sent once more, to another
+ * node. Its latency counts from the time at which it was due, and includes the retry.
+ */
+final class Traffic implements AutoCloseable {
+
+    /**
+     * What has become of the requests.
+     *
+     * @param failed requests whose retry failed too
+     * @param wrong reads that returned what the {@link Ledger} does not allow
+     */
+    record Counts(long requests, long retried, long failed, long wrong) {}
+
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
+    private static final int MOST_FAILURES_SHOWN = 3;
+
+    private final List<Door> doors;
+    private final Ledger ledger;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final AtomicLong requests = new AtomicLong();
+    private final AtomicLong retried = new AtomicLong();
+    private final AtomicLong failed = new AtomicLong();
+    private final AtomicLong wrong = new AtomicLong();
+    private volatile Histogram latencies = new SynchronizedHistogram(3);
+    private volatile boolean isClosed;
+
+    private Traffic(List<SocketAddress> nodes, Ledger ledger) {
+        this.doors = nodes.stream().map(Door::new).toList();
+        this.ledger = ledger;
+    }
+
+    /** Begins to send; nothing at a rate of 0. */
+    static Traffic start(List<SocketAddress> nodes, Ledger ledger, int perSecond) {
+        Traffic traffic = new Traffic(nodes, ledger);
+        if (perSecond > 0) {
+            traffic.threads.execute(() -> traffic.schedule(perSecond));
+        }
+        return traffic;
+    }
+
+    /**
+     * Returns the histogram for the latencies, in nanoseconds, of the requests that are due from now until the next
+     * call. It is complete after {@link #close}.
+     */
+    Histogram nextPhase() {
+        latencies = new SynchronizedHistogram(3);
+        return latencies;
+    }
+
+    Counts counts() {
+        return new Counts(requests.get(), retried.get(), failed.get(), wrong.get());
+    }
+
+    /** Stops sending, and waits for the requests in flight. */
+    @Override
+    public void close() {
+        isClosed = true;
+        threads.close();
+        doors.forEach(Door::close);
+    }
+
+    private void schedule(int perSecond) {
+        SplittableRandom random = new SplittableRandom(1);
+        long beganNs = System.nanoTime();
+        try (ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (long number = 0; !isClosed; number++) {
+                long dueNs = beganNs + number * 1_000_000_000L / perSecond;
+                LockSupport.parkNanos(dueNs - System.nanoTime());
+                int door = random.nextInt(doors.size());
+                int key = random.nextInt(ledger.dataset().keys());
+                Runnable request = number % 2 == 0 ? () -> write(door) : () -> read(door, key);
+                Histogram phase = latencies;
+                senders.execute(() -> {
+                    request.run();
+                    phase.recordValue(Math.max(0, System.nanoTime() - dueNs));
+                });
+            }
+        }
+    }
+
+    private void write(int door) {
+        int next = ledger.nextWrite();
+        send(door, (link, key) -> link.set(key, ledger.dataset().second(key)), next, none -> ledger.acknowledge(next));
+    }
+
+    private void read(int door, int key) {
+        boolean wasAcknowledged = ledger.isAcknowledged(key);
+        send(door, RespLink::get, key, value -> {
+            if (!(wasAcknowledged ? ledger.allows(key, value) : ledger.allowsUnacknowledged(key, value))) {
+                wrong.incrementAndGet();
+            }
+        });
+    }
+
+    private void send(int door, Sweep.Command command, int key, Consumer<byte @Nullable []> onReply) {
+        requests.incrementAndGet();
+        try {
+            onReply.accept(callTwice(door, command, key));
+        } catch (IOException | RespLink.ErrorReply | InterruptedException failure) {
+            if (failed.incrementAndGet() <= MOST_FAILURES_SHOWN) {
+                System.out.println("  a request failed twice: " + failure.getMessage());
+            }
+        }
+    }
+
+    private byte @Nullable [] callTwice(int door, Sweep.Command command, int key)
+            throws IOException, RespLink.ErrorReply, InterruptedException {
+        try {
+            return doors.get(door).call(command, key);
+        } catch (IOException | RespLink.ErrorReply first) {
+            retried.incrementAndGet();
+            Thread.sleep(RETRY_PAUSE);
+            return doors.get((door + 1) % doors.size()).call(command, key);
+        }
+    }
+}
