@@ -76,6 +76,8 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
     private final LeaderDuties duties;
     private final Contacts contacts;
     private final Adoption adoption;
+    private final ReportPace barrierPace = new ReportPace();
+    private final ReportPace rebuiltPace = new ReportPace();
     private final Map<Long, CommandId> proposals = new LinkedHashMap<>();
 
     private @Nullable NodeId leader;
@@ -349,6 +351,10 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         Purpose own = submissions.answer(id, index, answer);
         if (own == Purpose.REGISTRATION) {
             registration.onAnswer(nowMs, answer, out);
+        } else if (own == Purpose.BARRIER) {
+            barrierPace.onAnswered(index);
+        } else if (own == Purpose.REBUILT) {
+            rebuiltPace.onAnswered(index);
         }
     }
 
@@ -375,6 +381,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
             out.accept(new Installed(wanted.index(), wanted.term()));
         }
         adopt();
+        report();
     }
 
     private void adopt() {
@@ -393,12 +400,13 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
     private void report() {
         AuthorityState known = keeper.durable().state();
         VolumeId volume = registration.start().volume().volume();
-        report(Purpose.BARRIER, adoption.report(known, self, volume));
-        report(Purpose.REBUILT, adoption.reportRebuilt(known, self, volume));
+        report(Purpose.BARRIER, barrierPace, adoption.report(known, self, volume));
+        report(Purpose.REBUILT, rebuiltPace, adoption.reportRebuilt(known, self, volume));
     }
 
-    private void report(Purpose purpose, @Nullable Command report) {
-        if (report != null && !submissions.has(purpose)) {
+    private void report(Purpose purpose, ReportPace pace, @Nullable Command report) {
+        if (report != null && !submissions.has(purpose) && pace.allows(nowMs, report, keeper.durable())) {
+            pace.onSent(nowMs);
             trace(new AuthorityTrace.Asked(report));
             ask(report, purpose);
         }

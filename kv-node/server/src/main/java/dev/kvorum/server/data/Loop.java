@@ -106,6 +106,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     private final EnumMap<Event, long[]> events = new EnumMap<>(Event.class);
     private final OwnThread thread;
     private volatile @Nullable LaneLoop data;
+    private @Nullable ReplicationInput adopted;
     private @Nullable StoreAccess store;
     private long lastRequestId;
     private long tickTimer = -1;
@@ -401,7 +402,12 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
 
     /** Makes this loop's lanes use a new ring and new bucket settings. */
     public void adopt(CurrentRing founded) {
-        step(Rows.of(founded.ring(), founded.state()));
+        // Most reports of a barrier change nothing for the lanes, each of which would look at every shard.
+        ReplicationInput rows = Rows.of(founded.ring(), founded.state());
+        if (data != null && !rows.equals(adopted)) {
+            adopted = rows;
+            step(rows);
+        }
     }
 
     private long syncedCommit() {

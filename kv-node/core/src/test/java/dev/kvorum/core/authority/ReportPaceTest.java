@@ -1,0 +1,98 @@
+package dev.kvorum.core.authority;
+
+import static dev.kvorum.core.authority.rules.Cluster.id;
+import static dev.kvorum.core.authority.rules.Cluster.volume;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.authority.command.ClusterSetting;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.ShardEpoch;
+import dev.kvorum.core.authority.rules.Cluster;
+import dev.kvorum.core.authority.rules.RingPlan;
+import dev.kvorum.core.authority.state.StateForm.Snapshot;
+import dev.kvorum.core.ring.change.Weights;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Node 3 takes all eight shards of node 0, four at a time. The node under test has sent a report at the time 0. */
+class ReportPaceTest {
+
+    private static final int SOURCE = 0;
+    private static final int BYSTANDER = 1;
+    private static final int TARGET = 3;
+
+    private final Cluster cluster = Cluster.running(3);
+    private final ReportPace pace = new ReportPace();
+
+    @BeforeEach
+    void replaceNodeZero() {
+        cluster.apply(new Command.Register(Cluster.start(TARGET, 100 + TARGET, 1)));
+        cluster.apply(new Command.SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, 4));
+        Weights nodes =
+                Weights.of(IntStream.range(1, 4).mapToObj(Cluster::place).toList());
+        cluster.apply(RingPlan.of(cluster.state, nodes).command("", 0));
+        passBarriers();
+        pace.onSent(0);
+    }
+
+    @Test
+    void aTargetReportsWhenHalfOfItsCopiesAreDoneOrAfterASecond() {
+        assertThat(allows(999, rebuilt(TARGET, 0))).isFalse();
+        assertThat(allows(1_000, rebuilt(TARGET, 0))).isTrue();
+        assertThat(allows(1, rebuilt(TARGET, 0, 1))).isTrue();
+    }
+
+    @Test
+    void aBarrierWaitsOnlyIfNoCopyNeedsItAndTheNodeHasOtherWork() {
+        cluster.apply(rebuilt(TARGET, 0));
+
+        assertThat(allows(1, passed(SOURCE, 0))).isFalse();
+        assertThat(allows(1, passed(SOURCE, 0, 4))).isTrue();
+        assertThat(allows(1, passed(BYSTANDER, 0))).isTrue();
+    }
+
+    @Test
+    void aSourceGathersItsDeletionsUntilItHasNothingLeftToSend() {
+        cluster.apply(rebuilt(TARGET, 0, 1, 2, 3));
+        passBarriers();
+        assertThat(allows(1, rebuilt(SOURCE, 0, 1, 2, 3))).isFalse();
+
+        cluster.apply(rebuilt(TARGET, 4, 5, 6, 7));
+        assertThat(allows(1, rebuilt(SOURCE, 0))).isTrue();
+    }
+
+    @Test
+    void noReportIsSentBeforeTheStoredStateShowsTheLastOne() {
+        Command report = rebuilt(TARGET, 0, 1);
+        pace.onAnswered(cluster.index() + 1);
+        assertThat(allows(5_000, report)).isFalse();
+
+        cluster.passBarriers(BYSTANDER);
+        assertThat(allows(5_000, report)).isTrue();
+    }
+
+    private void passBarriers() {
+        IntStream.range(0, 4).forEach(cluster::passBarriers);
+    }
+
+    private boolean allows(long nowMs, Command report) {
+        return pace.allows(nowMs, report, new Snapshot(cluster.index(), 1, cluster.state));
+    }
+
+    private Command rebuilt(int node, int... shards) {
+        return new Command.Rebuilt(id(node), volume(100 + node), epochs(shards));
+    }
+
+    private Command passed(int node, int... shards) {
+        return new Command.BarrierPassed(id(node), volume(100 + node), epochs(shards));
+    }
+
+    private List<ShardEpoch> epochs(int... shards) {
+        return IntStream.of(shards)
+                .mapToObj(shard ->
+                        new ShardEpoch(shard, cluster.state.shards().get(shard).epoch()))
+                .toList();
+    }
+}
