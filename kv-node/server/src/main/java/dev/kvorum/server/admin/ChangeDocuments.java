@@ -6,7 +6,9 @@ import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.authority.state.ShardState;
 import dev.kvorum.core.ring.change.Move;
 import dev.kvorum.core.ring.change.RingChange;
+import dev.kvorum.core.ring.change.RingTarget;
 import dev.kvorum.core.ring.change.Weights;
+import dev.kvorum.server.door.MoveCost;
 import dev.kvorum.server.json.JsonText;
 
 /** Writes the JSON that describes ring changes: the running change and the past ones. */
@@ -21,13 +23,13 @@ record ChangeDocuments(AuthorityState state) {
     }
 
     /** Appends the fields of {@code /admin/v1/transitions} that are about the whole cluster. */
-    void transitions(long shardBytes, JsonText json) {
+    void transitions(MoveCost cost, JsonText json) {
         nodes(state.owners(), json.field("epoch", state.epoch()).name("owners"));
         json.name("settings").beginObject();
         for (ClusterSetting setting : ClusterSetting.values()) {
             json.field(setting.word(), state.setting(setting));
         }
-        running(shardBytes, json.endObject().name("change"));
+        running(cost, json.endObject().name("change"));
         json.name("moves").beginArray();
         for (ShardState shard : state.shards()) {
             Move move = shard.row().move();
@@ -46,15 +48,16 @@ record ChangeDocuments(AuthorityState state) {
                 .field("stage", move.stage().word());
     }
 
-    private void running(long shardBytes, JsonText json) {
+    private void running(MoveCost cost, JsonText json) {
         RingChange running = state.history().running();
         if (running == null) {
             json.raw("null");
             return;
         }
-        int left = state.history().target().movesFrom(state.rows());
-        change(running, json.beginObject()).field("movesLeft", left).field("bytesLeft", left * shardBytes);
-        json.field("secondsLeft", MoveTimes.left(state, running, left, shardBytes))
+        RingTarget target = state.history().target();
+        int left = target.movesFrom(state.rows());
+        change(running, json.beginObject()).field("movesLeft", left).field("bytesLeft", left * cost.shardBytes());
+        json.field("secondsLeft", cost.seconds(target.mostMovesOfANode(state.rows())))
                 .endObject();
     }
 

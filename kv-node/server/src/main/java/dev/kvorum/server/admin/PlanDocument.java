@@ -4,20 +4,21 @@ import dev.kvorum.core.authority.rules.RingPlan;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.change.Weights;
+import dev.kvorum.server.door.MoveCost;
 import dev.kvorum.server.json.JsonText;
 
 /**
  * The JSON answer to a dry run of a ring change: which shard replicas would move between which nodes. Its estimates of
  * bytes and time assume that all shards are equally large.
  */
-record PlanDocument(TargetNodes target, RingPlan plan, long shardBytes) {
+record PlanDocument(TargetNodes target, RingPlan plan, MoveCost cost) {
 
     /**
      * Computes which shards would move, and returns that plan as JSON. May take a second, so do not call it on an event
      * loop.
      */
-    static byte[] of(TargetNodes target, long shardBytes) {
-        return new PlanDocument(target, RingPlan.of(target.state(), target.weights()), shardBytes).toBytes();
+    static byte[] of(TargetNodes target, MoveCost cost) {
+        return new PlanDocument(target, RingPlan.of(target.state(), target.weights()), cost).toBytes();
     }
 
     private byte[] toBytes() {
@@ -25,8 +26,10 @@ record PlanDocument(TargetNodes target, RingPlan plan, long shardBytes) {
         json.field("moves", plan.steps().size());
         json.field("lowerBound", plan.placement().lowerBound());
         json.field("homeMoves", plan.placement().homeMoves());
-        json.field("bytes", plan.steps().size() * shardBytes);
-        json.field("seconds", MoveTimes.planned(target.state(), plan.target(), shardBytes));
+        json.field("bytes", plan.steps().size() * cost.shardBytes());
+        json.field(
+                "seconds",
+                cost.seconds(plan.target().mostMovesOfANode(target.state().rows())));
         json.field("shardsAtRisk", shardsAtRisk());
         warnings(json);
         json.name("nodes").beginArray();
@@ -78,8 +81,8 @@ record PlanDocument(TargetNodes target, RingPlan plan, long shardBytes) {
                     .field("name", node.name())
                     .field("zone", node.zone());
             json.field("shardsBefore", before).field("shardsAfter", before + in - out);
-            json.field("bytesIn", in * shardBytes).field("bytesOut", out * shardBytes);
-            json.field("peakBytes", (before + in) * shardBytes).endObject();
+            json.field("bytesIn", in * cost.shardBytes()).field("bytesOut", out * cost.shardBytes());
+            json.field("peakBytes", (before + in) * cost.shardBytes()).endObject();
         }
     }
 

@@ -5,6 +5,7 @@ import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.MoveCost;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.RepairControl;
 import dev.kvorum.server.json.JsonText;
@@ -44,16 +45,16 @@ record RepairRequests(NodeView view, ClusterControl control, AuthorityControl au
 
     void transitions(HttpServerRequest request) {
         if (authority.authority().state().history().running() == null) {
-            transitions(request, 0);
+            transitions(request, MoveCost.NONE);
         } else {
             authority
-                    .shardBytes()
-                    .otherwise(0L)
-                    .onSuccess(new Guard(request).handler(bytes -> transitions(request, bytes)));
+                    .moveCost()
+                    .otherwise(MoveCost.NONE)
+                    .onSuccess(new Guard(request).handler(cost -> transitions(request, cost)));
         }
     }
 
-    private void transitions(HttpServerRequest request, long shardBytes) {
+    private void transitions(HttpServerRequest request, MoveCost cost) {
         RepairProgress.Copying copying = control.repair().progress().copying();
         JsonText json = new JsonText().beginObject().name("copying").beginObject();
         json.field("shardsDone", copying.shardsDone());
@@ -62,7 +63,7 @@ record RepairRequests(NodeView view, ClusterControl control, AuthorityControl au
         json.field("bytes", copying.bytes());
         json.field("bytesPerSecond", copying.bytesPerSecond());
         copying.secondsLeft().ifPresent(seconds -> json.field("secondsLeft", seconds));
-        new ChangeDocuments(authority.authority().state()).transitions(shardBytes, json.endObject());
+        new ChangeDocuments(authority.authority().state()).transitions(cost, json.endObject());
         Answers.json(request, json.endObject().toBytes());
     }
 }

@@ -88,8 +88,8 @@ record RingRequests(Vertx vertx, AuthorityControl authority) {
             return Future.failedFuture(NO_MEMBER);
         }
         return authority
-                .shardBytes()
-                .compose(bytes -> order.onWorker(() -> PlanDocument.of(TargetNodes.of(state, target), bytes)));
+                .moveCost()
+                .compose(cost -> order.onWorker(() -> PlanDocument.of(TargetNodes.of(state, target), cost)));
     }
 
     private void order(HttpServerRequest request, BiFunction<RingOrder, byte[], Future<byte[]>> work) {

@@ -15,7 +15,9 @@ import dev.kvorum.server.door.AuthorityView;
 import dev.kvorum.server.door.ClusterControl.Founding;
 import dev.kvorum.server.door.ClusterControl.Recovery;
 import dev.kvorum.server.door.ClusterKeys;
+import dev.kvorum.server.door.MoveCost;
 import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.server.thread.Workers;
 import dev.kvorum.storage.NodeStorage;
@@ -49,6 +51,7 @@ public final class OwnCluster implements AuthorityControl {
     private final EnrolmentShell.Node node;
     private final ProcessEnd processEnd;
     private final ShardSizes sizes;
+    private final MoveTimes times;
     private final AtomicBoolean enrolling = new AtomicBoolean();
     private volatile @Nullable NodeStorage store;
     private volatile @Nullable FoundingDocument document;
@@ -72,6 +75,7 @@ public final class OwnCluster implements AuthorityControl {
         this.node = node;
         this.processEnd = processEnd;
         this.sizes = new ShardSizes(vertx, () -> store);
+        this.times = new MoveTimes(sizes::estimate);
     }
 
     /**
@@ -162,8 +166,12 @@ public final class OwnCluster implements AuthorityControl {
     }
 
     @Override
-    public Future<Long> shardBytes() {
-        return sizes.estimate(authority().state());
+    public Future<MoveCost> moveCost() {
+        return times.cost(authority().state());
+    }
+
+    public void onAdopted(AuthorityState state) {
+        times.onAdopted(Clock.nowMs(), state);
     }
 
     public Future<Recovery> recover(String clusterId, long generation) {

@@ -34,11 +34,8 @@ public interface AuthorityControl {
      */
     Future<Joining> join(Invitation invitation);
 
-    /**
-     * Estimates the bytes of one replica of an average shard, by sampling this node's shards. 0 if this node has never
-     * had a shard to sample.
-     */
-    Future<Long> shardBytes();
+    /** Estimates the bytes of a move by sampling this node's shards, and its time from the moves that it has seen. */
+    Future<MoveCost> moveCost();
 
     /** A node's answer when it is invited to join a cluster. */
     sealed interface Joining {

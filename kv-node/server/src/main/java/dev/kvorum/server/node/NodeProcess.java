@@ -250,6 +250,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         }
         onFirstLoop(() -> links.become(next.ring()));
         control.adopt(next);
+        ownCluster.onAdopted(next.state());
     }
 
     @Override

@@ -94,7 +94,7 @@ public final class FakeAuthority implements AuthorityControl {
     }
 
     @Override
-    public Future<Long> shardBytes() {
-        return Future.succeededFuture(1_000L);
+    public Future<MoveCost> moveCost() {
+        return Future.succeededFuture(new MoveCost(1_000, 50_000));
     }
 }

@@ -43,6 +43,20 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table) {
     }
 
     /**
+     * How many replicas the busiest node must still send or receive to reach this placement. Nodes work side by side,
+     * so this number decides how long a ring change takes.
+     */
+    public int mostMovesOfANode(List<Row> rows) {
+        TreeMap<NodeId, Integer> moves = new TreeMap<>();
+        for (int shard = 0; shard < table.size(); shard++) {
+            List<NodeId> present = rows.get(shard).readSet();
+            missingIn(present, table.get(shard)).forEach(target -> moves.merge(target, 1, Integer::sum));
+            missingIn(table.get(shard), present).forEach(source -> moves.merge(source, 1, Integer::sum));
+        }
+        return moves.values().stream().max(Integer::compare).orElse(0);
+    }
+
+    /**
      * The candidates for the shard's next replica move towards this placement; the caller picks one. Replicas that have
      * lost their data move first. Among the possible moves, only those are offered that keep the shard in the most
      * zones.

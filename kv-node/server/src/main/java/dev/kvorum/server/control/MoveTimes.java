@@ -1,0 +1,89 @@
+package dev.kvorum.server.control;
+
+import dev.kvorum.core.authority.command.ClusterSetting;
+import dev.kvorum.core.authority.rules.MoveLimits;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.change.RingChange;
+import dev.kvorum.server.control.MoveSpeed.Conditions;
+import dev.kvorum.server.door.MoveCost;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Estimates the time of a move from what the running ring change achieves, or else the last one did. Every node sees
+ * all moves in the authority's state, so each measures the whole cluster by itself, and forgets that when it restarts.
+ * May be used from any thread.
+ */
+final class MoveTimes {
+
+    /** A ring change, for as long as its conditions stay the same. */
+    private record Stretch(String change, Conditions conditions, MoveClock clock) {}
+
+    /** Estimates the size of an average shard. */
+    private final Function<AuthorityState, Future<Long>> shardBytes;
+    /** The last measured speed, by whether shards were streamed. */
+    private final Map<Boolean, MoveSpeed> speeds = new HashMap<>();
+
+    private @Nullable Stretch running;
+
+    MoveTimes(Function<AuthorityState, Future<Long>> shardBytes) {
+        this.shardBytes = shardBytes;
+    }
+
+    Future<MoveCost> cost(AuthorityState state) {
+        return shardBytes.apply(state).map(bytes -> new MoveCost(bytes, micros(bytes, conditions(state))));
+    }
+
+    /** Called with each state that the node adopts. */
+    synchronized void onAdopted(long nowMs, AuthorityState state) {
+        RingChange change = state.history().running();
+        Stretch former = running;
+        int left = state.history().target().mostMovesOfANode(state.rows());
+        if (former != null && isGoingOn(former, state)) {
+            former.clock().onProgress(nowMs, left);
+            return;
+        }
+        running = change == null ? null : new Stretch(change.id(), conditions(state), new MoveClock(nowMs, left));
+        if (former != null) {
+            shardBytes.apply(state).onSuccess(bytes -> learn(former, bytes));
+        }
+    }
+
+    private static boolean isGoingOn(Stretch stretch, AuthorityState state) {
+        RingChange change = state.history().running();
+        return change != null
+                && change.id().equals(stretch.change())
+                && conditions(state).equals(stretch.conditions());
+    }
+
+    private synchronized void learn(Stretch ended, long bytes) {
+        speeds.put(ended.conditions().streams(), speedOf(ended, bytes));
+    }
+
+    private synchronized long micros(long bytes, Conditions conditions) {
+        Stretch stretch = running;
+        return (stretch == null ? known(conditions) : speedOf(stretch, bytes)).microsPerMove(bytes, conditions);
+    }
+
+    private MoveSpeed speedOf(Stretch stretch, long bytes) {
+        MoveSpeed known = known(stretch.conditions());
+        OptionalLong measuredUs = stretch.clock().microsPerMove();
+        return measuredUs.isEmpty() ? known : known.correctedBy(measuredUs.getAsLong(), bytes, stretch.conditions());
+    }
+
+    private MoveSpeed known(Conditions conditions) {
+        return speeds.getOrDefault(conditions.streams(), conditions.assumedSpeed());
+    }
+
+    private static Conditions conditions(AuthorityState state) {
+        return new Conditions(
+                state.features().contains(Feature.STREAMS),
+                MoveLimits.of(state.featureLevel(), state::setting).mostCopying(),
+                state.setting(ClusterSetting.BYTES_PER_SECOND_PER_NODE));
+    }
+}
