@@ -6,7 +6,6 @@ import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.StreamEffect;
-import dev.kvorum.core.lane.StreamInput;
 import dev.kvorum.core.node.data.LaneLoop;
 import dev.kvorum.core.node.data.Lanes;
 import dev.kvorum.core.node.data.LoopInput;
@@ -18,6 +17,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.DoorBugs;
 import dev.kvorum.server.door.ReplySink;
@@ -26,6 +26,7 @@ import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.peer.Outbox;
 import dev.kvorum.server.peer.PeerLink;
 import dev.kvorum.server.peer.PeerLinks;
+import dev.kvorum.server.stream.Streams;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.server.thread.OwnThread;
@@ -92,6 +93,8 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
 
         /** The store cannot read something that it acknowledged, or accepts no more writes. */
         void onStoreTrouble();
+
+        Streams streams();
     }
 
     private final Vertx vertx;
@@ -110,6 +113,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     private @Nullable StoreAccess store;
     private long lastRequestId;
     private long tickTimer = -1;
+    private long tickedMs = Clock.nowMs();
     private long falls;
     private boolean diskFull;
 
@@ -313,7 +317,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
             case ReplicationEffect.Scan scan -> store().scan(scan, this::step);
             case ReplicationEffect.ReadHashes read -> step(store().hashes(read));
             case ReplicationEffect.Rehash rehash -> store().rehash(rehash, this::step);
-            case StreamEffect stream -> step(new StreamInput.Failed(stream.id(), StreamInput.Cause.BROKEN));
+            case StreamEffect stream -> node.streams().perform(stream);
             case ReplicationEffect.RingBehind behind -> LOG.debug("a peer acts under a newer ring: {}", behind);
             case ReplicationEffect.Settled(int lane, long epoch) -> node.onSettled(lane, epoch);
             case ReplicationEffect.Merged() -> node.onMerged();
@@ -340,7 +344,22 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         node.onStoreTrouble();
     }
 
+    void forget(SlotRange slots) {
+        store().cache().forgetSlots(slots.first(), slots.end());
+    }
+
+    /** Tells the streams how late this tick is, if clients had to wait too. */
+    private void reportLag() {
+        long beforeMs = tickedMs;
+        tickedMs = Clock.nowMs();
+        long lagMs = tickedMs - beforeMs - TICK_MS;
+        if (lagMs > 0 && machines().stream().anyMatch(machine -> machine.hasClients(beforeMs))) {
+            node.streams().onLag(lagMs);
+        }
+    }
+
     private void onTick() {
+        reportLag();
         step(new ReplicationInput.Tick(Clock.wallMs()));
         sayFalls();
         boolean full = store().isFull();

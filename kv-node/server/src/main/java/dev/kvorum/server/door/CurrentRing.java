@@ -1,5 +1,6 @@
 package dev.kvorum.server.door;
 
+import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.ring.Bootstrap;
@@ -60,6 +61,11 @@ public final class CurrentRing {
     /** The authority's state, as far as this node has written it to disk. */
     public AuthorityState state() {
         return state;
+    }
+
+    /** How many streams may run into a node, and how many out of it. */
+    public long streamsAtOnce() {
+        return state.setting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE);
     }
 
     public String clusterId() {

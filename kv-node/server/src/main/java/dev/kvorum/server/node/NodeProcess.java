@@ -26,6 +26,7 @@ import dev.kvorum.server.data.LaneMachines;
 import dev.kvorum.server.data.Loop;
 import dev.kvorum.server.data.Outlooks;
 import dev.kvorum.server.data.Repairs;
+import dev.kvorum.server.data.StreamNews;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.ClusterKeys;
 import dev.kvorum.server.door.CurrentRing;
@@ -39,6 +40,8 @@ import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.peer.Addresses;
 import dev.kvorum.server.peer.PeerLinks;
 import dev.kvorum.server.scan.HomeScan;
+import dev.kvorum.server.stream.StreamLimits;
+import dev.kvorum.server.stream.Streams;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.server.thread.Workers;
@@ -76,6 +79,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private final Outlooks outlooks;
     private final NodeMachine machine;
     private final PeerLinks links;
+    private final Streams streams;
     private final Contexts contexts;
     private final SelfWatch selfWatch;
     private final ProcessEnd processEnd;
@@ -109,6 +113,9 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         this.machine = new NodeMachine(lanes.count());
         this.standing = machine.shown();
         this.links = new PeerLinks(new Addresses(vertx), PeerLinks.SILENCE, loops);
+        var news = new StreamNews(loops, lanes);
+        this.streams = new Streams(
+                links.streams(), contexts.sockets(), StreamLimits.of(config), () -> store().transfers(), news);
         this.control = new ControlLoop(vertx, new Addresses(vertx), this::tellLoops, this::onBug);
         this.contexts = contexts;
         this.processEnd = new ProcessEnd(vertx, this::store, halt);
@@ -235,7 +242,11 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         if (store().tree().wasUnknown()) {
             tellLoops(new ReplicationInput.CheckAsked());
         }
-        onFirstLoop(() -> links.begin(Objects.requireNonNull(founded).ring(), greetings));
+        onFirstLoop(() -> {
+            CurrentRing latest = Objects.requireNonNull(founded);
+            links.begin(latest.ring(), greetings);
+            streams.become(latest.streamsAtOnce());
+        });
     }
 
     private void onFirstLoop(Runnable task) {
@@ -248,7 +259,10 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         for (Loop loop : loops) {
             loop.context().runOnContext(here -> loop.adopt(next));
         }
-        onFirstLoop(() -> links.become(next.ring()));
+        onFirstLoop(() -> {
+            links.become(next.ring());
+            streams.become(next.streamsAtOnce());
+        });
         control.adopt(next);
         ownCluster.onAdopted(next.state());
     }
@@ -300,8 +314,14 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     @Override
     public void onRebuilt(int shard, long epoch) {
+        LOG.debug("shard {} is to be reported as done at epoch {}", shard, epoch);
         var rebuilt = new AuthorityGroupInput.Rebuilt(shard, epoch);
         contexts.control().runOnContext(here -> ownCluster.tellAuthority(rebuilt));
+    }
+
+    @Override
+    public Streams streams() {
+        return streams;
     }
 
     @Override
@@ -359,6 +379,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     Future<Void> stop() {
         Stopping stopping = new Stopping(vertx, config, loops);
         return stopping.told(Contexts.on(contexts.control(), control::leave))
+                .eventually(() -> stopping.ended(streams))
                 .eventually(this::closeLinks)
                 .eventually(() -> Contexts.on(contexts.control(), ownCluster::close))
                 .eventually(() -> Contexts.on(contexts.control(), control::close))
@@ -433,6 +454,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     public List<Reading> readings() {
         List<Reading> readings = NodeReadings.of(loops, links, storage, founded, ownCluster);
         readings.addAll(selfWatch.readings());
+        readings.addAll(streams.readings());
         return readings;
     }
 

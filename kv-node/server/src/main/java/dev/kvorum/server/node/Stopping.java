@@ -3,6 +3,7 @@ package dev.kvorum.server.node;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.data.Loop;
 import dev.kvorum.server.scan.HomeScan;
+import dev.kvorum.server.stream.Streams;
 import dev.kvorum.server.thread.Workers;
 import dev.kvorum.server.volume.VolumeWatch;
 import dev.kvorum.storage.NodeStorage;
@@ -46,6 +47,13 @@ record Stopping(Vertx vertx, ServerConfig config, List<Loop> loops) {
         vertx.setTimer(LEAVE_WAIT_MS, late -> enough.tryComplete());
         goodbye.onComplete(told -> enough.tryComplete());
         return enough.future();
+    }
+
+    Future<Boolean> ended(Streams streams) {
+        return Workers.call(vertx, () -> {
+            streams.close();
+            return true;
+        });
     }
 
     /**

@@ -44,6 +44,9 @@ final class PeerGreeter {
          * @param dialled the node that this side wanted to reach; null if the other side opened the connection
          */
         void onGone(@Nullable PeerLink link, @Nullable NodeId dialled);
+
+        /** Another node has opened a connection for a stream. Its greeting is neither checked nor answered. */
+        void onStream(Greeting other, NetSocket socket);
     }
 
     private final Vertx vertx;
@@ -63,6 +66,14 @@ final class PeerGreeter {
 
     NodeId self() {
         return self.id();
+    }
+
+    Ring ring() {
+        return ring;
+    }
+
+    Greeting greeting(@Nullable NodeId other, @Nullable Greeting shown) {
+        return self.greeting(other, shown);
     }
 
     /** Switches to a newer ring. From now on, connections are accepted only from the nodes in it. */
@@ -110,11 +121,20 @@ final class PeerGreeter {
                 Handshake other = reader.nextHandshake();
                 if (other != null) {
                     vertx.cancelTimer(timer);
-                    judge(other);
+                    onHandshake(other);
                 }
             } catch (MalformedException malformed) {
                 LOG.warn("link from {} closed: {}", socket.remoteAddress(), malformed.getMessage());
                 socket.close();
+            }
+        }
+
+        private void onHandshake(Handshake other) {
+            if (dialled == null && other.isOfStream()) {
+                socket.handler(early -> socket.close());
+                listener.onStream(other.greeting(), socket);
+            } else {
+                judge(other);
             }
         }
 
@@ -145,17 +165,21 @@ final class PeerGreeter {
     }
 
     private void show(NetSocket socket, @Nullable NodeId other, @Nullable Greeting shown) {
-        Handshake handshake = new Handshake(self.greeting(other, shown), lanes.count());
+        Handshake handshake = new Handshake(greeting(other, shown), lanes.count());
         socket.write(Buffer.buffer(FrameWriter.handshake(handshake)));
     }
 
     private @Nullable String refusal(Handshake other, @Nullable NodeId expected) {
-        NodeId node = other.greeting().node();
-        if (expected != null && !expected.equals(node)) {
-            return "node " + node + " answered at the address of node " + expected;
-        }
-        String refusal = refusal(other.greeting(), self.judge(other.greeting()));
+        String refusal = refusal(other.greeting(), expected);
         return refusal != null ? refusal : other.mismatch(lanes);
+    }
+
+    @Nullable
+    String refusal(Greeting other, @Nullable NodeId expected) {
+        if (expected != null && !expected.equals(other.node())) {
+            return "node " + other.node() + " answered at the address of node " + expected;
+        }
+        return refusalBy(other, self.judge(other));
     }
 
     /**
@@ -163,11 +187,11 @@ final class PeerGreeter {
      * closed, or null if it may stay.
      */
     @Nullable
-    String refusalNow(PeerLink link) {
-        return refusal(link.greeting, self.judgeAgain(link.greeting));
+    String refusalNow(Greeting other) {
+        return refusalBy(other, self.judgeAgain(other));
     }
 
-    private @Nullable String refusal(Greeting other, GreetingVerdict verdict) {
+    private @Nullable String refusalBy(Greeting other, GreetingVerdict verdict) {
         boolean known = ring.node(other.node()) != null;
         return switch (verdict) {
             case GreetingVerdict.Welcome() -> known ? null : other + " is not in the ring";

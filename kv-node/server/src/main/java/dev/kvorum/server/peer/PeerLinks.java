@@ -109,6 +109,7 @@ public final class PeerLinks {
     private final List<Listener> loops;
     private final Duration silence;
     private final NetClient client;
+    private final StreamSockets streams;
     private final Map<NodeId, PeerLink> links = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> closedAtMs = new ConcurrentHashMap<>();
     private final TreeMap<NodeId, Dial> dials = new TreeMap<>();
@@ -129,6 +130,11 @@ public final class PeerLinks {
         this.addresses = addresses;
         this.silence = silence;
         this.client = Endpoints.peerClient(vertx, silence);
+        this.streams = new StreamSockets(first, addresses, client);
+    }
+
+    public StreamSockets streams() {
+        return streams;
     }
 
     /** Opens the replication port on all event loops. Each loop gets its share of the connections. */
@@ -149,7 +155,9 @@ public final class PeerLinks {
      */
     public void begin(Ring founding, Self self) {
         Lanes lanes = new Lanes(Lanes.OF_CLUSTERS, loops.size());
-        greeter = new PeerGreeter(vertx, lanes, self, founding, new Sockets());
+        PeerGreeter greets = new PeerGreeter(vertx, lanes, self, founding, new Sockets());
+        streams.begin(greets);
+        greeter = greets;
         dialAll(founding, self.id());
     }
 
@@ -164,7 +172,7 @@ public final class PeerLinks {
         }
         greets.become(next);
         for (PeerLink link : List.copyOf(links.values())) {
-            String refusal = greets.refusalNow(link);
+            String refusal = greets.refusalNow(link.greeting);
             if (next.node(link.peer) == null) {
                 closeSoon(link);
             } else if (refusal != null) {
@@ -343,6 +351,11 @@ public final class PeerLinks {
         @Override
         public void onWelcome(PeerLink link) {
             first.runOnContext(here -> open(link));
+        }
+
+        @Override
+        public void onStream(Greeting other, NetSocket socket) {
+            streams.accept(other, socket);
         }
 
         @Override

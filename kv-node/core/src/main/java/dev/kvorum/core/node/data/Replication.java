@@ -137,6 +137,11 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         return objects.pendingStores();
     }
 
+    /** Whether the lane has worked for a client shortly before this time, or since, as coordinator or as replica. */
+    public boolean hasClients(long atMs) {
+        return here.throttle.hasClients(atMs);
+    }
+
     /** The cluster's clock as this lane sees it. */
     public Clocks clocks() {
         return here.clocks;

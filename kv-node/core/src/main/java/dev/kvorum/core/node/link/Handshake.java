@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * A later version may append fields, so bytes after the known ones are ignored.
  *
  * @param greeting identifies the sender, its volume and its ring
- * @param lanes how many lanes the sender has; both sides must use the same number
+ * @param lanes how many lanes the sender has; both sides must use the same number. 0 opens a connection for one
+ *     stream instead, which a build without streams thus refuses
  */
 public record Handshake(Greeting greeting, int lanes) {
 
@@ -24,6 +25,15 @@ public record Handshake(Greeting greeting, int lanes) {
     private static final int OLDEST = 3;
 
     private static final int MAGIC = 0x4B564F52;
+
+    /** The handshake of a connection that carries one stream, and no messages of lanes. */
+    public static Handshake ofStream(Greeting greeting) {
+        return new Handshake(greeting, 0);
+    }
+
+    public boolean isOfStream() {
+        return lanes == 0;
+    }
 
     public void write(WireWriter out) {
         out.putInt(MAGIC).putVar(PROTOCOL).putVar(OLDEST);

@@ -1,0 +1,167 @@
+package dev.kvorum.server.stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.authority.Greeting;
+import dev.kvorum.core.authority.GreetingVerdict;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.command.VolumeId;
+import dev.kvorum.core.authority.command.VolumeStart;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.StreamInput;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.server.memory.Allowance;
+import dev.kvorum.server.net.Sockets;
+import dev.kvorum.server.peer.Addresses;
+import dev.kvorum.server.peer.PeerLink;
+import dev.kvorum.server.peer.PeerLinks;
+import dev.kvorum.server.thread.Contexts;
+import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.Recovery;
+import dev.kvorum.storage.files.StoreFiles;
+import dev.kvorum.storage.rocks.StorageConfig;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The streams of a node with its real store and peer port. The test plays the lanes and the authority. */
+final class StreamNode implements Streams.Listener, PeerLinks.Self, PeerLinks.Listener {
+
+    static final int SOON_S = 30;
+
+    /** What the lanes were told, in order: inputs, and the slots that have changed. */
+    final BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
+
+    final Allowance memory = new Allowance(32 << 20);
+    final NodeStorage storage;
+    final Streams streams;
+    final RingNode place;
+    private final Path imports;
+    private final Ring ring;
+    private final Sockets sockets = Sockets.transport();
+    private final Vertx vertx = Vertx.builder().withTransport(sockets).build();
+    private final Context context = vertx.getOrCreateContext();
+    private final PeerLinks links = new PeerLinks(new Addresses(vertx), PeerLinks.SILENCE, List.of(this));
+    private volatile boolean othersAreLost;
+
+    StreamNode(Ring ring, RingNode place, StorageConfig store, Duration silence) throws Exception {
+        this.ring = ring;
+        this.place = place;
+        imports = new StoreFiles(store.dataDir()).imports();
+        storage = ((Recovery.Fresh) NodeStorage.open(store)).storage();
+        var limits = new StreamLimits(1L << 30, silence, memory);
+        streams = new Streams(links.streams(), sockets, limits, storage::transfers, this);
+        links.listen(place.host(), place.ports().peer()).await(SOON_S, TimeUnit.SECONDS);
+        Contexts.on(context, this::begin).await(SOON_S, TimeUnit.SECONDS);
+    }
+
+    private Future<Void> begin() {
+        links.begin(ring, this);
+        streams.become(2);
+        return Future.succeededFuture();
+    }
+
+    /** The next thing that the lanes are told, which must be of this kind. */
+    <T> T hear(Class<T> kind) throws InterruptedException {
+        Object next = heard.poll(SOON_S, TimeUnit.SECONDS);
+        assertThat(next).as("what %s hears", place.name()).isInstanceOf(kind);
+        return kind.cast(Objects.requireNonNull(next));
+    }
+
+    void declareOthersLost() {
+        othersAreLost = true;
+        streams.become(2);
+    }
+
+    long reading(String name, String label) {
+        return streams.readings().stream()
+                .filter(reading -> reading.name().equals(name) && label.equals(reading.labelValue()))
+                .findFirst()
+                .orElseThrow()
+                .value();
+    }
+
+    List<Path> importedFiles() throws IOException {
+        if (!Files.exists(imports)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(imports)) {
+            return files.toList();
+        }
+    }
+
+    void close() throws Exception {
+        streams.close();
+        assertThat(importedFiles()).isEmpty();
+        assertThat(memory.usedBytes()).isZero();
+        Contexts.on(context, links::close).await(SOON_S, TimeUnit.SECONDS);
+        vertx.close().await(SOON_S, TimeUnit.SECONDS);
+        storage.close();
+    }
+
+    @Override
+    public void tell(StreamInput input) {
+        heard.add(input);
+    }
+
+    @Override
+    public void onChanged(long id, SlotRange slots) {
+        heard.add(slots);
+    }
+
+    @Override
+    public NodeId id() {
+        return place.id();
+    }
+
+    @Override
+    public Greeting greeting(@Nullable NodeId other, @Nullable Greeting shown) {
+        VolumeId volume = new VolumeId(id().high(), 1);
+        var start = new VolumeStart(volume, 1, 1, 0);
+        return new Greeting(
+                ring.clusterId(), 1, ring.epoch(), ring.hash(), id(), start, new Greeting.Witnessed(volume, 0));
+    }
+
+    @Override
+    public GreetingVerdict judge(Greeting other) {
+        return othersAreLost
+                ? new GreetingVerdict.Refused(RefusalCode.VOLUME_LOST, other + " is lost")
+                : new GreetingVerdict.Welcome();
+    }
+
+    @Override
+    public GreetingVerdict judgeAgain(Greeting other) {
+        return judge(other);
+    }
+
+    @Override
+    public void witness(String volumeId, long syncedCommit) {}
+
+    @Override
+    public Context context() {
+        return context;
+    }
+
+    @Override
+    public void onOpened(PeerLink link) {}
+
+    @Override
+    public void onClosed(PeerLink link) {}
+
+    @Override
+    public void onMessage(NodeId from, ReplicationMessage message) {}
+}
