@@ -16,9 +16,13 @@ import dev.kvorum.storage.commit.WriteOp;
 import io.vertx.core.Vertx;
 import java.util.Arrays;
 import java.util.function.LongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads and writes the notes of one event loop's lanes, such as hints and horizons. */
 final class NoteAccess implements CommitListener {
+    private static final Logger LOG = LoggerFactory.getLogger(NoteAccess.class);
+
     /**
      * Limits how many stored hints are read at once. It is small because each hint becomes a write to a replica that
      * has only just come back.
@@ -47,6 +51,7 @@ final class NoteAccess implements CommitListener {
     }
 
     void read(ReplicationEffect.ReadNotes read) {
+        LOG.debug("a lane reads the notes of {}", read.range());
         Workers.call(vertx, () -> new StoreNotes(storage).read(read.range(), PAGE))
                 .onSuccess(notes -> loop.take(new NotesRead(read.id(), notes)))
                 .onFailure(failed -> loop.take(new NotesFailed(read.id())));

@@ -99,6 +99,10 @@ final class LoopbackNodes implements AutoCloseable {
     }
 
     ServerConfig config(int node) {
+        return ServerConfig.load(null, environment(node));
+    }
+
+    Map<String, String> environment(int node) {
         TreeMap<String, String> environment = new TreeMap<>();
         environment.put("KVORUM_LOOPS", LOOPS.get(node % LOOPS.size()).toString());
         environment.putAll(variables);
@@ -108,7 +112,7 @@ final class LoopbackNodes implements AutoCloseable {
         environment.put("KVORUM_BIND_HOST", host(node));
         environment.put("KVORUM_ADVERTISE_HOST", host(node));
         environment.put("KVORUM_BLOCK_CACHE_BYTES", "16777216");
-        return ServerConfig.load(null, environment);
+        return environment;
     }
 
     private NodeServer start(int node) throws Exception {
