@@ -106,6 +106,22 @@ class TransferIT {
     }
 
     @Test
+    void smallImportBetweenTheKeysOfATableMakesNoTable() throws IOException {
+        try (NodeStorage storage = volume.open()) {
+            Shard.ingested(new SlotRange(0, 1_024)).writeTo(storage);
+            Shard.ingested(new SlotRange(2_048, 3_072)).writeTo(storage);
+            storage.upkeep().reclaim(List.of(SlotRange.ALL));
+            int tables = storage.upkeep().tables().size();
+
+            INGESTED.importInto(storage);
+            assertThat(storage.upkeep().tables()).hasSize(tables);
+            Shard.ingested(new SlotRange(3_072, 4_096)).importInto(storage);
+            assertThat(storage.upkeep().tables()).hasSize(tables + 1);
+            INGESTED.assertIsIn(storage);
+        }
+    }
+
+    @Test
     void ingestionRaisesTheFormatCountsInTheSizesAndLeavesNoFileBehind() throws IOException {
         try (NodeStorage storage = volume.open()) {
             INGESTED.importInto(storage);
@@ -118,7 +134,7 @@ class TransferIT {
     }
 
     @Test
-    void largeImportIsCutIntoFilesOf64MiB() {
+    void allFilesOfALargeImportAreIngested() {
         Shard shard = Shard.of(SLOTS, 135, 500_000);
         try (NodeStorage storage = volume.open()) {
             shard.importInto(storage);
@@ -158,12 +174,13 @@ class TransferIT {
         } else if (tombstoneIn.equals("freed")) {
             storage.upkeep().reclaim(List.of(SLOTS));
         }
-        INGESTED.importInto(storage);
-        INGESTED.assertIsIn(storage);
+        Shard beyondAnyBatch = Shard.of(SLOTS, 9, 500_000);
+        beyondAnyBatch.importInto(storage);
+        beyondAnyBatch.assertIsIn(storage);
         storage.close();
         try (NodeStorage again = volume.open()) {
             again.upkeep().reclaim(List.of(SLOTS));
-            INGESTED.assertIsIn(again);
+            beyondAnyBatch.assertIsIn(again);
         }
     }
 

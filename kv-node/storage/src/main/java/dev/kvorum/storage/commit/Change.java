@@ -70,17 +70,12 @@ public sealed interface Change {
      * A change that the committer computes when all earlier operations are written, and that begins the next batch. So
      * no write comes between a look at the store and the change. It is never part of {@link Together}.
      */
-    record Deferred(Step step) implements Change {
+    record Deferred(int sizeBytes, Step step) implements Change {
 
         /** Holds up all writes while it runs. If it throws, that counts as a failed write. */
         @FunctionalInterface
         public interface Step {
             Change run() throws IOException;
-        }
-
-        @Override
-        public int sizeBytes() {
-            return 0;
         }
     }
 

@@ -265,7 +265,10 @@ public final class Committer implements AutoCloseable {
      */
     private Durability fillBatch(WriteOp first) throws IOException {
         Durability strongest = first.durability();
-        sink.add(first.change() instanceof Change.Deferred(var step) ? step.run() : first.change());
+        sink.add(
+                first.change() instanceof Change.Deferred deferred
+                        ? deferred.step().run()
+                        : first.change());
         for (WriteOp op = next(); op != null; op = next()) {
             answers.add(take(op));
             sink.add(op.change());

@@ -17,23 +17,20 @@ import org.rocksdb.RocksDBException;
 /** Checks the objects of an import, computes the hashes of their slots, and keeps them in memory or in table files. */
 final class ImportedObjects implements StreamReader.Receiver {
 
-    /**
-     * An import of at most this size is written as an ordinary batch. That holds up other writes less than an
-     * ingestion, and leaves no tiny file in the last level, where no compaction would merge it with its neighbours.
-     */
-    static final int BATCH_MOST_BYTES = 64 << 10;
-
     private final SlotRange slots;
     private final TableFiles files;
+    private final LevelZero levelZero;
     private final long[] hashes;
     private final List<Change.Put> held = new ArrayList<>();
     private byte[] lastKey = {};
+    private int batchMostBytes;
     private long keys;
     private long bytes;
 
-    ImportedObjects(SlotRange slots, TableFiles files) {
+    ImportedObjects(SlotRange slots, TableFiles files, LevelZero levelZero) {
         this.slots = slots;
         this.files = files;
+        this.levelZero = levelZero;
         this.hashes = new long[slots.size()];
     }
 
@@ -56,10 +53,13 @@ final class ImportedObjects implements StreamReader.Receiver {
     public void receive(byte[] stored, byte[] object) throws IOException, RocksDBException {
         Key key = checked(stored);
         hashes[key.slot() - slots.first()] ^= HashTree.hashOf(key, KvObject.decode(object));
+        if (keys == 0) {
+            batchMostBytes = levelZero.batchMostBytes(slots);
+        }
         lastKey = stored;
         keys++;
         bytes += stored.length + object.length;
-        if (bytes <= BATCH_MOST_BYTES) {
+        if (bytes <= batchMostBytes) {
             held.add(new Change.Put(Family.DATA, stored, object));
         } else {
             writeHeld();

@@ -65,16 +65,16 @@ final class Ingestion {
                 List.of(ManifestMark.of(store).change(), new Change.Delete(Family.META, RocksStore.arrivingKey())));
     }
 
-    ImportStep run() throws IOException {
-        if (files.isEmpty()) {
-            commit(new Change.Deferred(() -> admits() ? rest : NOTHING));
-        } else {
-            ingestAlone();
-        }
+    ImportStep run(LevelZero levelZero) throws IOException, RocksDBException {
+        return files.isEmpty() ? writeBatch() : levelZero.admit(files.size(), this::ingest);
+    }
+
+    private ImportStep writeBatch() throws IOException {
+        commit(new Change.Deferred(rest.sizeBytes(), () -> admits() ? rest : NOTHING));
         return result;
     }
 
-    private void ingestAlone() throws IOException {
+    private ImportStep ingest() throws IOException {
         parts.volume().raiseFormat(IdentityFile.STREAMS);
         Lock ingesting = parts.sink().tree().ingesting();
         ingesting.lock();
@@ -83,7 +83,8 @@ final class Ingestion {
             slots.write(record);
             commit(new Change.Put(Family.META, RocksStore.arrivingKey(), record.toBytes()));
             parts.passage().passed(Passage.Step.SLOTS_ARRIVING);
-            commit(new Change.Deferred(this::ingestBetweenBatches));
+            commit(new Change.Deferred(rest.sizeBytes(), this::ingestBetweenBatches));
+            return result;
         } finally {
             ingesting.unlock();
         }

@@ -18,6 +18,7 @@ import org.rocksdb.Status;
 public final class SlotImport implements AutoCloseable {
 
     private final StoreParts parts;
+    private final LevelZero levelZero;
     private final SlotRange slots;
     private final Consumer<SlotImport> onEnded;
     private final TableFiles files;
@@ -25,12 +26,13 @@ public final class SlotImport implements AutoCloseable {
     private final StreamReader reader;
     private @Nullable ImportStep ended;
 
-    SlotImport(StoreParts parts, SlotRange slots, Path directory, Consumer<SlotImport> onEnded) {
+    SlotImport(StoreParts parts, LevelZero levelZero, SlotRange slots, Path directory, Consumer<SlotImport> onEnded) {
         this.parts = parts;
+        this.levelZero = levelZero;
         this.slots = slots;
         this.onEnded = onEnded;
         this.files = new TableFiles(parts.store(), directory);
-        this.objects = new ImportedObjects(slots, files);
+        this.objects = new ImportedObjects(slots, files, levelZero);
         this.reader = new StreamReader(objects);
     }
 
@@ -64,13 +66,13 @@ public final class SlotImport implements AutoCloseable {
     /**
      * Adds all objects to the store and their hashes to the tree, at once and durably, unless the slots hold an object.
      * That includes the writes that were queued before this call. An import without objects changes nothing, and
-     * succeeds whatever the slots hold. An interrupt does not end the wait.
+     * succeeds whatever the slots hold. It may first wait for a compaction ({@link LevelZero}).
      */
     public synchronized ImportStep ingest() {
         ImportStep result = step(() -> {
             ImportStep finished = finishFiles();
             return finished instanceof ImportStep.Done && objects.keys() > 0
-                    ? new Ingestion(parts, slots, files.paths(), objects.change()).run()
+                    ? new Ingestion(parts, slots, files.paths(), objects.change()).run(levelZero)
                     : finished;
         });
         close();

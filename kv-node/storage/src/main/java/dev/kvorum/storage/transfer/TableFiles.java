@@ -20,8 +20,8 @@ import org.rocksdb.SstFileWriter;
 
 /**
  * The table files of one import, in a directory of their own. They get the options that the family {@code data} has at
- * that moment, so they are small on a disk that is getting full. But they use LZ4, because ZSTD would add half to the
- * processor time of a copy.
+ * that moment, so they are small on a disk that is getting full. But they use LZ4, which takes much less processor time
+ * than ZSTD.
  */
 final class TableFiles implements AutoCloseable {
 

@@ -23,6 +23,7 @@ public final class Transfers {
 
     private final StoreParts parts;
     private final Gate gate;
+    private final LevelZero levelZero;
     private final Set<SlotExport> exports = ConcurrentHashMap.newKeySet();
     private final Set<SlotImport> imports = ConcurrentHashMap.newKeySet();
     private final AtomicLong lastImport = new AtomicLong();
@@ -30,6 +31,7 @@ public final class Transfers {
     public Transfers(StoreParts parts, Gate gate) {
         this.parts = parts;
         this.gate = gate;
+        this.levelZero = new LevelZero(parts.store(), gate);
     }
 
     /** Begins to read the objects that the slots hold now. That includes every write that was answered. */
@@ -48,7 +50,7 @@ public final class Transfers {
     /** Begins an import into these slots. */
     public SlotImport begin(SlotRange slots) {
         Path directory = parts.volume().names().imports().resolve(Long.toString(lastImport.incrementAndGet()));
-        SlotImport begun = new SlotImport(parts, slots, directory, imports::remove);
+        SlotImport begun = new SlotImport(parts, levelZero, slots, directory, imports::remove);
         if (!whileOpen(() -> imports.add(begun))) {
             begun.close();
         }
