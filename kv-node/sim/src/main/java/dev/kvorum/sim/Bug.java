@@ -39,7 +39,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
     static List<Bug> planted() {
         List<Bug> planted = new ArrayList<>();
         for (String directory :
-                List.of("replication", "loop", "consensus", "authority", "ring", "clock", "scan", "discard")) {
+                List.of("replication", "loop", "consensus", "authority", "ring", "copy", "clock", "scan", "discard")) {
             Patch.namesIn(directory).forEach(name -> planted.add(ofPatch(name)));
         }
         for (ShellFlaw flaw : ShellFlaw.values()) {

@@ -163,6 +163,9 @@ public final class Staging {
 
     /** Lets each replay read on when it is due, and no staged write of its shard may still appear behind it. */
     void goOn() {
+        if (replays.isEmpty()) {
+            return;
+        }
         replays.forEach((shard, replay) -> {
             if (replay.isDue() && !unsynced.anyUpTo(Long.MAX_VALUE, write -> replay.slots.contains(write.slot))) {
                 replay.read();

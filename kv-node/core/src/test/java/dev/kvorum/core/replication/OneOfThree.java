@@ -94,6 +94,7 @@ final class OneOfThree {
     boolean readsFail;
     boolean readsWait;
     boolean storesWait;
+    boolean notesWait;
     boolean notesFail;
 
     /** If set, disk writes report a failure. Reads still find the written object, as they do after a failed fsync. */
@@ -171,13 +172,18 @@ final class OneOfThree {
      * @param incomplete the numbers of the incomplete replicas
      */
     void become(long at, Loss loss, Integer... incomplete) {
+        step(change(at, loss, incomplete));
+    }
+
+    /** The input by which {@link #become} tells node 0. */
+    ReplicationInput.RingChanged change(long at, Loss loss, Integer... incomplete) {
         epoch = at;
         Ring ring = ring(at);
         ShardEntry entry = ring.entry(0);
         List<NodeId> complete = new ArrayList<>(entry.replicas());
         List.of(incomplete).forEach(number -> complete.remove(id(number)));
-        step(new ReplicationInput.RingChanged(
-                ring, buckets, List.of(new Row(entry, complete, loss)), unsettled, features));
+        return new ReplicationInput.RingChanged(
+                ring, buckets, List.of(new Row(entry, complete, loss)), unsettled, features);
     }
 
     int hints() {
@@ -285,7 +291,7 @@ final class OneOfThree {
         } else if (effect instanceof ReplicationEffect.WriteNotes(long id, List<Note> written)) {
             written.forEach(note ->
                     notes.compute(note.name(), (name, former) -> note.content().length == 0 ? null : note));
-            inputs.add(new NotesWritten(id));
+            (notesWait ? late : inputs).add(new NotesWritten(id));
         } else if (effect instanceof ReplicationEffect.ReadNotes(long id, Note.Range range)) {
             inputs.add(new NotesRead(
                     id, List.copyOf(notes.subMap(range.from(), range.to()).values())));
@@ -369,6 +375,11 @@ final class OneOfThree {
             }
         }
         return sent;
+    }
+
+    /** The effects of this kind since the test last cleared {@code effects}. */
+    <T> List<T> of(Class<T> kind) {
+        return effects.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
     record Sent<M extends ReplicationMessage>(NodeId to, M message) {}

@@ -22,6 +22,7 @@ import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.rebalance.Strays;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.ShardEntry;
@@ -60,12 +61,31 @@ class StraysTest {
         node.effects.clear();
         node.run(3_100);
         assertThat(node.sent(HandOver.class)).extracting(OneOfThree.Sent::to).containsExactly(id(2));
-        assertThat(of(Drop.class)).isEmpty();
+        assertThat(node.of(Drop.class)).isEmpty();
 
         acknowledge(id(2));
         assertThat(node.notes).containsKey(MARK.name());
-        node.step(new NotesWritten(of(Drop.class).getFirst().id()));
+        node.step(new NotesWritten(node.of(Drop.class).getFirst().id()));
         assertThat(node.notes).doesNotContainKey(MARK.name());
+    }
+
+    @Test
+    void stagedWritesAreAmongItsObjects() {
+        OneOfThree target = new OneOfThree();
+        target.features.add(Feature.STREAMS);
+        target.become(2, Loss.NONE, 0);
+        target.step(new Received(id(1), new WriteReplica(9, 2, OneOfThree.KEY, value, Durability.FSYNC, 1_000)));
+        target.notes.put(MARK.name(), MARK);
+        target.restart(RepairLimits.STANDARD, change(ELSEWHERE.at(3)));
+        target.storesWait = true;
+        target.meetPeers();
+        target.run(1_000);
+        assertThat(target.stored()).isEqualTo(value);
+        assertThat(target.of(Scan.class)).isEmpty();
+
+        target.finishOne();
+        target.run(10);
+        assertThat(target.of(Scan.class)).hasSize(1);
     }
 
     @Test
@@ -75,9 +95,9 @@ class StraysTest {
             readThePage();
             acknowledge(id(1));
             acknowledge(id(2));
-            assertThat(of(Drop.class)).hasSize(1);
+            assertThat(node.of(Drop.class)).hasSize(1);
         }
-        node.step(new NotesFailed(of(Drop.class).getFirst().id()));
+        node.step(new NotesFailed(node.of(Drop.class).getFirst().id()));
         assertThat(node.notes).containsKey(MARK.name());
     }
 
@@ -87,7 +107,7 @@ class StraysTest {
         readThePage();
         refuseAll();
         node.run(5_000);
-        assertThat(of(Drop.class)).isEmpty();
+        assertThat(node.of(Drop.class)).isEmpty();
 
         become(ARRIVING);
         node.step(new Received(id(1), new WriteReplica(77, 3, OneOfThree.KEY, value, Durability.FSYNC, 2_000)));
@@ -98,7 +118,7 @@ class StraysTest {
         refuseAll();
         node.run(1_000);
         assertThat(node.sent(PageRequest.class)).isEmpty();
-        node.step(new NotesWritten(of(Drop.class).getFirst().id()));
+        node.step(new NotesWritten(node.of(Drop.class).getFirst().id()));
         assertThat(node.sent(PageRequest.class)).extracting(OneOfThree.Sent::to).containsExactly(id(1));
     }
 
@@ -108,8 +128,8 @@ class StraysTest {
         assertThat(node.notes).containsKey(MARK.name());
         become(new Row(ARRIVING.entry(), List.of(), Loss.ACCEPTED, ARRIVING.move()));
         assertThat(node.notes).doesNotContainKey(MARK.name());
-        assertThat(of(Drop.class)).isEmpty();
-        assertThat(of(ReplicationEffect.Rebuilt.class)).hasSize(1);
+        assertThat(node.of(Drop.class)).isEmpty();
+        assertThat(node.of(ReplicationEffect.Rebuilt.class)).hasSize(1);
     }
 
     private void restartAs(Row row) {
@@ -130,7 +150,7 @@ class StraysTest {
     }
 
     private void readThePage() {
-        Scan scan = of(Scan.class).getLast();
+        Scan scan = node.of(Scan.class).getLast();
         node.step(new Scanned(scan.scanId(), List.of(new StoredObject(OneOfThree.KEY, value)), End.LAST));
     }
 
@@ -147,9 +167,5 @@ class StraysTest {
             node.step(new Received(sent.to(), new Refused(sent.message().id(), Refused.Reason.BEFORE_HORIZON, null)));
         }
         node.run(20);
-    }
-
-    private <T> List<T> of(Class<T> kind) {
-        return node.effects.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 }
