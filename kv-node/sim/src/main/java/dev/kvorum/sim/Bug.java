@@ -38,8 +38,17 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
     /** Every bug that the simulator looks for. */
     static List<Bug> planted() {
         List<Bug> planted = new ArrayList<>();
-        for (String directory :
-                List.of("replication", "loop", "consensus", "authority", "ring", "copy", "clock", "scan", "discard")) {
+        for (String directory : List.of(
+                "replication",
+                "loop",
+                "consensus",
+                "authority",
+                "ring",
+                "copy",
+                "clock",
+                "scan",
+                "discard",
+                "agreement")) {
             Patch.namesIn(directory).forEach(name -> planted.add(ofPatch(name)));
         }
         for (ShellFlaw flaw : ShellFlaw.values()) {
@@ -85,7 +94,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             case REMOVAL, CLOCK -> Healing.all(dice);
             case HINTS -> Healing.hintsAlone(dice);
             case TREES -> Healing.antiEntropyAlone(dice);
-            case GATE, OTHER -> Healing.LEAST;
+            case GATE, AGREEMENT, OTHER -> Healing.LEAST;
         };
     }
 

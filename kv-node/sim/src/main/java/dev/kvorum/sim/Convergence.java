@@ -53,6 +53,11 @@ final class Convergence {
                     STEP_US,
                     () -> world.mayLackHints() || areEqual(key)));
         }
+        for (Node node : world.nodes()) {
+            if (node.disk().visible().wrongChanges() > 0) {
+                throw new Violation("tree: a write of " + node + " changed the hash tree wrongly");
+            }
+        }
     }
 
     /**
@@ -65,11 +70,6 @@ final class Convergence {
         }
         for (Key key : keys) {
             patience.until("anti-entropy has made the replicas of " + key + " equal", STEP_US, () -> areEqual(key));
-        }
-        for (Node node : world.nodes()) {
-            if (node.disk().visible().wrongChanges() > 0) {
-                throw new Violation("tree: a write of " + node + " changed the hash tree wrongly");
-            }
         }
     }
 

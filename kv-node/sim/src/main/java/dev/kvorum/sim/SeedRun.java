@@ -1,5 +1,6 @@
 package dev.kvorum.sim;
 
+import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.HandOver;
 import dev.kvorum.core.request.ClientReply;
@@ -43,6 +44,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private final FenceChecker fences = new FenceChecker();
     private final RowChecker rows = new RowChecker();
     private final UpkeepChecker upkeep = new UpkeepChecker();
+    private final AgreementChecker agreement = new AgreementChecker();
     private final boolean nothingFails;
     private final Clients clients;
     private final WildClocks clocks;
@@ -59,7 +61,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         Healing healing = settings.faults().contains(Fault.NEW_RING)
                 ? Healing.all(luck.settings())
                 : Bug.healing(flaws, luck.settings());
-        world = new World(settings.world(), healing, luck, trail, this);
+        world = new World(settings.world(), healing.withAgreement(flaws, luck.settings()), luck, trail, this);
         checker = new DotChecker(settings.world().factor(), this);
         clocks = new WildClocks(world, scenario, settings, luck.clocks());
         clients =
@@ -108,6 +110,10 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
 
     long refused() {
         return clients.refused();
+    }
+
+    int count(Event event) {
+        return world.count(event);
     }
 
     RunSettings settings() {
@@ -203,16 +209,19 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
 
     @Override
     public void onReceived(Node node, int from, ReplicationMessage received) {
-        ReplicationMessage message = received instanceof HandOver hint ? hint.write() : received;
+        ReplicationMessage message =
+                received instanceof HandOver hint ? hint.write() : AgreementChecker.plain(received);
         fences.onReceived(node, from, message);
         rows.onReceived(node, from, message);
         if (trail.tells() && !isProbe(message)) {
-            world.tellClient(() -> node + " <- " + from + " " + message);
+            world.tellClient(() -> node + " <- " + from + " " + received);
         }
     }
 
     @Override
-    public void onSent(Node node, int to, ReplicationMessage message) {
+    public void onSent(Node node, int to, ReplicationMessage sent) {
+        agreement.onSent(node, to, sent);
+        ReplicationMessage message = AgreementChecker.plain(sent);
         fences.onSent(node, to, message);
         rows.onSent(node, to, message);
         upkeep.onSent(node, to, message);

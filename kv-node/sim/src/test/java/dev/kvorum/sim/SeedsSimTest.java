@@ -2,9 +2,11 @@ package dev.kvorum.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.step.Machine;
 import dev.kvorum.sim.engine.Trail;
 import dev.kvorum.sim.swarm.Scenario;
+import dev.kvorum.sim.world.WorldSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -133,6 +135,17 @@ class SeedsSimTest {
             requireSound(seed, scenarios[(int) (seed % scenarios.length)]);
         }
         System.out.printf("simulator: %d fresh seeds from %d on are sound%n", seed - first, first);
+    }
+
+    @Test
+    void replicasMostlyAgreeByTheirHashesAndSometimesDoNot() {
+        var flaws = new WorldSettings.Flaws(WorldSettings.Area.AGREEMENT, null);
+        SeedRun run = new SeedRun(1, Scenario.TAKEOVER, flaws, Trail.silent());
+
+        assertThat(run.run()).isNull();
+        assertThat(run.count(Event.WRITE_LOOKED_UP)).isBetween(1, run.count(Event.WRITE_AGREED));
+        assertThat(run.count(Event.READ_LOOKED_UP)).isBetween(1, run.count(Event.READ_AGREED));
+        assertThat(run.count(Event.SHARD_AGREED)).isPositive();
     }
 
     @Test

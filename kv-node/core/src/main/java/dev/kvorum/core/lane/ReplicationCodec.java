@@ -1,5 +1,6 @@
 package dev.kvorum.core.lane;
 
+import dev.kvorum.core.lane.ReplicationMessage.Agreeing;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.lane.ReplicationMessage.Detour;
 import dev.kvorum.core.lane.ReplicationMessage.Forward;
@@ -40,7 +41,8 @@ public final class ReplicationCodec {
     private static final int READ_REPLICA = 5;
     private static final int READ_ANSWER = 6;
     private static final int REFUSED = 7;
-    // Message kinds 8, 9, 15 to 19, 40 and 41 are defined in RepairCodec, 20 to 25 in UpkeepCodec.
+    // Message kinds 8, 9, 15 to 19, 40 and 41 are defined in RepairCodec, 20 to 25 in UpkeepCodec, and 26 to 28 in
+    // AgreementCodec.
     private static final int PROBE = 10;
     private static final int PROBE_ANSWER = 11;
     private static final int NOT_HOME = 12;
@@ -67,11 +69,8 @@ public final class ReplicationCodec {
             case Forwarded forwarded -> RequestCodec.write(forwarded.reply(), begin(FORWARDED, message, out));
             case WriteReplica write -> writeReplica(write, begin(WRITE_REPLICA, message, out));
             case WriteAck ack -> begin(WRITE_ACK, message, out).putVar(ack.epoch());
-            case ReadReplica read -> {
-                begin(READ_REPLICA, message, out).putVar(read.epoch());
-                read.key().write(out);
-                out.putEnum(read.detail()).putVar(read.remainingMs());
-            }
+            case ReadReplica read -> writeRead(read, begin(READ_REPLICA, message, out));
+            case Agreeing agreeing -> AgreementCodec.write(agreeing, out);
             case ReadAnswer answer -> {
                 begin(READ_ANSWER, message, out).putVar(answer.epoch()).putLong(answer.digest());
                 writeObject(answer.object(), out);
@@ -92,6 +91,11 @@ public final class ReplicationCodec {
             case PageAnswer page -> RepairCodec.write(page, out);
             case Upkeep upkeep -> UpkeepCodec.write(upkeep, out);
         }
+    }
+
+    static void writeRead(ReadReplica read, WireWriter out) {
+        read.key().write(out.putVar(read.epoch()));
+        out.putEnum(read.detail()).putVar(read.remainingMs());
     }
 
     static void writeReplica(WriteReplica write, WireWriter out) {
@@ -115,12 +119,7 @@ public final class ReplicationCodec {
             case FORWARDED -> new Forwarded(id, RequestCodec.readReply(in));
             case WRITE_REPLICA -> readWriteReplica(id, in);
             case WRITE_ACK -> new WriteAck(id, in.getVar());
-            case READ_REPLICA -> {
-                long epoch = in.getVar();
-                Key key = Key.read(in);
-                Detail detail = in.getEnum(Detail.values());
-                yield new ReadReplica(id, epoch, key, detail, (int) in.getVar());
-            }
+            case READ_REPLICA -> readReadReplica(id, in);
             case READ_ANSWER -> {
                 long epoch = in.getVar();
                 long digest = in.getLong();
@@ -136,7 +135,7 @@ public final class ReplicationCodec {
             case PROBE -> new Probe(id, in.getEnum(Standing.values()), in.getEnum(Pace.values()), in.getLong());
             case PROBE_ANSWER ->
                 new ProbeAnswer(id, in.getEnum(Standing.values()), in.getEnum(Pace.values()), in.getLong());
-            default -> UpkeepCodec.read(kind, id, in);
+            default -> AgreementCodec.read(kind, id, in);
         };
     }
 
@@ -151,6 +150,10 @@ public final class ReplicationCodec {
         long number = in.getVar();
         Detour detour = in.getEnum(Detour.values());
         return new Forward(id, session, number, detour, RequestCodec.readRequest(in));
+    }
+
+    static ReadReplica readReadReplica(long id, WireReader in) {
+        return new ReadReplica(id, in.getVar(), Key.read(in), in.getEnum(Detail.values()), (int) in.getVar());
     }
 
     static WriteReplica readWriteReplica(long id, WireReader in) {

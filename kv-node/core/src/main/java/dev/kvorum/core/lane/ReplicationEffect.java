@@ -22,7 +22,8 @@ public sealed interface ReplicationEffect {
 
     /**
      * Write this object to the disk under the key. Objects must be written in the order in which they are emitted, so
-     * once a later one is durable, all earlier ones are too.
+     * once a later one is durable, all earlier ones are too. If a write fails, so must each later one of its key that was
+     * emitted before the lane heard of that, because its {@code hashChange} starts from the failed object.
      *
      * @param object {@link KvObject#ABSENT} to remove the key from the disk
      * @param hashChange to XOR into the key's leaf of the {@link HashTree}, atomically with the object
@@ -116,6 +117,16 @@ public sealed interface ReplicationEffect {
         FORWARDED_AGAIN,
         TOOK_OVER,
         TAKE_OVER_READ,
+        /** A take-over read found the other replicas equal in the whole shard, so no key of it needs another. */
+        SHARD_AGREED,
+        /** A replica had the home's hash of the slot, and stored a write without a look-up. */
+        WRITE_AGREED,
+        /** A write came with the hash of its slot, but the replica had to take the long way. */
+        WRITE_LOOKED_UP,
+        /** A replica had the coordinator's hash of the slot, and answered a read without a look-up. */
+        READ_AGREED,
+        /** A read came with the hash of its slot, but the replica had to take the long way. */
+        READ_LOOKED_UP,
         HEDGED,
         REPAIRED,
         REPAIR_REFUSED,

@@ -34,6 +34,11 @@ public sealed interface ReplicationMessage {
                 new WriteReplica(id, epoch, key, object, durability, left(remainingMs, ageMs));
             case ReadReplica(long id, long epoch, Key key, Detail detail, int remainingMs) ->
                 new ReadReplica(id, epoch, key, detail, left(remainingMs, ageMs));
+            case HashedWrite(WriteReplica write, long slotHash, long hashChange, int deletedBytes) ->
+                new HashedWrite((WriteReplica) write.aged(ageMs), slotHash, hashChange, deletedBytes);
+            case HashedRead(ReadReplica read, long slotHash, var shard) ->
+                new HashedRead((ReadReplica) read.aged(ageMs), slotHash, shard);
+            case Same ignored -> this;
             case Forwarded ignored -> this;
             case WriteAck ignored -> this;
             case ReadAnswer ignored -> this;
@@ -126,6 +131,49 @@ public sealed interface ReplicationMessage {
      */
     record ReadAnswer(
             long id, long epoch, long digest, @Nullable KvObject object) implements ReplicationMessage {}
+
+    /** The messages of {@link dev.kvorum.core.ring.Feature#SLOT_AGREEMENT}, which spare a replica its look-up. */
+    sealed interface Agreeing extends ReplicationMessage {}
+
+    /**
+     * A write from the home. A replica with the same hash of the slot can store the object as it is.
+     *
+     * @param slotHash the home's hash of the key's slot just before the write
+     * @param hashChange as in the home's {@link ReplicationEffect.Store}
+     * @param deletedBytes as in the home's {@link ReplicationEffect.Store}
+     */
+    record HashedWrite(WriteReplica write, long slotHash, long hashChange, int deletedBytes) implements Agreeing {
+        @Override
+        public long id() {
+            return write.id();
+        }
+    }
+
+    /**
+     * A read that a replica with the same hash of the slot can answer with {@link Same}.
+     *
+     * @param shard the sender's hash of the whole shard, if it reads after a take-over
+     */
+    record HashedRead(
+            ReadReplica read, long slotHash, @Nullable RangeHash shard) implements Agreeing {
+        @Override
+        public long id() {
+            return read.id();
+        }
+    }
+
+    /** The hash of all objects in these slots. */
+    record RangeHash(SlotRange slots, long hash) {}
+
+    /** Answer to {@link HashedRead}: the replica has the same objects as the reader, and that of the key is durable. */
+    record Same(long id, long epoch, Scope scope) implements Agreeing {}
+
+    /** What a replica's answer to a read tells about: the key alone, or all keys of its slot or its shard. */
+    enum Scope {
+        KEY,
+        SLOT,
+        SHARD
+    }
 
     /**
      * The replica refused a request, which had no effect.

@@ -83,6 +83,7 @@ public final class Departures {
                 forgotten.set(slots.first(), slots.end());
                 departure.dueMs = Long.MAX_VALUE;
                 departure.dropId = here.nextId();
+                here.hashes.suspend(departure.dropId, slots);
                 here.emit(new ReplicationEffect.Drop(departure.dropId, slots));
             }
         });

@@ -144,6 +144,7 @@ public final class Strays {
         } else {
             phase = Phase.DELETING;
             storeId = here.nextId();
+            here.hashes.suspend(storeId, ended.slots);
             here.emit(new ReplicationEffect.Drop(storeId, ended.slots));
         }
     }

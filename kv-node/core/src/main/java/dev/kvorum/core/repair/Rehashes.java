@@ -55,11 +55,13 @@ final class Rehashes {
         SlotRange slots = new SlotRange(first, Math.min(first + slotsAtOnce, wanted.nextClearBit(first)));
         wanted.clear(slots.first(), slots.end());
         piece = new Piece(here.nextId(), slots, here.nowMs());
+        here.hashes.suspend(piece.id, slots);
         here.emit(new ReplicationEffect.Rehash(piece.id, slots));
     }
 
     void onDone(Rehashed done) {
         if (piece != null && piece.id == done.id()) {
+            here.hashes.resume(piece.id);
             throttle.spend(done.readBytes(), piece.begunMs, here.nowMs());
             long fitting = (long) piece.slots.size() * PIECE_BYTES / Math.max(1, done.readBytes());
             slotsAtOnce = Math.clamp(fitting, 1, MOST_SLOTS);
@@ -69,6 +71,7 @@ final class Rehashes {
 
     void onFailed(long id) {
         if (piece != null && piece.id == id) {
+            here.hashes.resume(piece.id);
             add(piece.slots);
             notBeforeMs = here.nowMs() + RETRY_MS;
             piece = null;

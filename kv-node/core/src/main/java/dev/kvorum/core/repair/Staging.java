@@ -133,11 +133,13 @@ public final class Staging {
 
     void ingest(long streamId, SlotRange slots) {
         ingestions.put(streamId, slots);
+        here.hashes.suspend(streamId, slots);
         here.emit(new StreamEffect.Ingest(streamId));
     }
 
     void onStreamEnded(long streamId) {
         ingestions.remove(streamId);
+        here.hashes.resume(streamId);
     }
 
     /** Whether files may enter the shard's range at any moment. That can outlast the copy that pulled them. */

@@ -7,6 +7,7 @@ import dev.kvorum.core.lane.ReplicationMessage.NotHome;
 import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
+import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
@@ -112,6 +113,10 @@ public final class Coordinator implements Settling.Requests {
 
     public void onReadAnswer(NodeId from, ReadAnswer answer) {
         gathers.onAnswer(from, answer);
+    }
+
+    public void onSame(NodeId from, Same answer) {
+        gathers.onSame(from, answer);
     }
 
     /**

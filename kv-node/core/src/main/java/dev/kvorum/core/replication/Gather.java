@@ -1,8 +1,10 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
+import dev.kvorum.core.lane.ReplicationMessage.Scope;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class Gather {
 
     /** One replica's answer. The object is null if the replica sent only the object's digest. */
-    record Answer(NodeId node, long digest, @Nullable KvObject object) {}
+    record Answer(NodeId node, long digest, @Nullable KvObject object, Scope scope) {}
 
     final long id;
     final ClientOperation owner;
@@ -33,6 +35,10 @@ final class Gather {
     final List<NodeId> failed = new ArrayList<>(0);
 
     final List<Answer> answers = new ArrayList<>(3);
+
+    /** Null if the replicas are to look the key up. */
+    @Nullable
+    Offer offer;
 
     Gather(long id, ClientOperation owner, Detail detail, int need, boolean withSelf) {
         this.id = id;
@@ -82,6 +88,17 @@ final class Gather {
             }
         }
         return null;
+    }
+
+    /** The slots in which all replicas that answered hold the same objects as this node; null if there are none. */
+    @Nullable
+    SlotRange agreedSlots() {
+        if (offer == null || answers.stream().anyMatch(answer -> answer.scope() == Scope.KEY)) {
+            return null;
+        }
+        return offer.shard != null && answers.stream().allMatch(answer -> answer.scope() == Scope.SHARD)
+                ? offer.shard.slots()
+                : SlotRange.ofSlot(key.slot());
     }
 
     /** All objects that the replicas sent, merged into one. */

@@ -3,8 +3,11 @@ package dev.kvorum.core.replication;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
+import dev.kvorum.core.lane.ReplicationMessage.HashedRead;
 import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
+import dev.kvorum.core.lane.ReplicationMessage.Same;
+import dev.kvorum.core.lane.ReplicationMessage.Scope;
 import dev.kvorum.core.replication.Gather.Answer;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
@@ -16,6 +19,7 @@ import dev.kvorum.core.shard.Timers;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +50,7 @@ final class Gathers {
 
     void start(ClientOperation owner, Detail detail, int need, boolean withSelf) {
         Gather gather = new Gather(here.nextId(), owner, detail, need, withSelf);
+        gather.offer = Offer.of(gather, here, objects);
         gathers.put(gather.id, gather);
         here.timers.at(here.nowMs() + here.config.hedgeAfterMs(), gather.id, Timers.Cause.HEDGE);
         askEnough(gather);
@@ -72,6 +77,7 @@ final class Gathers {
         if (gather == null) {
             return;
         }
+        withdrawOffer(gather);
         NodeId next = nextCandidate(gather);
         if (next != null) {
             here.trace(Event.HEDGED, gather.shard);
@@ -80,7 +86,43 @@ final class Gathers {
         here.timers.at(here.nowMs() + here.config.hedgeAfterMs(), gather.id, Timers.Cause.HEDGE);
     }
 
+    void onSame(NodeId from, Same same) {
+        Gather gather = gathers.get(same.id());
+        if (gather == null || !gather.asked.contains(from)) {
+            return;
+        }
+        Offer offer = gather.offer;
+        if (offer == null) {
+            send(gather, from, gather.detail);
+        } else if (offer.digest.isEmpty()) {
+            offer.early.add(new Offer.Early(from, same));
+        } else {
+            var answer = new ReadAnswer(same.id(), same.epoch(), offer.digest.getAsLong(), null);
+            onAnswer(from, answer, offer.scopeOf(from, same));
+        }
+    }
+
+    /**
+     * Makes the replicas look the key up after all, unless this node knows the object that its offer stands for. Called
+     * when its own look-up is late, has failed, or may have returned a later object.
+     */
+    private void withdrawOffer(Gather gather) {
+        Offer offer = gather.offer;
+        if (offer != null && offer.digest.isEmpty()) {
+            gather.offer = null;
+            takeEarly(offer);
+        }
+    }
+
+    private void takeEarly(Offer offer) {
+        offer.early.forEach(early -> onSame(early.from(), early.answer()));
+    }
+
     void onAnswer(NodeId from, ReadAnswer answer) {
+        onAnswer(from, answer, Scope.KEY);
+    }
+
+    private void onAnswer(NodeId from, ReadAnswer answer, Scope scope) {
         Gather gather = gathers.get(answer.id());
         if (gather == null || !gather.asked.remove(from)) {
             return;
@@ -95,7 +137,7 @@ final class Gathers {
             here.emit(new ReplicationEffect.RingBehind(from, gather.shard, answer.epoch()));
             return;
         }
-        take(gather, new Answer(from, answer.digest(), answer.object()));
+        take(gather, new Answer(from, answer.digest(), answer.object(), scope));
     }
 
     void onSelf(long gatherId, KvObject object) {
@@ -106,7 +148,19 @@ final class Gathers {
         Gather gather = gathers.get(gatherId);
         if (gather != null && gather.asked.remove(here.self)) {
             lessOutstanding(here.self);
-            take(gather, new Answer(here.self, object.digest(), object));
+            long digest = object.digest();
+            take(gather, new Answer(here.self, digest, object, Scope.KEY));
+            confirmOffer(gather, digest);
+        }
+    }
+
+    private void confirmOffer(Gather gather, long digest) {
+        Offer offer = gather.offer;
+        if (offer != null && here.hashes.has(gather.key.slot(), offer.slotHash)) {
+            offer.digest = OptionalLong.of(digest);
+            takeEarly(offer);
+        } else {
+            withdrawOffer(gather);
         }
     }
 
@@ -114,6 +168,9 @@ final class Gathers {
         Gather gather = gathers.get(gatherId);
         if (gather != null && gather.asked.remove(node)) {
             fail(gather, node);
+            if (node.equals(here.self)) {
+                withdrawOffer(gather);
+            }
             askEnough(gather);
         }
     }
@@ -215,14 +272,14 @@ final class Gathers {
             objects.look(new Look.ForGather(gather.id, gather.key));
             return;
         }
-        here.send(
-                node,
-                new ReadReplica(
-                        gather.id,
-                        here.entry(gather.shard).epoch(),
-                        gather.key,
-                        wanted(gather),
-                        here.remainingMs(gather.owner.deadlineMs)));
+        send(gather, node, wanted(gather));
+    }
+
+    private void send(Gather gather, NodeId node, Detail detail) {
+        long epoch = here.entry(gather.shard).epoch();
+        var read = new ReadReplica(gather.id, epoch, gather.key, detail, here.remainingMs(gather.owner.deadlineMs));
+        Offer offer = gather.offer;
+        here.send(node, offer == null ? read : new HashedRead(read, offer.slotHash, offer.shard));
     }
 
     /**

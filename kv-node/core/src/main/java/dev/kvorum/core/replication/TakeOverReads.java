@@ -1,5 +1,7 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.shard.LaneState;
 
@@ -11,6 +13,7 @@ final class TakeOverReads {
 
     private final LaneState here;
     private final KeysReadSinceTakeOver readKeys;
+    private final SlotsReadSinceTakeOver readSlots = new SlotsReadSinceTakeOver();
 
     TakeOverReads(LaneState here) {
         this.here = here;
@@ -22,7 +25,7 @@ final class TakeOverReads {
      * value that a previous home acknowledged, and clients would see that value beside the new one. In a
      * last-write-wins bucket, the missed value could even have a later timestamp and win.
      *
-     * <p>No read is needed if this node has read the key since the last take-over. Nor is one needed for an
+     * <p>No read is needed if this node has read the key, or its whole slot, since the last take-over. Nor is one needed for an
      * unconditional write whose context says what it replaces, except in a last-write-wins bucket, or if the context's
      * time is far ahead and only a value on another replica can justify it.
      */
@@ -31,15 +34,26 @@ final class TakeOverReads {
                 && Mutations.isUnconditional(write.operation)
                 && !here.table().keepsLastWrite(write.key())
                 && !Mutations.hasUnknownTime(here, write);
-        boolean knowsNewest =
-                here.homes.isSelf(write.shard) && here.votes() && readKeys.contains(write.key(), write.takeOver);
-        write.askedHlc = knowsNewest ? 0 : here.nextHlc(0);
+        Row row = here.table().row(write.shard);
+        int toRead = here.table().takeOverReads(write.key(), write.shard) - (here.votes() ? 1 : 0);
+        int others = Math.max(0, Math.min(toRead, row.mostOthersToRead()));
+        write.askedHlc = here.nextHlc(0);
+        boolean knowsNewest = here.homes.isSelf(write.shard) && here.votes() && wasRead(write, others);
         if (saysWhatItOverwrites || knowsNewest) {
             return 0;
         }
-        Row row = here.table().row(write.shard);
-        int toRead = here.table().takeOverReads(write.key(), write.shard) - (here.votes() ? 1 : 0);
-        return withinReach(Math.max(0, Math.min(toRead, row.mostOthersToRead())), write, row);
+        return withinReach(others, write, row);
+    }
+
+    /** Whether the write's key was read since the last take-over. If so, moves {@code askedHlc} back accordingly. */
+    private boolean wasRead(WriteOperation write, int others) {
+        long slotHlc = readSlots.askedHlc(write, others);
+        boolean wasRead = slotHlc != 0 || readKeys.contains(write.key(), write.takeOver);
+        if (wasRead) {
+            // The clock may have been far ahead when the slot was read, which must not spread to all its keys.
+            write.askedHlc = Math.min(write.askedHlc, slotHlc);
+        }
+        return wasRead;
     }
 
     private int withinReach(int needed, WriteOperation write, Row row) {
@@ -58,6 +72,17 @@ final class TakeOverReads {
     void remember(WriteOperation write) {
         if (write.hasTakenOver) {
             readKeys.add(write.key(), write.takeOver);
+        }
+    }
+
+    /** If the replicas that were read before this write agreed on its whole slot or shard, remembers those slots. */
+    void rememberSlots(WriteOperation write, Gather gather) {
+        SlotRange slots = gather.agreedSlots();
+        if (write.hasTakenOver && slots != null) {
+            readSlots.add(write, gather.need, slots);
+            if (slots.equals(SlotRange.of(here.ring(), write.shard))) {
+                here.trace(Event.SHARD_AGREED, write.shard);
+            }
         }
     }
 }

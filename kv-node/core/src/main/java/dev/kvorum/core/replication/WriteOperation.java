@@ -60,7 +60,7 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     long takeOver;
 
     /**
-     * A timestamp taken just before this node reads the key from other replicas; 0 if it needs no such read. An
+     * A timestamp taken just before this node reads the key, or agrees on its slot, with other replicas; else 0. An
      * increment gets at least this timestamp, so that it wins over unacknowledged writes of an earlier home that the
      * read missed.
      */

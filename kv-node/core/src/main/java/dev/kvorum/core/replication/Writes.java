@@ -2,7 +2,10 @@ package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.lane.ReplicationEffect.Store;
+import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
+import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.replication.WriteOperation.Phase;
@@ -89,10 +92,6 @@ final class Writes {
         }
         write.local = object;
         write.base = object;
-        commitOnceTakenOver(write);
-    }
-
-    private void commitOnceTakenOver(WriteOperation write) {
         write.takeOver = here.homes.takeOver(write.shard);
         int othersToRead = takeOverReads.needed(write);
         if (othersToRead == 0) {
@@ -110,14 +109,16 @@ final class Writes {
     }
 
     void onGathered(WriteOperation write, Gather gather) {
-        write.base = write.base.merge(gather.merged());
         if (write.takeOver != here.homes.takeOver(write.shard)) {
-            // This node has just read the key's current value from other replicas, to apply the write to it. But
-            // another node may have coordinated writes meanwhile, so start over, which reads the key again.
-            commitOnceTakenOver(write);
+            // Another node may have coordinated writes during the read, or this node's disk may have refused the object
+            // that the write builds on. So start over, which reads the key again.
+            write.phase = Phase.WAITING;
+            objects.restart(write);
             return;
         }
+        write.base = write.base.merge(gather.merged());
         write.hasTakenOver = here.homes.isSelf(write.shard) && here.votes() && !write.readsTooFew;
+        takeOverReads.rememberSlots(write, gather);
         commit(write);
     }
 
@@ -217,26 +218,38 @@ final class Writes {
     }
 
     private void replicate(WriteOperation lead) {
-        objects.store(
+        int slot = lead.key().slot();
+        Store store = objects.store(
                 lead.key(), lead.local, lead.written, lead.levels().durability(), new AfterStore.CountSelf(lead.id));
+        ReplicationMessage message = here.hashes.isKnown(slot)
+                ? new HashedWrite(
+                        message(lead),
+                        here.hashes.of(slot) ^ store.hashChange(),
+                        store.hashChange(),
+                        store.deletedBytes())
+                : message(lead);
         for (NodeId replica : here.entry(lead.shard).replicas()) {
-            send(lead, replica);
+            if (!replica.equals(here.self)) {
+                here.send(replica, message);
+            }
         }
         fallbacks.send(lead);
     }
 
     void send(WriteOperation write, NodeId replica) {
         if (!replica.equals(here.self) && !write.acked.contains(replica)) {
-            here.send(
-                    replica,
-                    new WriteReplica(
-                            write.id,
-                            here.entry(write.shard).epoch(),
-                            write.key(),
-                            write.written,
-                            write.levels().durability(),
-                            here.remainingMs(write.lastDeadlineMs)));
+            here.send(replica, message(write));
         }
+    }
+
+    private WriteReplica message(WriteOperation write) {
+        return new WriteReplica(
+                write.id,
+                here.entry(write.shard).epoch(),
+                write.key(),
+                write.written,
+                write.levels().durability(),
+                here.remainingMs(write.lastDeadlineMs));
     }
 
     /**

@@ -38,6 +38,7 @@ public final class LaneState implements ShardOutlook {
     public final Clocks clocks = new Clocks();
     public final Homes homes;
     public final Horizons horizons = new Horizons();
+    public final SlotHashes hashes;
     public final Throttle throttle;
     public final FullDisks disks;
 
@@ -64,6 +65,7 @@ public final class LaneState implements ShardOutlook {
         this.config = config;
         this.lane = lane;
         this.homes = new Homes(self, lane);
+        this.hashes = new SlotHashes(this, lane);
         this.throttle = new Throttle(Math.ceilDiv(config.repair().bytesPerSecond(), lane.lanes()));
         this.disks = new FullDisks(self);
         this.random = random;
@@ -273,6 +275,7 @@ public final class LaneState implements ShardOutlook {
         table = next;
         clocks.onRing(nowMs, next.ring().nodes().size());
         homes.resize(next.ring().shards());
+        hashes.onRingChanged();
         List<Note> inherited = horizons.inherit(next.ring().layout(), lane);
         if (!inherited.isEmpty()) {
             emit(new ReplicationEffect.WriteNotes(nextId(), inherited));

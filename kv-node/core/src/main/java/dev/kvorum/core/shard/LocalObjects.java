@@ -2,6 +2,7 @@ package dev.kvorum.core.shard;
 
 import dev.kvorum.core.lane.HashTree;
 import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationEffect.Store;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
@@ -132,6 +133,20 @@ public final class LocalObjects {
         return submitted.size();
     }
 
+    /** Whether an object of this key is on its way to the disk. */
+    public boolean isStoring(Key key) {
+        return pending.containsKey(key);
+    }
+
+    /** Whether a modification of this key is in progress or queued. */
+    boolean isModifying(Key key) {
+        return turns.containsKey(key);
+    }
+
+    public void onTick() {
+        here.hashes.readMissing(pending.keySet());
+    }
+
     /** Puts the modification into the queue of its key. If the queue is idle, the next {@link #runReady} starts it. */
     public void modify(Modification modification) {
         ArrayDeque<Turn> queue = turns.get(modification.key());
@@ -182,6 +197,11 @@ public final class LocalObjects {
             ready.add(store.next);
             store.next = null;
         }
+    }
+
+    /** Begins the modification in progress again, with the object that its key has then. */
+    public void restart(Modification modification) {
+        ready.add(modification);
     }
 
     /** Ends the modification in progress on this key, so that the next one in its queue can start. */
@@ -262,18 +282,25 @@ public final class LocalObjects {
         }
     }
 
-    public void store(Key key, KvObject former, KvObject object, Durability durability, AfterStore after) {
-        long storeId = here.nextId();
-        Submitted entry = new Submitted(key, object);
+    /** Hands the object to the disk in place of {@code former}, the key's current one. Returns that effect. */
+    public Store store(Key key, KvObject former, KvObject object, Durability durability, AfterStore after) {
+        long hashChange = HashTree.change(key, former, object);
+        Store store = new Store(here.nextId(), key, object, durability, hashChange, deletedBytes(former, object));
+        store(store, after);
+        return store;
+    }
+
+    void store(Store store, AfterStore after) {
+        Submitted entry = new Submitted(store.key(), store.object());
         entry.afters.add(after);
-        submitted.put(storeId, entry);
-        entry.former = pending.put(key, entry);
-        if (durability == Durability.OS) {
-            newestUnsynced = storeId;
+        submitted.put(store.storeId(), entry);
+        entry.former = pending.put(store.key(), entry);
+        if (store.durability() == Durability.OS) {
+            newestUnsynced = store.storeId();
         }
-        listener.onStoring(key, object);
-        here.emit(new ReplicationEffect.Store(
-                storeId, key, object, durability, HashTree.change(key, former, object), deletedBytes(former, object)));
+        here.hashes.onStoring(store.key().slot(), store.hashChange());
+        listener.onStoring(store.key(), store.object());
+        here.emit(store);
     }
 
     private static int deletedBytes(KvObject former, KvObject object) {
@@ -330,6 +357,7 @@ public final class LocalObjects {
         // acknowledged as synced, until a later synced write succeeds, which also syncs all earlier ones.
         newestUnsynced = here.nextId();
         here.renewActor();
+        here.hashes.onStoreFailed(entry.key.slot());
         entry.afters.forEach(listener::onNotDurable);
         if (entry.looks != null) {
             entry.looks.forEach(this::look);

@@ -98,7 +98,7 @@ class ReplicationCodecTest {
             byte[] bytes = new byte[random.nextInt(200)];
             random.nextBytes(bytes);
             if (bytes.length > 0) {
-                bytes[0] = (byte) random.nextInt(27);
+                bytes[0] = (byte) random.nextInt(30);
             }
             decode(bytes);
         }

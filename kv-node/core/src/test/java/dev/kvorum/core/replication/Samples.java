@@ -58,7 +58,10 @@ final class Samples {
     ReplicationMessage message() {
         long id = random.nextLong(1, Long.MAX_VALUE);
         long epoch = random.nextLong(1, 1_000);
-        int kind = random.nextInt(18);
+        int kind = random.nextInt(19);
+        if (kind == 18) {
+            return agreeing(id, epoch);
+        }
         if (kind >= 14) {
             return comparing(kind, id, epoch);
         }
@@ -84,6 +87,18 @@ final class Samples {
             case 5 ->
                 new ReplicationMessage.ReadAnswer(id, epoch, random.nextLong(), random.nextBoolean() ? object() : null);
             default -> new Refused(id, one(Refused.Reason.values()), random.nextBoolean() ? entry() : null);
+        };
+    }
+
+    private ReplicationMessage agreeing(long id, long epoch) {
+        var write = new WriteReplica(id, epoch, key(), object(), one(Durability.values()), random.nextInt(10_000));
+        var read = new ReplicationMessage.ReadReplica(id, epoch, key(), one(Detail.values()), random.nextInt(10_000));
+        var shard = new ReplicationMessage.RangeHash(new SlotRange(random.nextInt(64), 64), random.nextLong());
+        return switch (random.nextInt(3)) {
+            case 0 ->
+                new ReplicationMessage.HashedWrite(write, random.nextLong(), random.nextLong(), random.nextInt(999));
+            case 1 -> new ReplicationMessage.HashedRead(read, random.nextLong(), random.nextBoolean() ? shard : null);
+            default -> new ReplicationMessage.Same(id, epoch, one(ReplicationMessage.Scope.values()));
         };
     }
 

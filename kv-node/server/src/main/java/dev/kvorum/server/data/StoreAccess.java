@@ -56,6 +56,12 @@ final class StoreAccess {
     final NoteAccess notes;
     private boolean waking;
 
+    /**
+     * Whether a write was refused in this turn of the event loop. Its lane hears of that within the turn, but may first
+     * build another object on the refused one. Storing that would leave a wrong hash in the tree.
+     */
+    private boolean refusing;
+
     StoreAccess(Vertx vertx, NodeStorage storage, ObjectCache cache, Loop loop, ObjectSize sizes) {
         this.sizes = sizes;
         this.vertx = vertx;
@@ -76,8 +82,11 @@ final class StoreAccess {
         Change change = write.object().isAbsent()
                 ? new Change.DeleteObject(key, write.hashChange())
                 : new Change.PutObject(key, value, write.hashChange());
-        Submitted submitted = storage.queue(new WriteOp(change, write.durability(), write.storeId(), loop));
-        if (submitted != Submitted.ACCEPTED) {
+        if (refusing
+                || storage.queue(new WriteOp(change, write.durability(), write.storeId(), loop))
+                        != Submitted.ACCEPTED) {
+            refusing = true;
+            wakeSoon();
             loop.take(new StoreFailed(write.storeId()));
             return;
         }
@@ -101,6 +110,7 @@ final class StoreAccess {
 
     private void wake() {
         waking = false;
+        refusing = false;
         storage.wake();
     }
 

@@ -59,7 +59,7 @@ final class NodeReadings {
         for (Event event : Event.values()) {
             readings.add(Reading.of(
                     "replica_events_total",
-                    "Uncommon steps of the lanes, such as forwarding, take-overs and repairs.",
+                    "Steps of the lanes, such as forwarding, take-overs, repairs and agreement by slot hash.",
                     "event",
                     event.name().toLowerCase(Locale.ROOT),
                     sum(loops, loop -> loop.count(event))));

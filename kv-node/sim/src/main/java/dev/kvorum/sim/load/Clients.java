@@ -243,7 +243,7 @@ public final class Clients {
         this.checker = checkers.dots();
         this.clocks = checkers.clocks();
         this.forgiving = settings.again() == LoadSettings.Again.AT_ONCE;
-        this.requests = new Requests(world.settings(), settings, dice);
+        this.requests = new Requests(world, settings, dice);
         GateConfig gates = Door.configOf(seed, settings, world.settings().flaws());
         world.nodes().forEach(node -> doors.add(new Door(gates, world.schedule())));
     }

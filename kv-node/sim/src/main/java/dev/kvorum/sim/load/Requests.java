@@ -7,12 +7,14 @@ import dev.kvorum.core.request.ExpiryRule;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Version;
 import dev.kvorum.sim.check.Values;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.world.Node;
+import dev.kvorum.sim.world.World;
 import dev.kvorum.sim.world.WorldSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -33,12 +35,15 @@ final class Requests {
     private final List<Key> keys = new ArrayList<>();
     private final Key counter;
 
-    Requests(WorldSettings world, LoadSettings settings, Dice dice) {
-        this.world = world;
+    Requests(World world, LoadSettings settings, Dice dice) {
+        this.world = world.settings();
         this.settings = settings;
         this.dice = dice;
         for (int i = 0; i < settings.keys(); i++) {
-            keys.add(new Key(i % settings.buckets(), ("key-" + i).getBytes(StandardCharsets.UTF_8)));
+            // Agreement by slot hash goes wrong in other ways when a slot has several keys.
+            boolean sharesSlot = i % 4 == 3 && world.healing().has(Feature.SLOT_AGREEMENT);
+            String name = sharesSlot ? "{key-" + (i - 1) + "}-" + i : "key-" + i;
+            keys.add(new Key(i % settings.buckets(), name.getBytes(StandardCharsets.UTF_8)));
         }
         counter = new Key(0, "counter".getBytes(StandardCharsets.UTF_8));
         keys.add(counter);

@@ -16,12 +16,6 @@ public final class Contents {
     final TreeMap<Key, byte[]> objects = new TreeMap<>(Key.STORE_ORDER);
     private HashTree tree = new HashTree();
 
-    /**
-     * Whether a write to this disk has ever failed. Updates of the hash tree are not checked after that, because a
-     * later write may compute its update from an object that was never stored.
-     */
-    private boolean hasGaps;
-
     private int wrongChanges;
 
     Contents() {}
@@ -30,11 +24,7 @@ public final class Contents {
         return tree;
     }
 
-    /**
-     * How many writes came with an update of the hash tree that did not match the old and new object. Counting stops
-     * for all keys once a write to this disk has failed. A later update may then rightly be based on an object that was
-     * never stored.
-     */
+    /** How many writes came with an update of the hash tree that did not match the old and new object. */
     public int wrongChanges() {
         return wrongChanges;
     }
@@ -54,17 +44,13 @@ public final class Contents {
     void put(Key key, byte[] object, long hashChange) {
         byte[] former = isRemoval(object) ? objects.remove(key) : objects.put(key, object);
         tree.apply(key.slot(), hashChange);
-        if (!hasGaps && hashChange != (hash(key, former) ^ hash(key, object))) {
+        if (hashChange != (hash(key, former) ^ hash(key, object))) {
             wrongChanges++;
         }
     }
 
     private static boolean isRemoval(byte[] object) {
         return Arrays.equals(object, KvObject.ABSENT.encode());
-    }
-
-    void onWriteFailed() {
-        hasGaps = true;
     }
 
     /** Resets the objects and their hash tree to what has survived a loss of writes. */

@@ -27,8 +27,9 @@ public record Decided(
                 number, ring, buckets, ring.entries().stream().map(Row::whole).toList(), new TreeSet<>());
     }
 
-    ReplicationInput told(Healing healing) {
-        return new ReplicationInput.RingChanged(ring, buckets, rows, unsettled, healing.featuresAt(number));
+    ReplicationInput told(World world) {
+        var features = world.healing().featuresAt(number, world.schedule().nowMs());
+        return new ReplicationInput.RingChanged(ring, buckets, rows, unsettled, features);
     }
 
     /** The complete replicas of the shard. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,13 @@ public final class Disk {
     private final DiskSettings settings;
     private final Dice dice;
     private final ArrayDeque<Write> queue = new ArrayDeque<>();
+
+    /** Writes that have failed, of which the lanes have yet to hear. */
+    private final ArrayDeque<Write> failed = new ArrayDeque<>();
+
+    /** Writes that can be read already, of which the lanes have yet to hear. */
+    private final ArrayDeque<Write> written = new ArrayDeque<>();
+
     private final ArrayDeque<Write> unsynced = new ArrayDeque<>();
     private final Contents visible = new Contents();
     private final TreeMap<Key, byte[]> durable = new TreeMap<>(Key.STORE_ORDER);
@@ -119,10 +127,30 @@ public final class Disk {
     /** The object that the key will have when all queued writes are done. */
     public KvObject newest(Key key) {
         byte[] newest = read(key);
-        for (Write write : queue) {
+        for (Write write : unwritten()) {
             newest = write.key().equals(key) ? write.object() : newest;
         }
         return newest == null ? KvObject.ABSENT : KvObject.decode(newest);
+    }
+
+    /** The hash that these slots will have when all queued writes are done. */
+    public long newestHash(SlotRange slots) {
+        long hash = visible.tree().hash(slots);
+        for (Write write : unwritten()) {
+            hash ^= slots.contains(write.key().slot()) ? write.hashChange() : 0;
+        }
+        return hash;
+    }
+
+    /** Whether a lane still waits to hear of a write of this key. */
+    public boolean isWriting(Key key) {
+        return Stream.concat(written.stream(), unwritten().stream())
+                .anyMatch(write -> write.key().equals(key));
+    }
+
+    /** The writes that the lanes count on, but that cannot be read. */
+    private List<Write> unwritten() {
+        return Stream.concat(failed.stream(), queue.stream()).toList();
     }
 
     /**
@@ -209,6 +237,10 @@ public final class Disk {
     // ---- the committer
 
     void submit(Write write) {
+        if (failed.stream().anyMatch(former -> former.key().equals(write.key()))) {
+            failed.add(write);
+            return;
+        }
         queue.add(write);
         if (node.has(ShellFlaw.STORED_BEFORE_SYNC)) {
             node.later(10, () -> write.asker().onStored(write.storeId()));
@@ -250,14 +282,15 @@ public final class Disk {
             return;
         }
         if (ailments.full || ailments.broken) {
-            visible.onWriteFailed();
-            node.later(50, () -> finish(batch, false));
+            failed.addAll(batch);
+            node.later(50, this::finish);
             return;
         }
         if (node.has(ShellFlaw.STORES_OUT_OF_ORDER)) {
             Collections.reverse(batch);
         }
         batch.forEach(this::write);
+        written.addAll(batch);
         boolean sync = batch.stream().anyMatch(write -> write.durability() == Durability.FSYNC);
         long tookUs = sync ? syncUs() : 20;
         node.later(tookUs, () -> onWritten(batch, sync));
@@ -280,21 +313,27 @@ public final class Disk {
         if (sync && ailments.nextSyncFails) {
             ailments.nextSyncFails = false;
             ailments.broken = true;
-            visible.onWriteFailed();
             keepSome(batch);
-            finish(batch, false);
+            failed.addAll(batch);
+            failed.addAll(queue);
+            written.clear();
+            queue.clear();
+            finish();
             node.onFailedSync();
             return;
         }
         if (sync) {
             sync();
         }
-        finish(batch, true);
+        finish();
     }
 
-    private void finish(List<Write> batch, boolean done) {
-        for (Write write : batch) {
-            if (done || node.has(ShellFlaw.FAILED_STORE_IS_STORED)) {
+    private void finish() {
+        for (Write write = written.poll(); write != null; write = written.poll()) {
+            write.asker().onStored(write.storeId());
+        }
+        for (Write write = failed.poll(); write != null; write = failed.poll()) {
+            if (node.has(ShellFlaw.FAILED_STORE_IS_STORED)) {
                 write.asker().onStored(write.storeId());
             } else {
                 write.asker().onStoreFailed(write.storeId());
@@ -355,7 +394,13 @@ public final class Disk {
         for (int kept = dice.below(queue.size() + 1); kept > 0; kept--) {
             write(queue.removeFirst());
         }
+        forgetProcess();
+    }
+
+    private void forgetProcess() {
         queue.clear();
+        failed.clear();
+        written.clear();
         busy = false;
     }
 
@@ -386,8 +431,7 @@ public final class Disk {
             node.world().onDataLost();
         }
         unsynced.clear();
-        queue.clear();
-        busy = false;
+        forgetProcess();
         visible.become(durable);
     }
 }

@@ -12,14 +12,21 @@ import java.util.EnumSet;
  * @param sloppy whether the first bucket uses sloppy quorums, in which hints count towards W
  * @param streamsFrom the number of the authority's decision with which {@link Feature#STREAMS} comes on, if it is among
  *     the features
+ * @param agreementFromMs the virtual time at which agreement by slot hash is switched on, if it is among the features
  */
-public record Healing(EnumSet<Feature> features, RepairLimits limits, boolean sloppy, int streamsFrom) {
+public record Healing(
+        EnumSet<Feature> features, RepairLimits limits, boolean sloppy, int streamsFrom, long agreementFromMs) {
+
     /**
      * The least repair that a cluster can have: the coordinator of a write keeps hints for absent replicas. No other
      * node keeps hints, and there is no anti-entropy and no sweep. A cluster runs like this after an upgrade from an
      * old build, until these features are switched on.
      */
     public static final Healing LEAST = new Healing(EnumSet.noneOf(Feature.class), RepairLimits.STANDARD, false, 0);
+
+    private Healing(EnumSet<Feature> features, RepairLimits limits, boolean sloppy, int streamsFrom) {
+        this(features, limits, sloppy, streamsFrom, 0);
+    }
 
     public static Healing any(Dice dice) {
         return switch (dice.below(4)) {
@@ -63,9 +70,26 @@ public record Healing(EnumSet<Feature> features, RepairLimits limits, boolean sl
                 dice.of(1, 100, 1_000));
     }
 
-    EnumSet<Feature> featuresAt(long decision) {
+    /**
+     * Draws whether replicas agree by slot hash: never, always, or from some moment of the run. That repairs nothing,
+     * so it goes with any of the mechanisms. A run with a planted bug has it only if the bug's area asks for it.
+     */
+    public Healing withAgreement(WorldSettings.Flaws flaws, Dice dice) {
+        boolean isDrawn = flaws.area() == WorldSettings.Area.NONE;
+        boolean agrees = isDrawn ? dice.chance(800) : flaws.area() == WorldSettings.Area.AGREEMENT;
+        EnumSet<Feature> drawn = features.clone();
+        drawn.remove(Feature.SLOT_AGREEMENT);
+        if (agrees) {
+            drawn.add(Feature.SLOT_AGREEMENT);
+        }
+        return new Healing(
+                drawn, limits, sloppy, streamsFrom, isDrawn && dice.chance(250) ? dice.between(500L, 6_000L) : 0);
+    }
+
+    EnumSet<Feature> featuresAt(long decision, long nowMs) {
         EnumSet<Feature> known = EnumSet.copyOf(features);
         known.removeIf(feature -> feature == Feature.STREAMS && decision < streamsFrom);
+        known.removeIf(feature -> feature == Feature.SLOT_AGREEMENT && nowMs < agreementFromMs);
         return known;
     }
 

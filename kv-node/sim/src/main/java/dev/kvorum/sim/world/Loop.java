@@ -96,6 +96,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
                 }
             }
             case ReplicationInput.Tick ignored -> {}
+            case HashesRead read -> world.tell(node, () -> "<- " + read.hashes().size() + " hashes for " + read.id());
             default -> world.tell(node, () -> "<- " + input);
         }
         showDoubts();

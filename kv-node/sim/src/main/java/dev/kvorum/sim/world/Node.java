@@ -281,7 +281,7 @@ public final class Node implements Victim {
         }
         gossiper = new Gossiper(this, world, dice.splitSource());
         loops.forEach(Loop::begin);
-        tell(decided().told(world.healing()));
+        tell(decided().told(world));
         gossiper.begin();
         links.begin();
         later(dice.chance(200) ? dice.between(0L, 500_000L) : 0, shell::join);

@@ -24,6 +24,12 @@ public final class Rows {
         if (node.has(ShellFlaw.STALE_RING_AFTER_RESTART)) {
             current = world.founded();
         }
+        long untilAgreementMs =
+                world.healing().agreementFromMs() - world.schedule().nowMs();
+        if (untilAgreementMs > 0) {
+            // Nodes hear of a new feature level at different times.
+            node.later((untilAgreementMs + 100L * node.index()) * 1_000, () -> node.tell(current.told(world)));
+        }
     }
 
     /** Called when a decision of the authority reaches this node. The node ignores it if it has a newer one. */
@@ -39,7 +45,7 @@ public final class Rows {
         }
         world.tell(node, () -> "adopts " + newer.number() + ": " + newer.ring() + " " + newer.rows());
         current = newer;
-        node.tell(newer.told(world.healing()));
+        node.tell(newer.told(world));
     }
 
     /**

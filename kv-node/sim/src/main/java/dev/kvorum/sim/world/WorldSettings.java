@@ -48,6 +48,7 @@ public record WorldSettings(
         REMOVAL,
         HINTS,
         CLOCK,
+        AGREEMENT,
         OTHER
     }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks that the randomized tests of module {@code core} find planted bugs. It runs these tests, which the build has
+ * Checks that the tests of module {@code core} find planted bugs. It runs these tests, which the build has
  * compiled before this module, on patched copies of the code.
  */
 @Tag("patched")
@@ -39,6 +39,19 @@ class CoreChecksTest {
 
     static List<String> ofMembership() {
         return Patch.namesIn("membership");
+    }
+
+    /** The bugs of agreement by slot hash that need a rarer coincidence than simulated runs bring about. */
+    static List<String> ofHashes() {
+        return Patch.namesIn("hashes");
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofHashes")
+    void theTestsOfAgreementFindEachBug(String bug) {
+        assertThat(core(bug).call("dev.kvorum.core.replication.AgreementTest", "findsABug"))
+                .as(bug)
+                .isEqualTo(true);
     }
 
     @ParameterizedTest

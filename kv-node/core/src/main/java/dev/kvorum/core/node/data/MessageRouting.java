@@ -3,10 +3,13 @@ package dev.kvorum.core.node.data;
 import dev.kvorum.core.handoff.Hints;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationMessage.Agreeing;
 import dev.kvorum.core.lane.ReplicationMessage.Comparing;
 import dev.kvorum.core.lane.ReplicationMessage.Forward;
 import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
 import dev.kvorum.core.lane.ReplicationMessage.HandOver;
+import dev.kvorum.core.lane.ReplicationMessage.HashedRead;
+import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.HintKept;
 import dev.kvorum.core.lane.ReplicationMessage.HintsDropped;
 import dev.kvorum.core.lane.ReplicationMessage.KeepHint;
@@ -19,6 +22,7 @@ import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
+import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.Sweeping;
 import dev.kvorum.core.lane.ReplicationMessage.Upkeep;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
@@ -32,6 +36,7 @@ import dev.kvorum.core.repair.Repair;
 import dev.kvorum.core.replication.Coordinator;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.shard.Agreement;
 import dev.kvorum.core.shard.Claim;
 import dev.kvorum.core.shard.Claims;
 import dev.kvorum.core.shard.LaneState;
@@ -45,6 +50,7 @@ final class MessageRouting {
     private final Claims claims;
     private final Coordinator coordinator;
     private final Replica replica;
+    private final Agreement agreement;
     private final Repair repair;
     private final MissingShards missingShards;
     private final Hints hints;
@@ -57,6 +63,7 @@ final class MessageRouting {
         claims = machine.claims;
         coordinator = machine.coordinator;
         replica = machine.replica;
+        agreement = machine.agreement;
         repair = machine.repair;
         missingShards = machine.missingShards;
         hints = machine.hints;
@@ -66,7 +73,10 @@ final class MessageRouting {
 
     void onMessage(NodeId from, ReplicationMessage message) {
         links.onHeard(from);
-        if (message instanceof WriteReplica || message instanceof ReadReplica || message instanceof Forward) {
+        if (message instanceof Agreeing
+                || message instanceof WriteReplica
+                || message instanceof ReadReplica
+                || message instanceof Forward) {
             here.throttle.onClientWork(here.nowMs());
         }
         takeMessage(from, message);
@@ -78,6 +88,7 @@ final class MessageRouting {
             return;
         }
         switch (message) {
+            case Agreeing agreeing -> onAgreeing(from, agreeing);
             case WriteReplica write -> onWrite(from, write);
             case WriteAck ack -> onAck(from, ack);
             case ReadReplica read -> replica.onRead(from, read);
@@ -93,6 +104,22 @@ final class MessageRouting {
             case PageRequest request -> replica.onPageRequest(from, request);
             case PageAnswer page -> missingShards.onPage(from, page);
             case Upkeep upkeep -> onUpkeep(from, upkeep);
+        }
+    }
+
+    private void onAgreeing(NodeId from, Agreeing message) {
+        switch (message) {
+            case HashedWrite hashed -> {
+                if (strays.has(here.shardOf(hashed.write().key())) || !agreement.tryWrite(from, hashed)) {
+                    onWrite(from, hashed.write());
+                }
+            }
+            case HashedRead hashed -> {
+                if (!agreement.tryRead(from, hashed)) {
+                    replica.onRead(from, hashed.read());
+                }
+            }
+            case Same same -> coordinator.onSame(from, same);
         }
     }
 
@@ -129,12 +156,15 @@ final class MessageRouting {
         switch (message) {
             case WriteReplica ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
             case ReadReplica ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
+            case HashedWrite ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
+            case HashedRead ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
             case Forward forward -> coordinator.onForward(from, forward);
             case PageRequest ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
             case Probe probe -> links.onProbe(from, probe);
             case ProbeAnswer answer -> links.onProbeAnswer(from, answer);
             case WriteAck ignored -> {}
             case ReadAnswer ignored -> {}
+            case Same ignored -> {}
             case Forwarded ignored -> {}
             case Refused ignored -> {}
             case NotHome ignored -> {}

@@ -41,6 +41,7 @@ import dev.kvorum.core.repair.RepairProgress;
 import dev.kvorum.core.replication.Coordinator;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.Agreement;
 import dev.kvorum.core.shard.Claims;
 import dev.kvorum.core.shard.Clocks;
 import dev.kvorum.core.shard.LaneState;
@@ -74,6 +75,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     final Claims claims;
     final Coordinator coordinator;
     final Replica replica;
+    final Agreement agreement;
     final Repair repair;
     final MissingShards missingShards;
     private final Settling settling;
@@ -95,6 +97,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         links = new Links(here);
         claims = new Claims(here, links, lane);
         replica = new Replica(here, objects);
+        agreement = new Agreement(here, objects);
         hints = new Hints(here, objects, lane);
         coordinator = new Coordinator(here, objects, replica, hints::onAnswered);
         strays = new Strays(here, lane, this::replay);
@@ -202,7 +205,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             case LoadFailed(long loadId) -> objects.onLoadFailed(loadId);
             case Scanned page -> onScanned(page);
             case ScanFailed(long scanId) -> onScanFailed(scanId);
-            case HashesRead read -> repair.onHashesRead(read);
+            case HashesRead read -> onHashesRead(read);
             case Rehashed done -> repair.onRehashed(done);
             case OfNotes answer -> onNotes(answer);
             case StreamInput news -> repair.onStream(news);
@@ -223,6 +226,11 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         coordinator.onSubmit(requestId, request);
     }
 
+    private void onHashesRead(HashesRead read) {
+        here.hashes.onRead(read);
+        repair.onHashesRead(read);
+    }
+
     private void onScanned(Scanned page) {
         replica.onScanned(page);
         repair.onScanned(page);
@@ -238,6 +246,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     }
 
     private void onNotes(OfNotes answer) {
+        here.hashes.resume(answer.id());
         hints.onNotes(answer);
         repair.onNotes(answer);
         removal.onNotes(answer);
@@ -255,6 +264,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         claims.onTick();
         coordinator.retryWaiting();
         replica.onTick();
+        objects.onTick();
         settling.look();
         hints.onTick();
         repair.onTick();
