@@ -51,7 +51,7 @@ final class NoteAccess implements CommitListener {
     }
 
     void read(ReplicationEffect.ReadNotes read) {
-        LOG.debug("a lane reads the notes of {}", read.range());
+        LOG.debug("a lane reads notes of kind {}", read.range().from()[0]);
         Workers.call(vertx, () -> new StoreNotes(storage).read(read.range(), PAGE))
                 .onSuccess(notes -> loop.take(new NotesRead(read.id(), notes)))
                 .onFailure(failed -> loop.take(new NotesFailed(read.id())));

@@ -1,0 +1,103 @@
+package dev.kvorum.server.node;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+
+/** A node of {@link LoopbackNodes} as a process of its own, which a test can kill the moment that a line is logged. */
+final class ChildNode implements AutoCloseable {
+
+    private static final String LOGGING = """
+            <configuration>
+              <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
+                <encoder><pattern>%level %msg%n</pattern></encoder>
+              </appender>
+              <logger name="dev.kvorum.server.stream" level="DEBUG"/>
+              <logger name="dev.kvorum.server.data" level="DEBUG"/>
+              <logger name="dev.kvorum.server.node" level="DEBUG"/>
+              <root level="INFO"><appender-ref ref="out"/></root>
+            </configuration>
+            """;
+
+    private record Trap(String text, CompletableFuture<Void> sprung) {}
+
+    /** The lines that it has logged as errors. */
+    final Queue<String> errors = new ConcurrentLinkedQueue<>();
+
+    private final ProcessBuilder builder;
+    private volatile @Nullable Trap trap;
+    private volatile Process process;
+
+    ChildNode(Path directory, Map<String, String> environment) throws IOException {
+        Path logging = Files.writeString(directory.resolve("logback.xml"), LOGGING);
+        builder = new ProcessBuilder(List.of(
+                ProcessHandle.current().info().command().orElseThrow(),
+                "-Xmx192m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                // A killed JVM leaves the native libraries that it has unpacked.
+                "-Djava.io.tmpdir=" + directory,
+                "-Dlogback.configurationFile=" + logging,
+                "-cp",
+                System.getProperty("java.class.path"),
+                "dev.kvorum.server.Main"));
+        builder.redirectErrorStream(true).environment().putAll(environment);
+        process = start();
+    }
+
+    private Process start() throws IOException {
+        Process started = builder.start();
+        Thread.ofPlatform().daemon().start(() -> follow(started));
+        return started;
+    }
+
+    private void follow(Process started) {
+        try (BufferedReader log = started.inputReader()) {
+            for (String line = log.readLine(); line != null && started.isAlive(); line = log.readLine()) {
+                onLine(line);
+            }
+        } catch (IOException killed) {
+            // A kill closes the pipe, and no further line is wanted.
+        }
+    }
+
+    private void onLine(String line) {
+        Trap set = trap;
+        if (set != null && line.contains(set.text())) {
+            set.sprung().complete(null);
+        }
+        if (line.startsWith("ERROR")) {
+            errors.add(line);
+        }
+    }
+
+    /** Completes, on the thread that reads the log, when the node next logs a line with this text. */
+    CompletableFuture<Void> logs(String text) {
+        Trap next = new Trap(text, new CompletableFuture<>());
+        trap = next;
+        return next.sprung();
+    }
+
+    /** Sends SIGKILL, and waits until the process is gone. */
+    void kill() {
+        process.destroyForcibly().onExit().join();
+    }
+
+    void startAgain() throws IOException {
+        process = start();
+    }
+
+    @Override
+    public void close() {
+        kill();
+    }
+}
