@@ -178,7 +178,9 @@ class TransferIT {
         beyondAnyBatch.importInto(storage);
         beyondAnyBatch.assertIsIn(storage);
         storage.close();
-        try (NodeStorage again = volume.open()) {
+        Recovery verdict = volume.recover();
+        assertThat(verdict).isInstanceOf(Recovery.Clean.class);
+        try (NodeStorage again = Volume.storage(verdict)) {
             again.upkeep().reclaim(List.of(SLOTS));
             beyondAnyBatch.assertIsIn(again);
         }

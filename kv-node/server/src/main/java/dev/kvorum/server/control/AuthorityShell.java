@@ -277,7 +277,7 @@ final class AuthorityShell implements CommitListener {
             case AuthorityEffect.Call(String host, var ports, AuthorityMessage message) ->
                 links.call(host, ports.membership(), new ControlMessage.Command(message));
             case AuthorityEffect.RingChanged(Ring ring, AuthorityState state) -> {
-                format.before(state);
+                format.before(state.features());
                 node.adopt(ring, state);
             }
             case AuthorityEffect.Registered(Answer.Registered answer) -> node.onRegistered(answer);

@@ -8,6 +8,7 @@ import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.files.IdentityFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Set;
 
 /**
  * Raises the volume's format number before the node stores what an older release would misread, so that the release
@@ -25,18 +26,18 @@ final class VolumeFormat {
     /** Raises the number for the state that this write stores. */
     void before(AuthorityGroupWrite write, AuthorityState applied) {
         if (raisedTo < IdentityFile.FORMAT) {
-            before(stateAfter(write, applied));
+            before(stateAfter(write, applied).features());
         }
     }
 
     /**
-     * Raises the number if this state is the first whose features need a higher one. In that case it blocks until the
-     * number is on disk. Called before the state is stored, and before the lanes hear of it.
+     * Raises the number if these features need a higher one. In that case it blocks until the
+     * number is on disk. Called before a state with them is stored, and before the lanes hear of it.
      */
-    void before(AuthorityState state) {
-        if (state.features().contains(Feature.STREAMS)) {
+    void before(Set<Feature> features) {
+        if (features.contains(Feature.STREAMS)) {
             raiseTo(IdentityFile.STREAMS);
-        } else if (state.features().contains(Feature.RING_CHANGES)) {
+        } else if (features.contains(Feature.RING_CHANGES)) {
             raiseTo(IdentityFile.RING_CHANGES);
         }
     }
