@@ -156,8 +156,8 @@ class DamageIT {
     }
 
     /**
-     * Builds a volume that has ingested a file in each of its last two runs. The last ingestion is the last entry of the
-     * manifest, and the newest outdated files are from just before it.
+     * Builds a volume that has ingested a file in each of its last two runs. The last ingestion is the last entry of
+     * the manifest, and the newest outdated files are from just before it.
      */
     private static void makeTemplateByIngestions(Volume template, Path older, NodeId node) throws IOException {
         open(template).close();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Kills a real process again and again in the middle of writing or importing, and checks that no acknowledged write is lost. */
+/** Kills a real process again and again while it writes or imports, and checks that nothing acknowledged is lost. */
 class KillIT {
 
     private static final int ROUNDS = 8;

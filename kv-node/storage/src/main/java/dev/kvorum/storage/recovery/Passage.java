@@ -3,8 +3,8 @@ package dev.kvorum.storage.recovery;
 import java.io.IOException;
 
 /**
- * A test hook that is called after each step in which a store is created, opened or replaced, or ingests files. Tests throw from it to
- * stop the work after that step, as a power cut would.
+ * A test hook that is called after each step in which a store is created, opened or replaced, or ingests files. Tests
+ * throw from it to stop the work after that step, as a power cut would.
  */
 @FunctionalInterface
 public interface Passage {
@@ -17,7 +17,7 @@ public interface Passage {
      */
     void passed(Step step) throws IOException;
 
-    /** The steps of creating, replacing and opening a store, in order, then those of an ingestion. Each kind of open takes only some of them. */
+    /** The steps of creating, replacing and opening a store, then of an ingestion, in order. An open takes only some. */
     enum Step {
         FORMER_START_COUNTED,
         DATABASE_MADE,
