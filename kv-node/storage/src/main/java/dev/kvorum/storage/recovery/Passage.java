@@ -17,7 +17,7 @@ public interface Passage {
      */
     void passed(Step step) throws IOException;
 
-    /** The steps of creating, replacing and opening a store, then of an ingestion, in order. An open takes only some. */
+    /** The steps of creating, replacing and opening a store, then of an ingestion, in order. An open takes some. */
     enum Step {
         FORMER_START_COUNTED,
         DATABASE_MADE,
