@@ -36,6 +36,8 @@ final class Connections {
         this.limits = limits;
         var threads = new DefaultThreadFactory("stream-loop", true, Thread.NORM_PRIORITY);
         this.loop = new MultiThreadIoEventLoopGroup(1, threads, transport.ioHandlerFactory());
+        // Start the thread here. If a stream's thread started it, it would inherit the low priority.
+        loop.execute(() -> {});
     }
 
     /** A connection that is not attached to a socket yet. */
