@@ -27,7 +27,7 @@ public sealed interface StreamInput extends ReplicationInput.OfStream {
     /**
      * On the target: all objects are in files, and the source has confirmed them.
      *
-     * @param bytes the size of the keys and objects, as the source stores them before compression
+     * @param bytes the size of the clients' keys and their objects before compression, as the plan of a ring change counts it
      */
     record Pulled(long id, long horizonMs, long keys, long bytes) implements StreamInput {}
 

@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>While the shard's writes are staged, pull the first source as a stream and ingest it ({@link Pulling}).
  *   <li>Replay the staged writes ({@link Replay}).
- *   <li>Merge each remaining source by pages ({@link Paging}). Once one source is in, only the slots whose hashes differ
- *       need that ({@link Matching}). The first is always read whole, so that a wrong hash cannot cost a whole slot.
+ *   <li>Merge each remaining source by pages ({@link Paging}). If the range holds a source or a former attempt, only the slots whose hashes differ need that ({@link Matching}).
  *   <li>Store the horizon.
  * </ol>
  */
@@ -108,8 +107,9 @@ final class Copy {
             become(new Pulling(this, streaming));
         } else if (staging.replay(shard)) {
             NodeId source = sources.getFirst();
-            boolean mayMatch =
-                    !merged.isEmpty() && !here.isComplete(shard) && here.table().has(Feature.STREAMS);
+            boolean mayMatch = (!merged.isEmpty() || holdsObjects)
+                    && !here.isComplete(shard)
+                    && here.table().has(Feature.STREAMS);
             become(mayMatch ? new Matching(this, source) : new Paging(this, source, allSlots()));
         }
     }

@@ -119,12 +119,17 @@ class StreamsTest {
     }
 
     @Test
-    void rangeWithObjectsIsCompletedByPagesAfterTheReplay() {
+    void rangeWithObjectsIsComparedAfterTheReplay() {
         node.become(2, Loss.NONE, 0);
         write();
         fail(Cause.NOT_EMPTY);
         assertThat(node.stored()).isEqualTo(value);
-        assertThat(answerPage(List.of())).isEqualTo(SlotRange.ALL);
+        compare(hashes());
+        compare(hashes());
+        assertThat(node.sent(CopyHashRequest.class))
+                .extracting(OneOfThree.Sent::to)
+                .containsExactly(id(1), id(2));
+        assertThat(node.of(Rebuilt.class)).hasSize(1);
     }
 
     @Test
@@ -318,11 +323,11 @@ class StreamsTest {
         compare(theirs, hashes());
     }
 
-    /** Answers one round of the comparison with node 2, and waits until the next is due. */
+    /** Answers one round of the comparison, and waits until the next is due. */
     private void compare(List<Long> theirs, List<Long> own) {
-        long question = node.sent(CopyHashRequest.class).getLast().message().id();
-        node.step(new Received(id(2), new CopyHashAnswer(question, theirs, 0)));
-        node.step(new HashesRead(question, own));
+        var asked = node.sent(CopyHashRequest.class).getLast();
+        node.step(new Received(asked.to(), new CopyHashAnswer(asked.message().id(), theirs, 0)));
+        node.step(new HashesRead(asked.message().id(), own));
         node.run(100);
     }
 

@@ -8,6 +8,7 @@ import dev.kvorum.server.stream.StreamMessage.Confirmed;
 import dev.kvorum.server.stream.StreamMessage.More;
 import dev.kvorum.server.stream.StreamMessage.Refused;
 import dev.kvorum.server.stream.StreamMessage.Request;
+import dev.kvorum.storage.rocks.StoredKey;
 import dev.kvorum.storage.transfer.ImportStep;
 import dev.kvorum.storage.transfer.SlotImport;
 import dev.kvorum.storage.transfer.Transfers;
@@ -60,7 +61,8 @@ final class Inflow {
             // This frees the source for its next stream, while the files are synced here.
             connection.close();
             check(files.finish());
-            var whole = new StreamInput.Pulled(pull.id(), horizonMs, files.keys(), files.bytes());
+            long bytes = files.bytes() - files.keys() * StoredKey.PREFIX_BYTES;
+            var whole = new StreamInput.Pulled(pull.id(), horizonMs, files.keys(), bytes);
             pulled.set(files);
             return whole;
         } catch (IOException | RuntimeException | Error failure) {

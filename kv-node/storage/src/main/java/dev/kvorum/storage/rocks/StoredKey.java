@@ -16,6 +16,9 @@ public final class StoredKey {
     private static final int BUCKET_AT = Short.BYTES;
     private static final int KEY_AT = BUCKET_AT + Integer.BYTES;
 
+    /** How many bytes the slot and the bucket add to the key of a client. */
+    public static final int PREFIX_BYTES = KEY_AT;
+
     public static final int LEAST_BYTES = KEY_AT + Limits.KEY_LEAST_BYTES;
     public static final int MOST_BYTES = KEY_AT + Limits.KEY_MOST_BYTES;
 
