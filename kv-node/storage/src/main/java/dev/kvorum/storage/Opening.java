@@ -266,7 +266,8 @@ final class Opening {
         Starts starts = countStart(before);
         DiskSpace space = new DiskSpace(
                 files.store(), config.reserve().bytes(), config.reserve().perMille());
-        CompactionRoom room = new CompactionRoom(space.reserveBytes(), space.freeBytes());
+        CompactionRoom room = new CompactionRoom(
+                space.reserveBytes(), space.freeBytes(), config.memory().memtableBytes());
         RocksOptions options = new RocksOptions(config.memory(), replay, room.sizes());
         options.limitBy(room);
         NativeHandles opened = new NativeHandles();

@@ -6,7 +6,9 @@ import io.netty.util.internal.PlatformDependent;
 import java.lang.management.ManagementFactory;
 
 /**
- * The memory that this process may use.
+ * The memory that this process may use, and the one place where it is shared out. In the image, heap and direct memory
+ * take a quarter of the container each. The other half must hold the JVM itself, the streams and RocksDB. What these
+ * leave, the kernel uses to cache table files.
  *
  * @param allBytes the limit of its container; without one, the memory of the host
  * @param heapBytes the most that the Java heap can hold
@@ -19,6 +21,19 @@ public record Memory(long allBytes, long heapBytes, long outsideHeapBytes) {
     private static final long BUFFERS_BYTES = 16 << 20;
 
     private static final long MIB = 1 << 20;
+
+    /** Classes, compiled code, compilers, threads and libraries. */
+    private static final long JVM_BYTES = 128 * MIB;
+
+    private static final long STREAMS_BYTES = 16 * MIB;
+
+    /** The buffers of a flush and a compaction. */
+    private static final long COMPACTION_BYTES = 8 * MIB;
+
+    /** Up to these sizes, a cache's default does not give way to the other cache. */
+    private static final long KEPT_OBJECT_BYTES = 192 * MIB;
+
+    private static final long KEPT_BLOCK_BYTES = 64 * MIB;
 
     public static Memory ofThisProcess() {
         var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
@@ -54,9 +69,47 @@ public record Memory(long allBytes, long heapBytes, long outsideHeapBytes) {
         return Math.min(32 * MIB, heapBytes / 7);
     }
 
-    /** The size of the object cache unless one is configured; leaves room for network buffers. */
-    long cacheBytes() {
-        return Math.min(outsideHeapBytes / 4 * 3, outsideHeapBytes - BUFFERS_BYTES);
+    /** The size of all memtables together. Beyond 160 MiB they would need longer logs, which each start replays. */
+    public long memtableBytes() {
+        long container = containerBytes();
+        return Math.clamp(container / 32, Math.clamp(container / 16, 32 * MIB, 64 * MIB), 160 * MIB);
+    }
+
+    /**
+     * The size of container that the defaults are made for. It is less than {@link #allBytes} if the heap is not a
+     * quarter of that: a small heap means that others share the machine, and a large one leaves less room.
+     */
+    private long containerBytes() {
+        return Math.min(Math.min(allBytes, Math.max(4 * heapBytes, 1_024 * MIB)), (allBytes - heapBytes) / 3 * 4);
+    }
+
+    /** The object cache's share, which leaves direct memory for network buffers. */
+    private long objectShareBytes() {
+        long fitting = Math.min(outsideHeapBytes / 4 * 3, outsideHeapBytes - BUFFERS_BYTES);
+        return Math.min(fitting, Math.max(KEPT_OBJECT_BYTES, containerBytes() / 16 * 3));
+    }
+
+    /** The block cache's share: what the rest leaves, from a sixteenth to an eighth of the container. */
+    private long blockShareBytes() {
+        long container = containerBytes();
+        long left = container / 2 - besideBlockCacheBytes();
+        return Math.clamp(left / (9 * MIB) * (8 * MIB), container / 16, container / 8);
+    }
+
+    /**
+     * What the process needs beside heap, direct memory and block cache. A memtable takes a whole batch even if it is
+     * nearly full, so memtables count one and a half times. The allocator wastes an eighth on top of all that RocksDB
+     * holds. A 64th of the container is for the tables of the garbage collector and the readers of table files.
+     */
+    long besideBlockCacheBytes() {
+        long writing = memtableBytes() / 2 * 3 + COMPACTION_BYTES;
+        return JVM_BYTES + STREAMS_BYTES + containerBytes() / 64 + writing / 8 * 9;
+    }
+
+    /** The size of a cache: as configured, or its share less what the other cache takes beyond its own. */
+    private static long cacheBytes(long configured, long share, long kept, long excessOfOther) {
+        long yielding = Math.clamp(share - excessOfOther, Math.min(share, kept), share);
+        return configured > 0 ? configured : Math.max(StoreConfig.LEAST_BYTES, yielding);
     }
 
     /**
@@ -66,7 +119,11 @@ public record Memory(long allBytes, long heapBytes, long outsideHeapBytes) {
      * @throws InvalidConfiguration when the object cache does not fit
      */
     StoreConfig shareOut(StoreConfig asked) {
-        StoreConfig store = asked.in(this);
+        long objects = objectShareBytes();
+        long blocks = blockShareBytes();
+        StoreConfig store = new StoreConfig(
+                cacheBytes(asked.objectCacheBytes(), objects, KEPT_OBJECT_BYTES, asked.blockCacheBytes() - blocks),
+                cacheBytes(asked.blockCacheBytes(), blocks, KEPT_BLOCK_BYTES, asked.objectCacheBytes() - objects));
         if (store.objectCacheBytes() > outsideHeapBytes - BUFFERS_BYTES) {
             throw new InvalidConfiguration("objectCacheBytes is " + store.objectCacheBytes() + ", and this JVM allows "
                     + outsideHeapBytes + " bytes outside its heap, of which " + BUFFERS_BYTES

@@ -1,18 +1,18 @@
 package dev.kvorum.server.config;
 
 /**
- * The sizes of the store's caches, which lie outside the Java heap. Memory of a node = heap + {@code objectCacheBytes}
- * + {@code blockCacheBytes} + memtables (2 × 64 MiB) + network buffers + about 100 MiB. The defaults follow the
- * container's memory limit. In the container image the heap is a quarter of that limit, and the JVM allows as much
- * direct memory. With 1 GiB, each of the two is 256 MiB, the object cache 192 MiB and the block cache 64 MiB.
+ * The sizes of the store's caches, which lie outside the Java heap. Memory of a node = heap + direct memory +
+ * {@code blockCacheBytes} + memtables + about 200 MiB. In the container image, heap and direct memory are a quarter of
+ * the memory limit each. Memtables take 32 MiB of 512 MiB, 64 MiB from 1 GiB, and 160 MiB from 5 GiB. The defaults
+ * follow the memory limit; above 1 GiB they count at most four times the heap. If one cache is set above its default,
+ * the other's default shrinks by as much, down to 192 MiB for objects or 64 MiB for blocks.
  *
  * @param objectCacheBytes the size of the cache for stored values with their versions, divided among the event loops.
- *     Every replica looks a key up before writing it, and a hit here costs a tenth of a look-up in a file. Counts
- *     against the JVM's {@code MaxDirectMemorySize}. 0 means three quarters of that limit, at most 192 MiB and at least
- *     8 MiB.
- * @param blockCacheBytes the size of RocksDB's block cache, which serves scans and the keys that are not in the object
- *     cache. The operating system also caches the files, but each read from there costs a system call and a
- *     decompression. 0 means a sixteenth of the container's memory, at most 64 MiB and at least 8 MiB.
+ *     A write looks its key up first, and a hit here costs a tenth of a look-up in a file. Counts against the JVM's
+ *     {@code MaxDirectMemorySize}. 0 means three quarters of that limit, but above 192 MiB at most 3/16 of the memory.
+ * @param blockCacheBytes the size of RocksDB's block cache, which holds indexes, filters and the keys that are not in
+ *     the object cache. The operating system also caches the files, but each read from there costs a system call and a
+ *     decompression. 0 means an eighth of the memory, or in the smallest containers down to a sixteenth.
  */
 public record StoreConfig(
         @Setting(byDefault = "0", unit = "bytes", most = 1L << 40)
@@ -21,10 +21,7 @@ public record StoreConfig(
         @Setting(byDefault = "0", unit = "bytes", most = 1L << 40)
         long blockCacheBytes) {
 
-    private static final long MIB = 1 << 20;
-    private static final long LEAST_BYTES = 8 * MIB;
-    private static final long MOST_OBJECT_BYTES = 192 * MIB;
-    private static final long MOST_BLOCK_BYTES = 64 * MIB;
+    static final long LEAST_BYTES = 8 << 20;
 
     public StoreConfig {
         requireFormulaOrEnough("objectCacheBytes", objectCacheBytes);
@@ -36,16 +33,5 @@ public record StoreConfig(
             throw new InvalidConfiguration(
                     key + " is " + bytes + "; use " + LEAST_BYTES + " bytes or more, or 0 for the formula");
         }
-    }
-
-    /** A copy in which each cache size of 0 is replaced by a default that is computed from the available memory. */
-    StoreConfig in(Memory memory) {
-        return new StoreConfig(
-                objectCacheBytes > 0
-                        ? objectCacheBytes
-                        : Math.clamp(memory.cacheBytes(), LEAST_BYTES, MOST_OBJECT_BYTES),
-                blockCacheBytes > 0
-                        ? blockCacheBytes
-                        : Math.clamp(memory.allBytes() / 16, LEAST_BYTES, MOST_BLOCK_BYTES));
     }
 }

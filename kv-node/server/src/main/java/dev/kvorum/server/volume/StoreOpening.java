@@ -51,11 +51,10 @@ public final class StoreOpening {
     public StoreOpening(Vertx vertx, ServerConfig config, Consumer<String> waits) {
         this.vertx = vertx;
         this.waits = waits;
+        Memory memory = Memory.ofThisProcess();
         this.store = StorageConfig.of(config.node().dataDir(), config.node().name())
                 .with(new StorageConfig.Memory(
-                        config.store().blockCacheBytes(),
-                        StorageConfig.Memory.DEFAULT.memtableBytes(),
-                        Memory.ofThisProcess().writeQueueBytes()));
+                        config.store().blockCacheBytes(), memory.memtableBytes(), memory.writeQueueBytes()));
     }
 
     /**

@@ -14,12 +14,46 @@ class MemoryTest {
     private static final long MIB = 1 << 20;
     private static final StoreConfig FORMULAS = new StoreConfig(0, 0);
 
+    @ParameterizedTest
+    @CsvSource({"1024, 192, 128, 64", "4096, 768, 512, 128", "65536, 12288, 8192, 160"})
+    void cachesAndMemtablesGrowWithTheContainer(long allMib, long objectMib, long blockMib, long memtableMib) {
+        assertThat(image(allMib).shareOut(FORMULAS)).isEqualTo(new StoreConfig(objectMib * MIB, blockMib * MIB));
+        assertThat(image(allMib).memtableBytes()).isEqualTo(memtableMib * MIB);
+    }
+
     @Test
-    void aGibibyteHoldsTheLargestCaches() {
-        assertThat(new Memory(1024 * MIB, 1024 * MIB / 4, 256 * MIB).shareOut(FORMULAS))
-                .isEqualTo(new StoreConfig(192 * MIB, 64 * MIB));
-        assertThat(new Memory(64 * 1024 * MIB, 64 * 1024 * MIB / 4, 16 * 1024 * MIB).shareOut(FORMULAS))
-                .isEqualTo(new StoreConfig(192 * MIB, 64 * MIB));
+    void everythingFitsIntoEachContainerFromTheSmallest() {
+        for (long allMib = 512; allMib <= 65_536; allMib += 16) {
+            Memory memory = image(allMib);
+            long blockBytes = memory.shareOut(FORMULAS).blockCacheBytes() / 8 * 9;
+            assertThat(memory.heapBytes() + memory.outsideHeapBytes() + blockBytes + memory.besideBlockCacheBytes())
+                    .as("in %d MiB", allMib)
+                    .isLessThanOrEqualTo(memory.allBytes());
+        }
+    }
+
+    @Test
+    void aHeapOfAnotherShareMakesTheCachesSmaller() {
+        assertThat(new Memory(65_536 * MIB, 256 * MIB, 320 * MIB).shareOut(FORMULAS))
+                .isEqualTo(image(1_024).shareOut(FORMULAS));
+        assertThat(new Memory(4_096 * MIB, 3_328 * MIB, 3_328 * MIB).shareOut(FORMULAS))
+                .isEqualTo(image(1_024).shareOut(FORMULAS));
+    }
+
+    @Test
+    void aCacheAboveItsShareTakesFromTheDefaultOfTheOther() {
+        assertThat(image(8_192).shareOut(new StoreConfig(0, 2_048 * MIB)).objectCacheBytes())
+                .isEqualTo(512 * MIB);
+        assertThat(image(8_192).shareOut(new StoreConfig(0, 4_096 * MIB)).objectCacheBytes())
+                .isEqualTo(192 * MIB);
+        assertThat(image(8_192).shareOut(new StoreConfig(1_792 * MIB, 0)).blockCacheBytes())
+                .isEqualTo(768 * MIB);
+        assertThat(image(8_192).shareOut(new StoreConfig(8 * MIB, 0)).blockCacheBytes())
+                .isEqualTo(1_024 * MIB);
+    }
+
+    private static Memory image(long allMib) {
+        return new Memory(allMib * MIB, allMib * MIB / 4, allMib * MIB / 4);
     }
 
     @Test

@@ -25,15 +25,18 @@ public final class CompactionRoom implements AutoCloseable {
 
     private final long reserveBytes;
     private final SstFileManager manager;
+    private final FileSizes largest;
     private FileSizes sizes;
 
     /**
      * @param reserveBytes the size of the reserve
      * @param freeBytes the space that is free now
+     * @param memtableBytes the memory for all memtables
      */
-    public CompactionRoom(long reserveBytes, long freeBytes) throws RocksDBException {
+    public CompactionRoom(long reserveBytes, long freeBytes, long memtableBytes) throws RocksDBException {
         this.reserveBytes = reserveBytes;
-        this.sizes = FileSizes.of(reserveBytes, freeBytes, FileSizes.LARGEST);
+        this.largest = FileSizes.flushing(memtableBytes);
+        this.sizes = largest;
         this.manager = new SstFileManager(Env.getDefault());
         manager.setCompactionBufferSize(ABOVE + reserveBytes / PARTS * PARTS_KEPT);
         follow(freeBytes);
@@ -48,7 +51,7 @@ public final class CompactionRoom implements AutoCloseable {
      * RocksDB's memtables and files may be.
      */
     void follow(long freeBytes) {
-        sizes = FileSizes.of(reserveBytes, freeBytes, sizes);
+        sizes = largest.orSmaller(reserveBytes, freeBytes, sizes);
         manager.setMaxAllowedSpaceUsage(manager.getTotalSize() + ABOVE + freeBytes);
     }
 

@@ -16,25 +16,47 @@ public record FileSizes(long flushBytes, long fileBytes, long levelBytes, int le
 
     private static final long MIB = 1 << 20;
 
-    /** The sizes with which RocksDB is fastest. Their compactions fit into 2 GiB, the reserve of a disk of 40 GiB. */
+    /**
+     * The sizes with which RocksDB is fastest in 64 MiB of memtables. Their compactions fit into 2 GiB, the reserve of
+     * a disk of 40 GiB.
+     */
     public static final FileSizes LARGEST = new FileSizes(16 * MIB, 64 * MIB, 256 * MIB, 20, 128 * MIB);
+
+    /** Two memtables of each of the other column families. */
+    private static final long OTHER_MEMTABLES_BYTES = 32 * MIB;
+
+    /** More would not fit twice into the logs, which must stay short, because every start replays them. */
+    private static final long MOST_FLUSH_BYTES = 64 * MIB;
 
     private static final int LEAST_LEVEL_ZERO_FILES = 5;
     private static final int FILES_PER_PIECE = 12;
 
     /**
-     * Chooses the sizes of RocksDB's memtables and files for a disk with this much free space.
+     * {@link #LARGEST}, with flushes as large as this memory allows while the next memtables fill. Level 0 then has
+     * fewer files for a look-up to ask, and its compactions rewrite level 1 less often.
+     */
+    static FileSizes flushing(long memtableBytes) {
+        long flushBytes = Math.clamp((memtableBytes - OTHER_MEMTABLES_BYTES) / 2, LARGEST.flushBytes, MOST_FLUSH_BYTES);
+        int files = Math.clamp(
+                LARGEST.levelZeroFiles * LARGEST.flushBytes / flushBytes,
+                LARGEST.levelZeroFiles / 2,
+                LARGEST.levelZeroFiles);
+        return new FileSizes(flushBytes, LARGEST.fileBytes, LARGEST.levelBytes, files, LARGEST.logBytes);
+    }
+
+    /**
+     * Chooses between these sizes and smaller ones, for a disk with this much free space.
      *
      * @param reserveBytes the size of the reserve
      * @param present the sizes in use. Larger ones replace them only when the disk has clearly more space than they
      *     need, because RocksDB writes each change of its options to the disk
      */
-    static FileSizes of(long reserveBytes, long freeBytes, FileSizes present) {
+    FileSizes orSmaller(long reserveBytes, long freeBytes, FileSizes present) {
         long besidesReserve = freeBytes - reserveBytes;
-        if (besidesReserve < LARGEST.compactionBytes()) {
+        if (besidesReserve < compactionBytes()) {
             return within(reserveBytes);
         }
-        return besidesReserve < 2 * LARGEST.compactionBytes() ? present : LARGEST;
+        return besidesReserve < 2 * compactionBytes() ? present : this;
     }
 
     /**

@@ -22,8 +22,7 @@ import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBufferManager;
 
 /**
- * The options with which RocksDB is opened. The constants suit a node with a memory limit of 1 GiB. The sizes of the
- * block cache and of all memtables grow with the node, and come from {@link StorageConfig.Memory}.
+ * The options with which RocksDB is opened. The sizes of the block cache and of all memtables grow with the node, and come from {@link StorageConfig.Memory}.
  */
 public final class RocksOptions implements AutoCloseable {
 
@@ -117,8 +116,17 @@ public final class RocksOptions implements AutoCloseable {
     private ColumnFamilyOptions objects() {
         return common().setWriteBufferSize(memtableBytes(Family.DATA, sizes))
                 .setMinWriteBufferNumberToMerge(MEMTABLES_PER_FLUSH)
-                .setMaxWriteBufferNumber(2 * MEMTABLES_PER_FLUSH)
+                .setMaxWriteBufferNumber(mostMemtables())
                 .setLevel0FileNumCompactionTrigger(compactionTrigger(Family.DATA, sizes));
+    }
+
+    /**
+     * Writes wait when this many memtables of objects are unflushed. Only this bounds their memory: the write buffer
+     * manager merely begins flushes.
+     */
+    private int mostMemtables() {
+        boolean isTight = memory.memtableBytes() < StorageConfig.Memory.DEFAULT.memtableBytes();
+        return MEMTABLES_PER_FLUSH + (isTight ? MEMTABLES_PER_FLUSH / 2 : MEMTABLES_PER_FLUSH);
     }
 
     private static long memtableBytes(Family family, FileSizes sizes) {

@@ -25,15 +25,27 @@ class FileSizesIT {
     @Test
     void aVolumeWithRoomHasTheLargestSizes() {
         assertThat(SMALL).isNotEqualTo(FileSizes.LARGEST);
-        assertThat(FileSizes.of(RESERVE, 10 * GIB, SMALL)).isEqualTo(FileSizes.LARGEST);
-        assertThat(FileSizes.of(RESERVE, 2 * GIB, SMALL)).isEqualTo(FileSizes.LARGEST);
+        assertThat(FileSizes.LARGEST.orSmaller(RESERVE, 10 * GIB, SMALL)).isEqualTo(FileSizes.LARGEST);
+        assertThat(FileSizes.LARGEST.orSmaller(RESERVE, 2 * GIB, SMALL)).isEqualTo(FileSizes.LARGEST);
     }
 
     @Test
     void closeToTheReserveTheyFitIntoItAndTheyChangeBackOnlyWhenThereIsClearlyMore() {
-        assertThat(FileSizes.of(RESERVE, GIB, FileSizes.LARGEST)).isEqualTo(SMALL);
-        assertThat(FileSizes.of(RESERVE, GIB + 256 * MIB, FileSizes.LARGEST)).isEqualTo(FileSizes.LARGEST);
-        assertThat(FileSizes.of(RESERVE, GIB + 256 * MIB, SMALL)).isEqualTo(SMALL);
+        assertThat(FileSizes.LARGEST.orSmaller(RESERVE, GIB, FileSizes.LARGEST)).isEqualTo(SMALL);
+        assertThat(FileSizes.LARGEST.orSmaller(RESERVE, GIB + 256 * MIB, FileSizes.LARGEST))
+                .isEqualTo(FileSizes.LARGEST);
+        assertThat(FileSizes.LARGEST.orSmaller(RESERVE, GIB + 256 * MIB, SMALL)).isEqualTo(SMALL);
+    }
+
+    @Test
+    void moreMemoryMakesFewerAndLargerFlushesOnADiskWithRoomForThem() {
+        assertThat(FileSizes.flushing(MIB))
+                .isEqualTo(FileSizes.flushing(64 * MIB))
+                .isEqualTo(FileSizes.LARGEST);
+        FileSizes roomy = FileSizes.flushing(160 * MIB);
+        assertThat(roomy).isEqualTo(new FileSizes(64 * MIB, 64 * MIB, 256 * MIB, 10, 128 * MIB));
+        assertThat(roomy.orSmaller(RESERVE, 10 * GIB, SMALL)).isEqualTo(roomy);
+        assertThat(roomy.orSmaller(RESERVE, GIB + 256 * MIB, roomy)).isEqualTo(SMALL);
     }
 
     @Test
