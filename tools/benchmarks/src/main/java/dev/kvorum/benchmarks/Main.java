@@ -36,6 +36,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
+        subcommands = LookUpCost.class,
         description =
                 "Measures rates, percentiles and cost. Without --server it starts servers of its own and removes them.")
 public final class Main implements Callable<Integer> {
@@ -44,7 +45,7 @@ public final class Main implements Callable<Integer> {
     private static final int PAIRS = 5;
 
     /** A key and its value may have 10,240 bytes together. */
-    private static final int MOST_VALUE_BYTES = 10_240 - Requests.KEY_BYTES;
+    static final int MOST_VALUE_BYTES = 10_240 - Requests.KEY_BYTES;
 
     private static final int DEFAULT_KEYS = 1_000_000;
     private static final int DEFAULT_COLD_KEYS = 2_000_000;

@@ -219,7 +219,10 @@ public final class KvorumCluster implements Servers {
     /** Waits until the node answers. Returns its id, zone and addresses, as the bootstrap document lists them. */
     private JsonObject awaitIdentity(int node) {
         processes.await(node, patience(), () -> identity(node).isPresent());
-        JsonObject seen = identity(node).orElseThrow(() -> new IllegalStateException("node " + node + " has gone"));
+        return listed(identity(node).orElseThrow(() -> new IllegalStateException("node " + node + " has gone")));
+    }
+
+    static JsonObject listed(JsonObject seen) {
         JsonObject addresses = seen.getJsonObject("addresses");
         return new JsonObject()
                 .put("id", seen.getString("id"))

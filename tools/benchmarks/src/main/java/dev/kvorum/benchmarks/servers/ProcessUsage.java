@@ -61,6 +61,11 @@ public final class ProcessUsage {
         return largest;
     }
 
+    /** The most memory that the process has had so far (resident set), in MiB. */
+    public static long peakRssMib(long pid) {
+        return kib(pid, "VmHWM:") >> 10;
+    }
+
     /** Bytes that all these processes together have caused to be written to storage. */
     public static long writtenBytes(List<Long> pids) {
         long written = 0;
