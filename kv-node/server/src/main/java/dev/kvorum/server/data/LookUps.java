@@ -12,8 +12,8 @@ import java.util.function.Consumer;
  * and come back together. On a slow disk they go as several batches, so that their waits overlap.
  *
  * <p>While few keys need the disk, the loop first asks RocksDB's memory, where Bloom filters answer for absent keys at
- * once. A try that fails costs more than half as much as the look-up itself, so a turn has at most one such, and none
- * while the batches are full of stored keys.
+ * once. A try that fails costs more than half as much as the look-up itself. So the tries of a turn end unless most of
+ * them succeed, and there are none while the batches are full of stored keys.
  */
 final class LookUps {
 
@@ -24,6 +24,11 @@ final class LookUps {
 
     /** After a batch that found this many keys, the loop does not try RocksDB's memory. */
     private static final int MANY_FOUND = 3;
+
+    /** A failed try wastes about as much time as this many successful ones save. */
+    private static final int FAILURE_COST = 4;
+
+    private static final int MOST_CREDIT = 4 * FAILURE_COST;
 
     /** Each batch changes the estimated time of a look-up by this part of the difference. */
     private static final int SMOOTHING = 8;
@@ -56,6 +61,9 @@ final class LookUps {
     private boolean triesMemory = true;
     private long nanosPerKey;
 
+    /** What recent tries have saved, less what they have wasted. It outlasts the false alarms of Bloom filters. */
+    private int credit;
+
     /** @param listener gets the answer for each miss once, possibly before {@link #begin} returns */
     LookUps(Store store, BiConsumer<Miss, Read> listener) {
         this.store = store;
@@ -63,15 +71,24 @@ final class LookUps {
     }
 
     void begin(Miss miss) {
+        if (triesMemory && (misses.isEmpty() || credit > 0) && isAnsweredFromMemory(miss)) {
+            return;
+        }
         if (misses.isEmpty()) {
-            Read read = triesMemory ? store.fromMemory(miss.key()) : new Read.NeedsIo();
-            if (!(read instanceof Read.NeedsIo)) {
-                listener.accept(miss, read);
-                return;
-            }
             store.afterTurn(this::send);
         }
         misses.add(miss);
+    }
+
+    private boolean isAnsweredFromMemory(Miss miss) {
+        Read read = store.fromMemory(miss.key());
+        if (read instanceof Read.NeedsIo) {
+            credit = Math.max(0, credit - FAILURE_COST);
+            return false;
+        }
+        credit = Math.min(MOST_CREDIT, credit + 1);
+        listener.accept(miss, read);
+        return true;
     }
 
     private void send() {

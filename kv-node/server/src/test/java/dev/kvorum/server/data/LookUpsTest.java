@@ -45,6 +45,20 @@ class LookUpsTest {
     }
 
     @Test
+    void aFewStoredKeysAmongAbsentOnesLeaveTheLoopAlone() {
+        store.content = number -> number % 50 == 20 ? FOUND : ABSENT;
+        turn(100);
+        assertThat(store.batches).containsExactly(2);
+    }
+
+    @Test
+    void afterAbsentKeysOnlyAFewTriesFail() {
+        store.content = number -> number < 100 ? ABSENT : FOUND;
+        turn(160);
+        assertThat(store.tries).isEqualTo(100 + 4);
+    }
+
+    @Test
     void afterStoredKeysOneBatchOfAbsentOnesBringsTheTriesBack() {
         turn(40);
         store.content = number -> ABSENT;
