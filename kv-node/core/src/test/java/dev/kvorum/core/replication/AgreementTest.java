@@ -208,6 +208,17 @@ class AgreementTest {
     }
 
     @Test
+    void hashIsNotReadWhileAnObjectOfTheSlotIsOnItsWayToTheDisk() {
+        node.become(1, Loss.NONE, 0);
+        node.become(1, Loss.NONE);
+        node.storesWait = true;
+        receive(write(THEIRS));
+        node.run(10);
+
+        assertThat(effects(ReadHashes.class).getFirst().ranges()).noneMatch(slots -> slots.contains(KEY.slot()));
+    }
+
+    @Test
     void hashIsUnknownWhileTheStoreComputesItAnew() {
         node.step(new ReplicationInput.CheckAsked());
         Rehash piece = nextRehash();

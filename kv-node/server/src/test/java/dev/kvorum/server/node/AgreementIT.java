@@ -62,13 +62,14 @@ class AgreementIT {
     /** The sum over all nodes of the samples whose names match. */
     private static long sum(LoopbackNodes nodes, String name) {
         try (Administrator admin = new Administrator(nodes)) {
-        return IntStream.range(0, 3)
-                .mapToObj(node -> admin.send(node, "GET", ":9600/metrics", "").body())
-                .flatMap(String::lines)
-                .map(line -> line.split(" "))
-                .filter(sample -> sample[0].matches(name))
-                .mapToLong(sample -> (long) Double.parseDouble(sample[1]))
-                .sum();
-}
+            return IntStream.range(0, 3)
+                    .mapToObj(
+                            node -> admin.send(node, "GET", ":9600/metrics", "").body())
+                    .flatMap(String::lines)
+                    .map(line -> line.split(" "))
+                    .filter(sample -> sample[0].matches(name))
+                    .mapToLong(sample -> (long) Double.parseDouble(sample[1]))
+                    .sum();
+        }
     }
 }
