@@ -22,8 +22,8 @@ public sealed interface ReplicationEffect {
 
     /**
      * Write this object to the disk under the key. Objects must be written in the order in which they are emitted, so
-     * once a later one is durable, all earlier ones are too. If a write fails, so must each later one of its key that was
-     * emitted before the lane heard of that, because its {@code hashChange} starts from the failed object.
+     * once a later one is durable, all earlier ones are too. If a write fails, so must each later one of its key that
+     * was emitted before the lane heard of that, because its {@code hashChange} starts from the failed object.
      *
      * @param object {@link KvObject#ABSENT} to remove the key from the disk
      * @param hashChange to XOR into the key's leaf of the {@link HashTree}, atomically with the object

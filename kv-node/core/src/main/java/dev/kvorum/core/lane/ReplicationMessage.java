@@ -38,10 +38,7 @@ public sealed interface ReplicationMessage {
                 new HashedWrite((WriteReplica) write.aged(ageMs), slotHash, hashChange, deletedBytes);
             case HashedRead(ReadReplica read, long slotHash, var shard) ->
                 new HashedRead((ReadReplica) read.aged(ageMs), slotHash, shard);
-            case Same ignored -> this;
-            case Forwarded ignored -> this;
-            case WriteAck ignored -> this;
-            case ReadAnswer ignored -> this;
+            case Same _, Forwarded _, WriteAck _, ReadAnswer _ -> this;
             case Refused ignored -> this;
             case NotHome ignored -> this;
             case Yield ignored -> this;

@@ -25,9 +25,9 @@ final class TakeOverReads {
      * value that a previous home acknowledged, and clients would see that value beside the new one. In a
      * last-write-wins bucket, the missed value could even have a later timestamp and win.
      *
-     * <p>No read is needed if this node has read the key, or its whole slot, since the last take-over. Nor is one needed for an
-     * unconditional write whose context says what it replaces, except in a last-write-wins bucket, or if the context's
-     * time is far ahead and only a value on another replica can justify it.
+     * <p>No read is needed if this node has read the key, or its whole slot, since the last take-over. Nor is one
+     * needed for an unconditional write whose context says what it replaces, except in a last-write-wins bucket, or if
+     * the context's time is far ahead and only a value on another replica can justify it.
      */
     int needed(WriteOperation write) {
         boolean saysWhatItOverwrites = write.request.context() != null

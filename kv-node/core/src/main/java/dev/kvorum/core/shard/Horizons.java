@@ -104,7 +104,7 @@ public final class Horizons {
      * Whether merging the incoming object might bring back a value whose tombstone is removed. A horizon may lie ahead
      * of the cluster's time, {@code wallMs}, so a value that expires before the horizon may still be live.
      */
-    boolean mayRevive(int shard, KvObject local, KvObject incoming, long wallMs) {
+    public boolean mayRevive(int shard, KvObject local, KvObject incoming, long wallMs) {
         long horizonMs = ms(shard);
         if (horizonMs == 0) {
             return false;

@@ -139,7 +139,7 @@ public final class LocalObjects {
     }
 
     /** Whether a modification of this key is in progress or queued. */
-    boolean isModifying(Key key) {
+    public boolean isModifying(Key key) {
         return turns.containsKey(key);
     }
 
@@ -290,7 +290,8 @@ public final class LocalObjects {
         return store;
     }
 
-    void store(Store store, AfterStore after) {
+    /** Hands an object to the disk whose change of the hash the caller knows without the former object. */
+    public void store(Store store, AfterStore after) {
         Submitted entry = new Submitted(store.key(), store.object());
         entry.afters.add(after);
         submitted.put(store.storeId(), entry);

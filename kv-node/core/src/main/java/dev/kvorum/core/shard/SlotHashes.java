@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 /**
  * The hash of each slot in which this lane is a complete replica. It is the leaf of the store's hash tree, plus the
  * changes of the objects that are still on their way to the disk. Two replicas with the same hash of a slot hold the
- * same objects in it ({@link Agreement}).
+ * same objects in it.
  *
  * <p>Whenever the store's leaf may have changed in another way than by a successful write, the hash becomes unknown. It
  * is read again at the next tick at which no object of the slot is being written.

@@ -1,4 +1,4 @@
-package dev.kvorum.core.shard;
+package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationEffect.Store;
@@ -10,6 +10,10 @@ import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.Scope;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.AfterStore;
+import dev.kvorum.core.shard.LaneState;
+import dev.kvorum.core.shard.LocalObjects;
+import dev.kvorum.core.shard.Replica;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Limits;
 import java.util.OptionalLong;
