@@ -63,9 +63,10 @@ public sealed interface ReplicationEffect {
     record WriteNotes(long id, List<Note> notes) implements ReplicationEffect {}
 
     /**
-     * Delete all objects whose keys hash to these slots and their staged writes ({@link Note.Range#staged}), and reset their hashes. This is one synced write that must
-     * succeed even on a full disk, and take effect before any later {@link Store}. Report success with
-     * {@link ReplicationInput.NotesWritten} and failure with {@link ReplicationInput.NotesFailed}, under the same id.
+     * Delete all objects whose keys hash to these slots and their staged writes ({@link Note.Range#staged}), and reset
+     * their hashes. This is one synced write that must succeed even on a full disk, and take effect before any later
+     * {@link Store}. Report success with {@link ReplicationInput.NotesWritten} and failure with {@link
+     * ReplicationInput.NotesFailed}, under the same id.
      */
     record Drop(long id, SlotRange slots) implements ReplicationEffect {}
 

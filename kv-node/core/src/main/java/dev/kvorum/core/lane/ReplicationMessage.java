@@ -299,7 +299,9 @@ public sealed interface ReplicationMessage {
     /** Answers a {@link HashRequest} with the hash of each range of slots, in the order of the request. */
     record HashAnswer(long id, List<Long> hashes) implements Comparing {}
 
-    /** Asks a source of a copy for the hash of each slot of the shard. Only a complete replica of this epoch answers. */
+    /**
+     * Asks a source of a copy for the hash of each slot of the shard. Only a complete replica of this epoch answers.
+     */
     record CopyHashRequest(long id, long epoch, SlotRange slots) implements Comparing {}
 
     /** Answers a {@link CopyHashRequest} with the hashes in the order of the slots, and the shard's horizon. */

@@ -27,7 +27,8 @@ public sealed interface StreamInput extends ReplicationInput.OfStream {
     /**
      * On the target: all objects are in files, and the source has confirmed them.
      *
-     * @param bytes the size of the clients' keys and their objects before compression, as the plan of a ring change counts it
+     * @param bytes the size of the clients' keys and their objects before compression, as the plan of a ring change
+     *     counts it
      */
     record Pulled(long id, long horizonMs, long keys, long bytes) implements StreamInput {}
 

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * force has forgotten ({@code Leftovers}). It may hold acknowledged writes that the shard's replicas lack, and values
  * that they have deleted since.
  *
- * <p>The node replays the stray's staged writes, delivers the objects to the replicas, deletes them, and last deletes the note that marks the stray. So a
- * crash only makes it repeat a step. Until then it takes no writes for the shard and does not copy it, so the deletion
- * hits no new write, and a move to this node begins on an empty range.
+ * <p>The node replays the stray's staged writes, delivers the objects to the replicas, deletes them, and last deletes
+ * the note that marks the stray. So a crash only makes it repeat a step. Until then it takes no writes for the shard
+ * and does not copy it, so the deletion hits no new write, and a move to this node begins on an empty range.
  */
 public final class Strays {
 

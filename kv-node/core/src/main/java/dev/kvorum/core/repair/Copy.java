@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>While the shard's writes are staged, pull the first source as a stream and ingest it ({@link Pulling}).
  *   <li>Replay the staged writes ({@link Replay}).
- *   <li>Merge each remaining source by pages ({@link Paging}). If the range holds a source or a former attempt, only the slots whose hashes differ need that ({@link Matching}).
+ *   <li>Merge each remaining source by pages ({@link Paging}). If the range holds a source or a former attempt, only
+ *       the slots whose hashes differ need that ({@link Matching}).
  *   <li>Store the horizon.
  * </ol>
  */

@@ -73,8 +73,8 @@ final class Paging extends CopyStep {
     }
 
     /**
-     * While clients are active, only one page of the lane is in flight. Merging after a kernel restart is not throttled:
-     * after a power failure of all nodes, no read succeeds until it is over.
+     * While clients are active, only one page of the lane is in flight. Merging after a kernel restart is not
+     * throttled: after a power failure of all nodes, no read succeeds until it is over.
      */
     private boolean mayAsk() {
         if (here.standing() == Standing.MERGING) {

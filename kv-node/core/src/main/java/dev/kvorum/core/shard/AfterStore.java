@@ -14,8 +14,8 @@ public sealed interface AfterStore {
     record CountRepair(long operationId) implements AfterStore {}
 
     /**
-     * The stored object came in a page of a shard that this node is copying from another replica, or in a page of staged writes. Count it as done; the
-     * next page is requested only when all objects of this one are durable.
+     * The stored object came in a page of a shard that this node is copying from another replica, or in a page of
+     * staged writes. Count it as done; the next page is requested only when all objects of this one are durable.
      *
      * @param pullId identifies that page
      */

@@ -29,8 +29,8 @@ final class SlotDeletion implements CommitListener {
     }
 
     /**
-     * Queues the deletion of the shard's objects and staged writes. The store accepts it even when the disk is full, because lack of
-     * space may be why the shard was moved.
+     * Queues the deletion of the shard's objects and staged writes. The store accepts it even when the disk is full,
+     * because lack of space may be why the shard was moved.
      */
     void begin(NodeStorage storage) {
         Change change = new Change.Together(List.of(

@@ -252,8 +252,8 @@ public final class Disk {
     }
 
     /**
-     * Deletes all objects and staged writes in a range of slots, as a node does when a shard has moved away. The deletion is durable with
-     * the next sync. It fails at random now and then.
+     * Deletes all objects and staged writes in a range of slots, as a node does when a shard has moved away. The
+     * deletion is durable with the next sync. It fails at random now and then.
      */
     void drop(ReplicationEffect.Drop drop, Consumer<OfNotes> out) {
         if (ailments.broken || dice.chance(20)) {
