@@ -21,7 +21,10 @@ final class Cluster {
      */
     static final double SECONDS_PER_REQUEST = 0.9 * 2 / 118_000 + 0.1 * 2 / 23_600;
 
-    static final double COPY_BYTES_PER_SECOND = 3.75e6;
+    /** The rate at which a node receives shards, and the time that each move adds, as a node's plans assume them. */
+    static final double COPY_BYTES_PER_SECOND = 30e6;
+
+    static final double SECONDS_PER_MOVE = 0.05;
     static final double VOLUME_BYTES = 4e9;
 
     private static final double REST_P99_MS = 2;
@@ -98,7 +101,7 @@ final class Cluster {
                 owners == ordered ? p99Ms : COPYING_P99_MS,
                 0,
                 trace.volumes(tick) / owners,
-                Map.of(0, hotOps + (minuteOps - hotOps) / 256));
+                Map.of(0, hotOps + (minuteOps - hotOps) / Trace.SHARDS));
     }
 
     private Sample sample(int tick, NodeLoad each) {

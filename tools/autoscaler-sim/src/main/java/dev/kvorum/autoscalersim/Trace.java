@@ -18,6 +18,7 @@ final class Trace {
     static final int TICK_SECONDS = 10;
     static final int TICKS_PER_HOUR = 3600 / TICK_SECONDS;
     static final int ROUND = 3;
+    static final int SHARDS = 256;
     static final int MIN = 3;
     static final int MAX = 21;
     static final int CPU_PERCENT = 65;
@@ -77,7 +78,7 @@ final class Trace {
                 ? new Targets(null, CPU_PERCENT, STORAGE_PERCENT, 20)
                 : new Targets(OPS_PER_NODE, null, STORAGE_PERCENT, 20);
         Autoscaling spec = new Autoscaling(Mode.AUTO, MIN, MAX, targets, new ScaleUp(60), new ScaleDown(3600, 34));
-        return new Policy(spec, ROUND, MIN, 256, 1);
+        return new Policy(spec, ROUND, MIN, SHARDS, 1);
     }
 
     double evenOps(int tick) {
@@ -111,12 +112,13 @@ final class Trace {
 
     /**
      * How many time steps a resize from one number of nodes to another takes. New pods must start, and each node that
-     * receives shards must copy the data that it lacks.
+     * receives shards must copy the data that it lacks, and pass the barriers of their moves.
      */
     int resizeTicks(int tick, int from, int to) {
         double share = to > from ? 1.0 / to : 1.0 / to - 1.0 / from;
         double copySeconds = share * volumes(tick) * Cluster.VOLUME_BYTES / Cluster.COPY_BYTES_PER_SECOND;
-        return (int) Math.ceil(((to > from ? startSeconds : 0) + copySeconds) / TICK_SECONDS);
+        double barrierSeconds = share * ROUND * SHARDS * Cluster.SECONDS_PER_MOVE;
+        return (int) Math.ceil(((to > from ? startSeconds : 0) + copySeconds + barrierSeconds) / TICK_SECONDS);
     }
 
     /**
