@@ -18,7 +18,7 @@ import org.awaitility.Awaitility;
  */
 final class ScalingFaults {
     private static final String SLOW = "{'rebalance':{'maxConcurrentMovesPerNode':1,'bytesPerSecondPerNode':'64Ki'}}";
-    private static final String FAST = "{'rebalance':{'maxConcurrentMovesPerNode':8,'bytesPerSecondPerNode':'50Mi'}}";
+    private static final String FAST = "{'rebalance':null}";
     private static final String ROW = "| %-30s | %-19s | %-36s | %7s | %6s | %4s |%n";
     private static final Duration ZONE_AWAY = Duration.ofSeconds(10);
 

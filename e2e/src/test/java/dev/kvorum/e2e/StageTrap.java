@@ -31,7 +31,7 @@ record StageTrap(Ground ground, ScaledCluster cluster, Traffic traffic) {
         SOURCE,
         TARGET,
         LEADER,
-        /** Any node, except the authority's leader, that the admin API lists as holding up the move of the shard. */
+        /** Any node, except the authority's leader, whose report the move of the shard needs next. */
         AWAITED
     }
 
@@ -114,8 +114,14 @@ record StageTrap(Ground ground, ScaledCluster cluster, Traffic traffic) {
             case SOURCE -> Stream.of(move.path("from").asText());
             case TARGET -> Stream.of(move.path("to").asText());
             case LEADER -> Stream.of(leader);
-            case AWAITED ->
-                move.path("awaited").valueStream().map(JsonNode::asText).filter(id -> !id.equals(leader));
+            case AWAITED -> awaited(move).map(JsonNode::asText).filter(id -> !id.equals(leader));
         };
+    }
+
+    /** Most moves pass their first barrier together, as the resize begins. After it they wait for their target. */
+    private static Stream<JsonNode> awaited(JsonNode move) {
+        boolean isCopying = move.path("stage").asText().equals("copying");
+        return Stream.concat(
+                move.path("awaited").valueStream(), isCopying ? Stream.of(move.path("to")) : Stream.empty());
     }
 }

@@ -81,7 +81,6 @@ class RingChangesIT {
         nodes.restart(5);
         admin.invite(1, 4);
         nodes.awaitLinked();
-        admin.ask(0, "PATCH", "ring/settings", "{\"maxConcurrentMovesPerNode\":32}");
     }
 
     private void grow() {
@@ -107,7 +106,7 @@ class RingChangesIT {
     }
 
     private void cancel() {
-        admin.ask(3, "PATCH", "ring/settings", "{\"maxConcurrentMovesPerNode\":1}");
+        limit(1, 64 << 10);
         String id = admin.change(3, 0, 1, 2);
         assertThat(admin.code(0, "POST", "ring/changes", Administrator.target(3, 4, 5)))
                 .isEqualTo("change_running");
@@ -115,11 +114,17 @@ class RingChangesIT {
                 .containsPattern("transition_moves_remaining [1-9]");
         work();
         admin.ask(3, "DELETE", "ring/changes/" + id, "");
-        admin.ask(3, "PATCH", "ring/settings", "{\"maxConcurrentMovesPerNode\":32}");
+        limit(4, 128 << 20);
         workUntilStable();
         assertThat(admin.get(3, "transitions").getJsonArray("owners")).hasSize(6);
         assertThat(admin.code(3, "POST", "nodes/" + admin.id(0) + "/retire", ""))
                 .isEqualTo("node_owns_shards");
+    }
+
+    private void limit(int movesAtOnce, int bytesPerSecond) {
+        JsonObject limits =
+                JsonObject.of("maxConcurrentMovesPerNode", movesAtOnce, "bytesPerSecondPerNode", bytesPerSecond);
+        admin.ask(3, "PATCH", "ring/settings", limits.encode());
     }
 
     /**
