@@ -31,6 +31,7 @@ record Audit(KvorumCluster cluster, Ledger ledger) {
     long lostOn(List<Integer> targets) {
         readFromOneReplica();
         UnaryOperator<List<Integer>> readers = replicas -> readers(replicas, targets);
+        long lookUpsBefore = lookUps(targets);
         Set<Integer> late = wrong(ledger.allKeys(), readers);
         int wrongAtFirst = late.size();
         late.removeIf(key -> !ledger.isAcknowledged(key));
@@ -39,12 +40,24 @@ record Audit(KvorumCluster cluster, Ledger ledger) {
             Pause.of(PAUSE);
             late = wrong(late.stream().mapToInt(key -> key), readers);
         }
-        long repaired = targets.stream()
+        System.out.println("  read " + ledger.allKeys().count() + " keys back, " + wrongAtFirst
+                + " wrong at first; the new nodes made " + (lookUps(targets) - lookUpsBefore)
+                + " look-ups for that, and have " + repaired(targets) + " keys from anti-entropy");
+        return (long) lostOfFill + late.size();
+    }
+
+    private long lookUps(List<Integer> nodes) {
+        KvorumAdmin admin = cluster.admin();
+        return nodes.stream()
+                .mapToLong(node -> admin.reading(node, "storage_object_cache_hits_total")
+                        + admin.reading(node, "storage_object_cache_misses_total"))
+                .sum();
+    }
+
+    private long repaired(List<Integer> nodes) {
+        return nodes.stream()
                 .mapToLong(node -> cluster.admin().get(node, "repair").getLong("repairedKeys"))
                 .sum();
-        System.out.println("  read " + ledger.allKeys().count() + " keys from the new replicas: " + wrongAtFirst
-                + " were wrong at first, and anti-entropy has brought " + repaired);
-        return (long) lostOfFill + late.size();
     }
 
     static List<Integer> readers(List<Integer> replicas, List<Integer> targets) {

@@ -60,10 +60,12 @@ public enum Copy {
 
     private Supplier<Optional<Progress>> beginRebuild(KvorumCluster cluster) {
         KvorumAdmin admin = cluster.admin();
-        long before = admin.get(0, "ring").getLong("epoch");
-        cluster.replaceVolume(targets().getFirst());
+        int target = targets().getFirst();
+        long before = admin.get(0, "node").getLong("epoch");
+        cluster.replaceVolume(target);
+        long epoch = Math.max(before + 1, admin.get(target, "node").getLong("epoch"));
         return () -> admin.find(0, "ring")
-                .filter(ring -> ring.getLong("epoch") > before)
+                .filter(ring -> ring.getLong("epoch") >= epoch)
                 .map(Copy::rebuilt);
     }
 

@@ -14,11 +14,17 @@ final class FeatureLevel {
     /** The highest level that the build knows; 0 for one without feature levels. */
     static int knownTo(Path jar) {
         try (var build = new URLClassLoader(new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader())) {
-            return build.loadClass("dev.kvorum.core.ring.Feature")
-                    .getField("KNOWN_LEVEL")
-                    .getInt(null);
-        } catch (ReflectiveOperationException none) {
+            Class<?> features = build.loadClass("dev.kvorum.core.ring.Feature");
+            int highest = 0;
+            for (Object feature : features.getEnumConstants()) {
+                highest =
+                        Math.max(highest, (Integer) features.getMethod("level").invoke(feature));
+            }
+            return highest;
+        } catch (ClassNotFoundException none) {
             return 0;
+        } catch (ReflectiveOperationException unknown) {
+            throw new IllegalStateException("cannot tell the feature level of " + jar, unknown);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -4,6 +4,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** Blocking requests to the admin API of a cluster's nodes, which are numbered from 0. */
 public final class KvorumAdmin {
@@ -44,13 +45,16 @@ public final class KvorumAdmin {
         return new JsonObject(http.insist(method, url(node, API + path), body.encode()));
     }
 
-    /** A metric without labels, by its name after {@code kvorum_}, summed over the first {@code nodes} nodes. */
+    /** A metric without labels, by its name after {@code kvorum_}. */
+    public long reading(int node, String metric) {
+        return get(node, "stats").getJsonObject("readings").getLong(metric, 0L);
+    }
+
+    /** A {@link #reading}, summed over the first {@code nodes} nodes. */
     public long sum(int nodes, String metric) {
-        long sum = 0;
-        for (int node = 0; node < nodes; node++) {
-            sum += get(node, "stats").getJsonObject("readings").getLong(metric, 0L);
-        }
-        return sum;
+        return IntStream.range(0, nodes)
+                .mapToLong(node -> reading(node, metric))
+                .sum();
     }
 
     public int featureLevel(int node) {

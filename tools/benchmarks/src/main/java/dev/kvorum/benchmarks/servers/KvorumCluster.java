@@ -140,8 +140,7 @@ public final class KvorumCluster implements Servers {
         startNode(node);
         awaitIdentity(node);
         admin.found(node, document);
-        processes.await(node, patience(), () -> !processes.isAlive(node) || admin.hasItsPlace(node));
-        if (!processes.isAlive(node)) {
+        if (!processes.awaitWhileAlive(node, patience(), () -> admin.hasItsPlace(node))) {
             // The process may end once, to come back under the node's former id.
             startNode(node);
             processes.await(node, patience(), () -> admin.hasItsPlace(node));

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -111,7 +110,7 @@ final class OwnProcesses implements Servers {
         addresses.clear();
     }
 
-    boolean isAlive(int index) {
+    private boolean isAlive(int index) {
         return processes.get(index).isAlive();
     }
 
@@ -138,15 +137,29 @@ final class OwnProcesses implements Servers {
      * Waits until the condition holds for the server with this index. Fails with its log if it ends or takes too long.
      */
     void await(int index, Duration patience, BooleanSupplier ready) {
-        long deadlineNs = System.nanoTime() + patience.toNanos();
-        SocketAddress address = addresses.get(index);
-        while (!ready.getAsBoolean()) {
-            if (!processes.get(index).isAlive() || System.nanoTime() > deadlineNs) {
-                requireOpen();
-                throw new IllegalStateException(name + " did not start at " + address + ":\n" + log(index));
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MS));
+        if (!awaitWhileAlive(index, patience, ready)) {
+            throw notStarted(index);
         }
+    }
+
+    /** Like {@link #await}, but returns false if the server ends. */
+    boolean awaitWhileAlive(int index, Duration patience, BooleanSupplier ready) {
+        long deadlineNs = System.nanoTime() + patience.toNanos();
+        while (!ready.getAsBoolean()) {
+            if (!isAlive(index)) {
+                return false;
+            }
+            if (System.nanoTime() > deadlineNs) {
+                throw notStarted(index);
+            }
+            Pause.of(Duration.ofMillis(LOOK_MS));
+        }
+        return true;
+    }
+
+    private IllegalStateException notStarted(int index) {
+        requireOpen();
+        return new IllegalStateException(name + " did not start at " + addresses.get(index) + ":\n" + log(index));
     }
 
     boolean isListening(int index) {
