@@ -17,13 +17,25 @@ import org.rocksdb.RocksDBException;
 /** Checks the objects of an import, computes the hashes of their slots, and keeps them in memory or in table files. */
 final class ImportedObjects implements StreamReader.Receiver {
 
+    /** A smaller file would stay in the last level for ever, because no compaction merges it with its neighbours. */
+    private static final int TINY_BYTES = 64 << 10;
+
+    /**
+     * A few files in level 0 make a compaction rewrite the next level, however small they are. The memtable collects
+     * small imports into large files.
+     */
+    private static final int SMALL_BYTES = 4 << 20;
+
     private final SlotRange slots;
     private final TableFiles files;
     private final LevelZero levelZero;
     private final long[] hashes;
     private final List<Change.Put> held = new ArrayList<>();
     private byte[] lastKey = {};
-    private int batchMostBytes;
+
+    /** Up to which size the import is better written as one ordinary batch. */
+    private int batchMostBytes = TINY_BYTES;
+
     private long keys;
     private long bytes;
 
@@ -53,8 +65,9 @@ final class ImportedObjects implements StreamReader.Receiver {
     public void receive(byte[] stored, byte[] object) throws IOException, RocksDBException {
         Key key = checked(stored);
         hashes[key.slot() - slots.first()] ^= HashTree.hashOf(key, KvObject.decode(object));
-        if (keys == 0) {
-            batchMostBytes = levelZero.batchMostBytes(slots);
+        if (keys == 0 && levelZero.wouldGet(slots)) {
+            batchMostBytes = SMALL_BYTES;
+            files.keepFew();
         }
         lastKey = stored;
         keys++;

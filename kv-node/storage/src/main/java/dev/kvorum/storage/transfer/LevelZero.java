@@ -20,15 +20,6 @@ import org.rocksdb.SstFileMetaData;
  */
 final class LevelZero {
 
-    /** A smaller file would stay in the last level for ever, because no compaction merges it with its neighbours. */
-    private static final int TINY_BYTES = 64 << 10;
-
-    /**
-     * A few files in level 0 make a compaction rewrite the next level, however small they are. The memtable collects
-     * small imports into large files.
-     */
-    private static final int SMALL_BYTES = 4 << 20;
-
     private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
 
     /** A compaction that has no room on the disk may be postponed for ever. */
@@ -47,14 +38,13 @@ final class LevelZero {
         this.gate = gate;
     }
 
-    /** Up to which size an import into these slots is better written as one ordinary batch. */
-    int batchMostBytes(SlotRange slots) throws RocksDBException {
+    /** Whether files of these slots would land in level 0 if they were ingested now. */
+    boolean wouldGet(SlotRange slots) throws RocksDBException {
         ColumnFamilyHandle data = store.family(Family.DATA);
         long firstInUse = store.database().getLongProperty(data, "rocksdb.base-level");
-        boolean landsHere = store.database().getColumnFamilyMetaData(data).levels().stream()
+        return store.database().getColumnFamilyMetaData(data).levels().stream()
                 .filter(level -> level.level() >= firstInUse)
                 .allMatch(level -> level.files().stream().anyMatch(table -> overlaps(table, slots)));
-        return landsHere ? SMALL_BYTES : TINY_BYTES;
     }
 
     private static boolean overlaps(SstFileMetaData table, SlotRange slots) {

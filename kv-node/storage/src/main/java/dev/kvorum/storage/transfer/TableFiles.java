@@ -39,6 +39,8 @@ final class TableFiles implements AutoCloseable {
     /** How many more bytes the present file takes, before compression. */
     private long roomBytes;
 
+    private boolean doubles;
+
     TableFiles(RocksStore store, Path directory) {
         this.store = store;
         this.directory = directory;
@@ -46,6 +48,14 @@ final class TableFiles implements AutoCloseable {
 
     List<String> paths() {
         return paths;
+    }
+
+    /**
+     * Lets each file be twice as large as the one before. This is for level 0, where the number of files slows writes
+     * down, and whose files are all compacted together anyway.
+     */
+    void keepFew() {
+        doubles = true;
     }
 
     /** Keys must come in ascending order. */
@@ -63,7 +73,7 @@ final class TableFiles implements AutoCloseable {
         ColumnFamilyOptions family =
                 handles.own(store.family(Family.DATA).getDescriptor().getOptions());
         family.setBottommostCompressionType(CompressionType.DISABLE_COMPRESSION_OPTION);
-        roomBytes = Math.min(MOST_BYTES, family.targetFileSizeBase());
+        roomBytes = Math.min(MOST_BYTES, family.targetFileSizeBase()) << (doubles ? paths.size() : 0);
         Options options = handles.own(new Options(handles.own(new DBOptions()), family));
         EnvOptions writing = handles.own(new EnvOptions()).setBytesPerSync(SYNC_EVERY_BYTES);
         SstFileWriter begun = handles.own(new SstFileWriter(writing, options));

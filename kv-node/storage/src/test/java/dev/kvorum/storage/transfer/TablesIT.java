@@ -2,6 +2,10 @@ package dev.kvorum.storage.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.ring.Slots;
+import dev.kvorum.core.version.KvObject;
 import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.commit.Gate;
 import dev.kvorum.storage.rocks.FileSizes;
@@ -9,6 +13,7 @@ import dev.kvorum.storage.rocks.LogReplay;
 import dev.kvorum.storage.rocks.RocksOptions;
 import dev.kvorum.storage.rocks.RocksStore;
 import dev.kvorum.storage.rocks.StorageConfig;
+import dev.kvorum.storage.rocks.StoredKey;
 import java.nio.file.Path;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -65,6 +70,25 @@ class TablesIT {
             assertThat(table.getFilterPolicyName()).isEqualTo("bloomfilter");
             assertThat(table.getCompressionName())
                     .contains(";%02X;".formatted(CompressionType.LZ4_COMPRESSION.getValue()));
+        }
+    }
+
+    @Test
+    void largeImportIntoLevelZeroHasTooFewFilesToSlowWritesDown() throws Exception {
+        SlotRange slots = new SlotRange(1, Slots.COUNT - 1);
+        store.putDurably(Family.DATA, StoredKey.firstOf(0), new byte[1]);
+        store.putDurably(Family.DATA, StoredKey.firstOf(slots.end()), new byte[1]);
+        store.flush();
+        store.compact(SlotRange.ALL);
+        Key key = new Key(0, new byte[] {1});
+        try (TableFiles files = new TableFiles(store, directory.resolve("import"))) {
+            new ImportedObjects(slots, files, levelZero)
+                    .receive(StoredKey.of(key.slot(), 0, new byte[] {1}), KvObject.ABSENT.encode());
+            for (byte number = 0; number < 120; number++) {
+                files.put(new byte[] {number}, new byte[100_000]);
+            }
+
+            assertThat(files.paths()).hasSize(4);
         }
     }
 
