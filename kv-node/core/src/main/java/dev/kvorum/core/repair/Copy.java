@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>While the shard's writes are staged, pull the first source as a stream and ingest it ({@link Pulling}).
  *   <li>Replay the staged writes ({@link Replay}).
- *   <li>Merge each remaining source by pages ({@link Paging}). If the range holds a source or a former attempt, only
- *       the slots whose hashes differ need that ({@link Matching}).
+ *   <li>Merge each remaining source by pages ({@link Paging}). Only the slots whose hashes differ need that
+ *       ({@link Matching}), so a further source and a further attempt skip what has arrived.
  *   <li>Store the horizon.
  * </ol>
  */
@@ -108,9 +108,7 @@ final class Copy {
             become(new Pulling(this, streaming));
         } else if (staging.replay(shard)) {
             NodeId source = sources.getFirst();
-            boolean mayMatch = (!merged.isEmpty() || holdsObjects)
-                    && !here.isComplete(shard)
-                    && here.table().has(Feature.STREAMS);
+            boolean mayMatch = !here.isComplete(shard) && here.table().has(Feature.STREAMS);
             become(mayMatch ? new Matching(this, source) : new Paging(this, source, allSlots()));
         }
     }

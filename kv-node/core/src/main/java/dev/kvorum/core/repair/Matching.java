@@ -9,7 +9,7 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Finds the slots of a shard in which a further source may have more than this node, and leaves them to {@link Paging}.
+ * Finds the slots of a shard in which a source may have more than this node, and leaves them to {@link Paging}.
  *
  * <p>A slot is done once both nodes have had the same hash for it, even at different times. The source's hash is from
  * after the barrier, and an incomplete replica removes nothing. Writes in flight make a few slots differ, but others

@@ -9,15 +9,20 @@ import dev.kvorum.core.ring.change.Row;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Pulls a shard from one source as a stream, and has the store ingest it. The shell paces it, and notices silence. */
+/** Pulls a shard from one source as a stream, and has the store ingest it. The shell paces it. */
 final class Pulling extends CopyStep {
 
+    /** A stream cannot be resumed, so it outlasts a brief pause of its source. */
+    private static final int PATIENCE_MS = 2_000;
+
     private final long begunMs;
+    private long sourceLiveMs;
     private StreamInput.@Nullable Pulled pulled;
 
     Pulling(Copy copy, NodeId source) {
         super(copy, source);
         begunMs = here.nowMs();
+        sourceLiveMs = begunMs;
     }
 
     @Override
@@ -27,6 +32,19 @@ final class Pulling extends CopyStep {
         long rate = move != null && row.isArrivingAt(here.self) ? move.bytesPerSecond() : StreamEffect.Pull.REBUILD;
         id = here.nextId();
         here.emit(new StreamEffect.Pull(id, source, copy.slots(), epoch(), rate));
+    }
+
+    /** Gives up a stream that is of no use, so that it does not keep others from their turn in the shell. */
+    @Override
+    void onTick() {
+        if (pulled != null || here.view().isLive(source)) {
+            sourceLiveMs = here.nowMs();
+        }
+        boolean isOpened = pulled == null && !copy.copies.staging.stages(copy.shard);
+        if (isOpened || here.nowMs() - sourceLiveMs >= PATIENCE_MS) {
+            cancel();
+            copy.onFailed();
+        }
     }
 
     void onPulled(StreamInput.Pulled files) {

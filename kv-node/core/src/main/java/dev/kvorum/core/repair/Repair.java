@@ -44,7 +44,7 @@ public final class Repair implements Fetching {
         this.here = here;
         this.lane = lane;
 
-        staging = new Staging(here, objects, replica);
+        staging = new Staging(here, objects, replica, lane);
         missingShards = new MissingShards(here, objects, staging, lane, hasStray);
         exports = new Exports(here, lane);
         rehashes = new Rehashes(here, here.throttle);

@@ -1,5 +1,6 @@
 package dev.kvorum.core.repair;
 
+import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
@@ -21,6 +22,8 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -36,7 +39,7 @@ import java.util.stream.IntStream;
  */
 public final class Staging {
 
-    /** Staged writes of one key do not replace each other. So a shard is opened at this size, and copied by pages. */
+    /** Staged writes of one key do not replace each other. So at this size a shard is replayed, and copied by pages. */
     private static final long MOST_SHARD_BYTES = 256L << 20;
 
     private record Unsynced(int slot, AfterStore.AckTo ack) {}
@@ -44,6 +47,7 @@ public final class Staging {
     private final LaneState here;
     private final LocalObjects objects;
     private final Replica replica;
+    private final long mostLaneBytes;
     private final LongMap<Unsynced> unsynced = new LongMap<>();
     private final LongMap<SlotRange> ingestions = new LongMap<>();
     private final TreeMap<Integer, Long> openEpochs = new TreeMap<>();
@@ -53,10 +57,14 @@ public final class Staging {
     /** The shards that are open, and have no staged write left. */
     private final BitSet replayed = new BitSet();
 
-    Staging(LaneState here, LocalObjects objects, Replica replica) {
+    /** The sum of {@link #stagedBytes}. */
+    private long laneBytes;
+
+    Staging(LaneState here, LocalObjects objects, Replica replica, Lane lane) {
         this.here = here;
         this.objects = objects;
         this.replica = replica;
+        this.mostLaneBytes = here.config.repair().stagedBytes() / lane.lanes();
     }
 
     /** The note of the kind {@link Note#OPEN} that keeps the shard open in its present epoch after a restart. */
@@ -103,10 +111,23 @@ public final class Staging {
         unsynced.put(id, new Unsynced(write.key().slot(), ack));
         here.trace(Event.WRITE_STAGED, ack.shard());
         here.emit(new ReplicationEffect.WriteNotes(id, List.of(note)));
-        long bytes = stagedBytes.merge(ack.shard(), (long) note.sizeBytes(), Long::sum);
-        if (bytes > MOST_SHARD_BYTES && !isIngesting(ack.shard())) {
-            open(ack.shard());
+        count(ack.shard(), note.sizeBytes());
+    }
+
+    /** Replays a shard while there is room for that. A full disk would refuse both the replay and the stream. */
+    private void count(int shard, long bytes) {
+        laneBytes += bytes;
+        if (stagedBytes.merge(shard, bytes, Long::sum) > MOST_SHARD_BYTES || laneBytes > mostLaneBytes) {
+            stagedBytes.entrySet().stream()
+                    .max(Map.Entry.comparingByValue())
+                    .map(Map.Entry::getKey)
+                    .filter(largest -> !isIngesting(largest))
+                    .ifPresent(this::replay);
         }
+    }
+
+    private void uncount(int shard) {
+        laneBytes -= Objects.requireNonNullElse(stagedBytes.remove(shard), 0L);
     }
 
     void onNotes(OfNotes answer) {
@@ -156,6 +177,7 @@ public final class Staging {
      */
     public boolean replay(int shard) {
         if (!replayed.get(shard) && !replays.containsKey(shard)) {
+            uncount(shard);
             open(shard);
             replays.put(shard, new Replay(here, objects, SlotRange.of(here.ring(), shard)));
             goOn();
@@ -188,6 +210,8 @@ public final class Staging {
     void onEntryChanged(int shard) {
         replays.remove(shard);
         replayed.clear(shard);
-        stagedBytes.remove(shard);
+        if (!here.entry(shard).isReplica(here.self)) {
+            uncount(shard);
+        }
     }
 }

@@ -130,7 +130,7 @@ class RemovalTest {
     }
 
     private static Replication machine(int removeAfterMs) {
-        var limits = new RepairLimits(100 << 20, 0, 1, removeAfterMs);
+        var limits = new RepairLimits(100 << 20, 0, 1, removeAfterMs, 0);
         return new Replication(SELF, ReplicationConfig.standard().with(limits), Lane.WHOLE, new SplittableRandom(1));
     }
 

@@ -153,7 +153,7 @@ class FarTimestampsTest {
         home.notes.put(horizon.name(), horizon);
         home.features.add(Feature.REMOVAL);
         RepairLimits usual = RepairLimits.STANDARD;
-        home.restart(new RepairLimits(usual.bytesPerSecond(), usual.hintBytes(), usual.hintMs(), 1_000));
+        home.restart(new RepairLimits(usual.bytesPerSecond(), usual.hintBytes(), usual.hintMs(), 1_000, 0));
         home.meetPeers();
         home.run(Admission.PATIENCE_MS);
     }

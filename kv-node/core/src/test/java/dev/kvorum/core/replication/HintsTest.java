@@ -105,7 +105,7 @@ class HintsTest {
     void hintsAreBoundedInBytesAndAgeAndTheReplicaHearsWhereSomeWereDropped() {
         home.runUntilIdle();
         home.features.add(Feature.FALLBACKS);
-        home.restart(new RepairLimits(1 << 20, 500, 1_000, 60_000));
+        home.restart(new RepairLimits(1 << 20, 500, 1_000, 60_000, 0));
         keep(20);
         assertThat(home.notes.values().stream().mapToInt(Note::sizeBytes).sum()).isBetween(350, 500);
         assertThat(home.sent(HintKept.class)).hasSize(home.notes.size());
@@ -123,7 +123,7 @@ class HintsTest {
     @Test
     void hintsThatTheDiskRefusedTakeNoRoom() {
         home.runUntilIdle();
-        home.restart(new RepairLimits(1 << 20, 500, 60_000, 60_000));
+        home.restart(new RepairLimits(1 << 20, 500, 60_000, 60_000, 0));
         home.notesFail = true;
         keep(20);
         home.run(100);

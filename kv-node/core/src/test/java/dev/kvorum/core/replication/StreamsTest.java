@@ -135,15 +135,73 @@ class StreamsTest {
     @Test
     void pagesTakeOverWhenStreamsFromEachSourceKeepFailing() {
         node.become(2, Loss.NONE, 0);
-        while (node.of(ReplicationEffect.Scan.class).isEmpty()
-                && node.of(Pull.class).size() < 10) {
+        while (node.sent(CopyHashRequest.class).isEmpty() && node.of(Pull.class).size() < 10) {
             fail(Cause.BROKEN);
             node.run(510);
         }
         assertThat(node.of(Pull.class))
                 .extracting(Pull::source)
                 .containsExactly(id(1), id(1), id(1), id(2), id(2), id(2));
+        compareWithoutAMatch();
         assertThat(answerPage(List.of())).isEqualTo(SlotRange.ALL);
+    }
+
+    @Test
+    void streamOutlastsABriefPauseOfItsSourceButThenAnotherIsChosen() {
+        node.become(2, Loss.NONE, 0);
+        Pull first = node.of(Pull.class).getLast();
+        node.deaf.add(first.source());
+        node.run(2_000);
+        node.deaf.clear();
+        node.run(2_000);
+        assertThat(node.of(StreamEffect.class)).containsExactly(first);
+
+        node.deaf.add(first.source());
+        node.run(4_000);
+        assertThat(node.of(Abandon.class)).containsExactly(new Abandon(first.id()));
+        assertThat(node.of(Pull.class)).extracting(Pull::source).containsExactly(id(1), id(2));
+    }
+
+    @Test
+    void ingestionOutlastsItsSource() {
+        node.become(2, Loss.NONE, 0);
+        long stream = pulled();
+        node.deaf.add(id(1));
+        node.run(4_000);
+        node.step(new StreamInput.Ingested(stream));
+        compare(hashes());
+        assertThat(node.of(Rebuilt.class)).hasSize(1);
+    }
+
+    @Test
+    void laneWithTooManyStagedBytesReplaysThemAndGivesUpTheStream() {
+        node.restart(new RepairLimits(1 << 20, 0, 1, 1, 1_000), node.change(2, Loss.NONE, 0));
+        node.meetPeers();
+        int writes = 0;
+        for (; node.stored().isAbsent() && writes < 100; writes++) {
+            // A new epoch leaves the notes on the disk, so they still count.
+            node.become(3 + writes, Loss.NONE, 0);
+            write();
+        }
+        assertThat(writes).isBetween(2, 99);
+        assertThat(notes(Note.STAGED)).isEmpty();
+
+        long stream = node.of(Pull.class).getLast().id();
+        node.run(10);
+        assertThat(node.of(Abandon.class)).endsWith(new Abandon(stream));
+    }
+
+    @Test
+    void copyByPagesThatBeginsAgainSkipsTheSlotsThatHaveArrived() {
+        node.features.remove(Feature.STREAMS);
+        node.become(2, Loss.NONE, 0);
+        node.features.add(Feature.STREAMS);
+        node.become(2, Loss.NONE, 0);
+        long page = node.of(ReplicationEffect.Scan.class).getLast().scanId();
+        node.step(new ReplicationInput.ScanFailed(page));
+        node.run(510);
+        compare(hashesBut(5, CopyHashAnswer.UNKNOWN));
+        assertThat(answerPage(List.of())).isEqualTo(SlotRange.ofSlot(5));
     }
 
     @Test
@@ -225,6 +283,7 @@ class StreamsTest {
         node.unsettled.clear();
         node.become(2, Loss.NONE, 0);
         assertThat(node.of(Pull.class)).isEmpty();
+        compareWithoutAMatch();
         assertThat(answerPage(List.of())).isEqualTo(SlotRange.ALL);
     }
 
@@ -241,7 +300,7 @@ class StreamsTest {
             node.notes.clear();
             write(other.stored());
         }
-        assertThat(writes).isEqualTo(538);
+        assertThat(writes).isEqualTo(537);
         node.step(new StreamInput.Pulled(pull.id(), 0, 0, 0));
         assertThat(node.of(Abandon.class)).containsExactly(new Abandon(pull.id()));
         assertThat(node.of(Ingest.class)).isEmpty();
@@ -329,6 +388,10 @@ class StreamsTest {
         node.step(new Received(asked.to(), new CopyHashAnswer(asked.message().id(), theirs, 0)));
         node.step(new HashesRead(asked.message().id(), own));
         node.run(100);
+    }
+
+    private void compareWithoutAMatch() {
+        compare(Collections.nCopies(Slots.COUNT, CopyHashAnswer.UNKNOWN));
     }
 
     private static List<Long> hashes() {

@@ -20,11 +20,19 @@ import java.util.SplittableRandom;
 /** Creates and starts the machine of each lane. */
 public final class LaneMachines {
 
+    /** Staged writes may take one part in so many of the volume. */
+    private static final int STAGED_SHARE = 10;
+
     private LaneMachines() {}
 
-    public static List<Replication> of(NodeId self, Lanes lanes, RepairConfig repair, List<Note> horizons) {
+    public static List<Replication> of(
+            NodeId self, Lanes lanes, RepairConfig repair, List<Note> horizons, NodeStorage store) {
         var limits = new RepairLimits(
-                repair.repairBytesPerSecond(), repair.hintBytes(), repair.hintMs(), repair.removeAfterMs());
+                repair.repairBytesPerSecond(),
+                repair.hintBytes(),
+                repair.hintMs(),
+                repair.removeAfterMs(),
+                store.metrics().volumeBytes() / STAGED_SHARE);
         ReplicationConfig config = ReplicationConfig.standard().with(limits);
         SplittableRandom seeds = new SplittableRandom(new SecureRandom().nextLong());
         List<Replication> machines = new ArrayList<>();

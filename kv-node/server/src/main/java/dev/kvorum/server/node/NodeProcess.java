@@ -226,7 +226,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
             return;
         }
         control.begin(greetings.membershipConfig(), greetings.member(), first);
-        List<Replication> machines = LaneMachines.of(greetings.id(), lanes, config.repair(), horizons);
+        List<Replication> machines = LaneMachines.of(greetings.id(), lanes, config.repair(), horizons, store());
         LaneMachines.begin(loops, machines, store(), config.store().objectCacheBytes(), first)
                 .onSuccess(all -> onAllBegun(greetings));
         LOG.info(

@@ -67,7 +67,9 @@ public record Healing(
                 RepairLimits.STANDARD.bytesPerSecond(),
                 hintBytes,
                 dice.of(2_000, 10_800_000, 10_800_000),
-                dice.of(1, 100, 1_000));
+                dice.of(1, 100, 1_000),
+                // A node with little room for hints has little for staged writes too.
+                hintBytes == 2_000 ? hintBytes : RepairLimits.STANDARD.stagedBytes());
     }
 
     /**
