@@ -1,6 +1,7 @@
 package dev.kvorum.sim.swarm;
 
 import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.sim.course.Blows;
 import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Cuts;
@@ -77,8 +78,18 @@ public final class Chaos {
         return oracle.volumeLostUs();
     }
 
+    /** At times the report is slow, and the node restarts meanwhile. It must then stage no write of the shard. */
     public void onRebuilt(Node node, int shard, long epoch) {
-        oracle.onRebuilt(node, shard, epoch);
+        boolean mayRestart = world.healing().has(Feature.STREAMS) && faults.contains(Fault.KILL) && !blows.areOver();
+        if (mayRestart && dice.chance(30)) {
+            blows.after(0, () -> {
+                node.kill();
+                node.start();
+            });
+            world.schedule().after(dice.between(100_000L, 1_500_000L), () -> oracle.onRebuilt(node, shard, epoch));
+        } else {
+            oracle.onRebuilt(node, shard, epoch);
+        }
     }
 
     /** Whether every replica has reported that it has settled in its shard's newest epoch. */

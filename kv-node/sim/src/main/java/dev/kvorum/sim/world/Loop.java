@@ -199,6 +199,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
 
     private void onRebuilt(int shard, long epoch) {
         world.tell(node, () -> "has copied or deleted shard " + shard + " at epoch " + epoch);
+        node.disk().notes.onReported(shard, epoch);
         world.witness().onRebuilt(node, shard, epoch);
     }
 
@@ -207,6 +208,8 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             homeSinceUs[shard] = world.schedule().nowUs();
         } else if (event == Event.ACTOR_RENEWED) {
             becomeHomeAnew(lanes.of(shard));
+        } else if (event == Event.WRITE_STAGED) {
+            node.disk().notes.onStaged(shard, known.ring().entry(shard).epoch());
         }
         world.record(event);
         world.tell(node, () -> event + " shard " + shard);

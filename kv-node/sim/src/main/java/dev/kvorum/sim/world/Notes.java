@@ -7,6 +7,7 @@ import dev.kvorum.core.lane.ReplicationInput.NotesRead;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.shard.Horizons;
+import dev.kvorum.sim.check.Violation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,6 +22,7 @@ final class Notes {
     private final int pageNotes;
     private final TreeMap<byte[], byte[]> kept = new TreeMap<>(Arrays::compareUnsigned);
     private final List<Note> written = new ArrayList<>();
+    private final TreeMap<Integer, Long> reportedEpochs = new TreeMap<>();
     final Horizons highest = new Horizons();
     private long busyUntilUs;
 
@@ -55,6 +57,17 @@ final class Notes {
         node.later(disk.readUs() + 20, () -> out.accept(answer));
     }
 
+    void onReported(int shard, long epoch) {
+        reportedEpochs.put(shard, epoch);
+    }
+
+    /** Fails the run if any process on this disk has reported a copy in this epoch, which may yet make it complete. */
+    void onStaged(int shard, long epoch) {
+        if (epoch <= reportedEpochs.getOrDefault(shard, 0L)) {
+            throw new Violation("copy: " + node + " stages a write of shard " + shard + " after its report");
+        }
+    }
+
     List<Note> restored() {
         return Note.RESTORED.stream().flatMap(kind -> in(Note.Range.of(kind))).toList();
     }
@@ -82,5 +95,6 @@ final class Notes {
 
     void wipe() {
         kept.clear();
+        reportedEpochs.clear();
     }
 }
