@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A small record in the store beside the objects: for example a hint, a horizon or a staged write. Notes are sorted by name,
- * as unsigned bytes. The first byte of the name says which kind it is.
+ * A small record in the store beside the objects: for example a hint, a horizon or a staged write. Notes are sorted by
+ * name, as unsigned bytes. The first byte of the name says which kind it is.
  *
  * @param content empty to delete the note
  */

@@ -152,9 +152,12 @@ public sealed interface ReplicationInput {
      */
     record WasAway() implements ReplicationInput {}
 
+    /** A change in whether the disk has room. */
+    sealed interface OfRoom extends ReplicationInput {}
+
     /** The disk ran full. */
-    record DiskFull() implements ReplicationInput {}
+    record DiskFull() implements OfRoom {}
 
     /** The disk has room again. */
-    record DiskFreed() implements ReplicationInput {}
+    record DiskFreed() implements OfRoom {}
 }

@@ -16,7 +16,7 @@ public enum Feature {
     REMOVAL(4),
     /** Replicas move between nodes, and shards are split. */
     RING_CHANGES(5),
-    /** A replica that has the same hash of a slot as the sender stores a write, or confirms a read, without a look-up. */
+    /** A replica with the same hash of a slot as the sender stores a write, or confirms a read, without a look-up. */
     SLOT_AGREEMENT(6),
     /** A missing shard is copied as a stream into table files, and many shards move at once. */
     STREAMS(7);

@@ -1,5 +1,6 @@
 package dev.kvorum.core.shard;
 
+import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.ring.NodeId;
 import java.util.TreeMap;
 
@@ -33,7 +34,14 @@ public final class FullDisks {
         this.self = self;
     }
 
-    public void onFull(long nowMs) {
+    public void onRoom(ReplicationInput.OfRoom change, long nowMs) {
+        switch (change) {
+            case ReplicationInput.DiskFull() -> onFull(nowMs);
+            case ReplicationInput.DiskFreed() -> onFreed(nowMs);
+        }
+    }
+
+    private void onFull(long nowMs) {
         if (!isOwnFull) {
             isOwnFull = true;
             boolean again = nowMs - freedMs < FORGIVEN_AFTER_MS;
@@ -41,7 +49,7 @@ public final class FullDisks {
         }
     }
 
-    public void onFreed(long nowMs) {
+    private void onFreed(long nowMs) {
         if (isOwnFull) {
             isOwnFull = false;
             freedMs = nowMs;

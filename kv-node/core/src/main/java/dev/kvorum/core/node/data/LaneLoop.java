@@ -198,8 +198,7 @@ public final class LaneLoop {
             case ReplicationInput.LinkClosed ignored -> stepAll(input);
             case ReplicationInput.StandingChanged ignored -> stepAll(input);
             case ReplicationInput.WasAway ignored -> stepAll(input);
-            case ReplicationInput.DiskFull ignored -> stepAll(input);
-            case ReplicationInput.DiskFreed ignored -> stepAll(input);
+            case ReplicationInput.OfRoom ignored -> stepAll(input);
         }
     }
 

@@ -7,8 +7,6 @@ import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationInput.CheckAsked;
-import dev.kvorum.core.lane.ReplicationInput.DiskFreed;
-import dev.kvorum.core.lane.ReplicationInput.DiskFull;
 import dev.kvorum.core.lane.ReplicationInput.HashesRead;
 import dev.kvorum.core.lane.ReplicationInput.LinkClosed;
 import dev.kvorum.core.lane.ReplicationInput.LinkOpened;
@@ -216,8 +214,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             case LinkClosed(NodeId node) -> claims.onLinkClosed(node);
             case StandingChanged(Standing standing) -> onStandingChanged(standing);
             case WasAway() -> here.fall();
-            case DiskFull() -> here.disks.onFull(here.nowMs());
-            case DiskFreed() -> here.disks.onFreed(here.nowMs());
+            case ReplicationInput.OfRoom change -> here.disks.onRoom(change, here.nowMs());
         }
     }
 
