@@ -2,6 +2,7 @@ package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationEffect.Store;
+import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.lane.ReplicationMessage.HashedRead;
 import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.RangeHash;
@@ -11,6 +12,7 @@ import dev.kvorum.core.lane.ReplicationMessage.Scope;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.AfterStore;
+import dev.kvorum.core.shard.Claims;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.Replica;
@@ -27,10 +29,12 @@ public final class Agreement {
 
     private final LaneState here;
     private final LocalObjects objects;
+    private final Claims claims;
 
-    public Agreement(LaneState here, LocalObjects objects) {
+    public Agreement(LaneState here, LocalObjects objects, Claims claims) {
         this.here = here;
         this.objects = objects;
+        this.claims = claims;
     }
 
     /**
@@ -78,10 +82,20 @@ public final class Agreement {
                 && isCurrent(shard, read.epoch(), read.remainingMs())
                 && here.votes();
         if (agrees) {
-            here.send(from, new Same(read.id(), read.epoch(), scopeOf(hashed)));
+            // Only a take-over read asks for the object, and has a use for agreement on other keys.
+            boolean coversOthers = read.detail() == Detail.OBJECT && !mayGetFormerWrites(shard);
+            here.send(from, new Same(read.id(), read.epoch(), coversOthers ? scopeOf(hashed) : Scope.KEY));
         }
         here.trace(agrees ? Event.READ_AGREED : Event.READ_LOOKED_UP, shard);
         return agrees;
+    }
+
+    /**
+     * Whether this node may yet acknowledge a former home's write that is not in its hashes. The new home cannot tell,
+     * because it may have had no link to that home.
+     */
+    private boolean mayGetFormerWrites(int shard) {
+        return claims.isDisputed(shard) || objects.isModifying(shard);
     }
 
     private Scope scopeOf(HashedRead hashed) {

@@ -106,6 +106,11 @@ public final class Claims {
         }
     }
 
+    /** Whether a home that this node has stopped backing, and that has not resigned, may still be writing. */
+    public boolean isDisputed(int shard) {
+        return here.nowMs() < backing.formerStoppedMs(shard);
+    }
+
     public void onTick() {
         goOn();
         if (!undisputedMs.isEmpty()) {

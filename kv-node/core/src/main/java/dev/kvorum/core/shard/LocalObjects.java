@@ -143,6 +143,11 @@ public final class LocalObjects {
         return turns.containsKey(key);
     }
 
+    /** The same for any key of this shard. Takes time for each key of the lane that is being modified. */
+    public boolean isModifying(int shard) {
+        return turns.keySet().stream().anyMatch(key -> here.shardOf(key) == shard);
+    }
+
     public void onTick() {
         here.hashes.readMissing(pending.keySet());
     }

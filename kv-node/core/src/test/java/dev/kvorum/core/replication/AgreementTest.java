@@ -5,6 +5,7 @@ import static dev.kvorum.core.replication.OneOfThree.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.HashTree;
+import dev.kvorum.core.lane.Pace;
 import dev.kvorum.core.lane.RepairLimits;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Load;
@@ -26,6 +27,7 @@ import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.Scope;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.lane.ReplicationMessage.Yield;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -38,7 +40,10 @@ import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Loss;
+import dev.kvorum.core.shard.Claims;
 import dev.kvorum.core.shard.Horizons;
+import dev.kvorum.core.shard.Links;
+import dev.kvorum.core.shard.WarmUp;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Kind;
@@ -166,12 +171,31 @@ class AgreementTest {
 
     @Test
     void replicaTellsWhetherTheWholeShardIsTheSame() {
-        receive(new HashedRead(read(0).read(), 0, new RangeHash(SlotRange.ALL, 0)));
-        receive(new HashedRead(read(0).read(), 0, new RangeHash(SlotRange.ALL, 5)));
+        assertThat(scopeForNewHome(0)).isEqualTo(Scope.SHARD);
+        assertThat(scopeForNewHome(5)).isEqualTo(Scope.SLOT);
+    }
 
-        assertThat(node.sent(Same.class))
-                .extracting(sent -> sent.message().scope())
-                .containsExactly(Scope.SHARD, Scope.SLOT);
+    @Test
+    void replicaAgreesOnlyOnTheKeyUntilASilentHomeMustHaveStopped() {
+        node.peers = Pace.STEADY;
+        node.run(WarmUp.SHORTEST_MS);
+        node.step(new ReplicationInput.WasAway());
+        receive(new Yield(77, 1, 0));
+        node.deaf.add(id(1));
+        node.run(Links.SILENT_MS + 200);
+        node.step(new Received(id(2), new Yield(88, 1, 0)));
+        assertThat(scopeForNewHome(0)).isEqualTo(Scope.KEY);
+
+        node.run(Claims.MOST_WAIT_MS);
+        assertThat(scopeForNewHome(0)).isEqualTo(Scope.SHARD);
+    }
+
+    @Test
+    void replicaAgreesOnlyOnTheKeyWhileAWriteOfTheShardWaitsForItsLookUp() {
+        node.readsWait = true;
+        receive(new WriteReplica(77, 1, ELSEWHERE, THEIRS, Durability.FSYNC, 1_000));
+
+        assertThat(scopeForNewHome(0)).isEqualTo(Scope.KEY);
     }
 
     @Test
@@ -408,6 +432,13 @@ class AgreementTest {
         node.sent(HashedRead.class)
                 .forEach(asked -> node.step(
                         new Received(asked.to(), new Same(asked.message().id(), node.epoch, scope))));
+    }
+
+    /** How far the node agrees with a take-over read of node 2, whose slot of the key is empty. */
+    private Scope scopeForNewHome(long shardHash) {
+        var read = new ReadReplica(78, 1, KEY, Detail.OBJECT, 1_000);
+        node.step(new Received(id(2), new HashedRead(read, 0, new RangeHash(SlotRange.ALL, shardHash))));
+        return node.sent(Same.class).getLast().message().scope();
     }
 
     private boolean agreesOn(long slotHash) {

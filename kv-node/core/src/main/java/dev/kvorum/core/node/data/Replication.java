@@ -95,7 +95,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         links = new Links(here);
         claims = new Claims(here, links, lane);
         replica = new Replica(here, objects);
-        agreement = new Agreement(here, objects);
+        agreement = new Agreement(here, objects, claims);
         hints = new Hints(here, objects, lane);
         coordinator = new Coordinator(here, objects, replica, hints::onAnswered);
         strays = new Strays(here, lane, this::replay);
