@@ -94,6 +94,7 @@ final class ThreeNodes {
         variables.put("KVORUM_ADVERTISE_HOST", host(node));
         variables.put("KVORUM_LOOPS", "1");
         variables.put("KVORUM_BLOCK_CACHE_BYTES", "16777216");
+        variables.put("KVORUM_OBJECT_CACHE_BYTES", "33554432");
         variables.put("KVORUM_REQUEST_TIMEOUT_MS", "30000");
         variables.put("KVORUM_PROBE_INTERVAL_MS", "5000");
         variables.put("KVORUM_OVERLOAD_CLIENTS", "10000");

@@ -39,6 +39,7 @@ import java.util.stream.Stream;
 final class LoopbackNodes implements AutoCloseable {
 
     private static final AtomicInteger NETWORKS = new AtomicInteger(1);
+    private static final int IN_CHILD_JVM = 0;
     private static final int WAIT_SECONDS = 30;
 
     /** How many event loops node 0, 1 and 2 have. The numbers differ so that most tests cover a mixed cluster. */
@@ -86,7 +87,7 @@ final class LoopbackNodes implements AutoCloseable {
 
     /** Starts one node in a JVM that a test has started, at an address that the test's own JVM never gives out. */
     static LoopbackNodes oneInChildJvm(Path directory, Map<String, String> variables) throws Exception {
-        return new LoopbackNodes(directory, variables, 1, 0);
+        return new LoopbackNodes(directory, variables, 1, IN_CHILD_JVM);
     }
 
     /** Starts one more node, which belongs to no cluster. */
@@ -112,6 +113,10 @@ final class LoopbackNodes implements AutoCloseable {
         environment.put("KVORUM_BIND_HOST", host(node));
         environment.put("KVORUM_ADVERTISE_HOST", host(node));
         environment.put("KVORUM_BLOCK_CACHE_BYTES", "16777216");
+        if (network != IN_CHILD_JVM) {
+            // By default each node would size its cache as if it had this JVM's memory to itself.
+            environment.putIfAbsent("KVORUM_OBJECT_CACHE_BYTES", "33554432");
+        }
         return environment;
     }
 
