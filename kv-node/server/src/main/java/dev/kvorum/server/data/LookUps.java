@@ -17,8 +17,8 @@ import java.util.function.Consumer;
  */
 final class LookUps {
 
-    /** A batch should take about this long, because each of its keys waits for all the others. */
-    private static final long BATCH_NANOS = 1_000_000;
+    /** A batch should take at most this long, because each of its keys waits for all the others. */
+    private static final long BATCH_NANOS = 2_000_000;
 
     private static final int MOST_BATCH_KEYS = 64;
 
@@ -29,9 +29,6 @@ final class LookUps {
     private static final int FAILURE_COST = 4;
 
     private static final int MOST_CREDIT = 4 * FAILURE_COST;
-
-    /** Each batch changes the estimated time of a look-up by this part of the difference. */
-    private static final int SMOOTHING = 8;
 
     /**
      * A key that the object cache lacks.
@@ -59,7 +56,7 @@ final class LookUps {
     private final BiConsumer<Miss, Read> listener;
     private List<Miss> misses = new ArrayList<>();
     private boolean triesMemory = true;
-    private long nanosPerKey;
+    private int mostKeys = MOST_BATCH_KEYS;
 
     /** What recent tries have saved, less what they have wasted. It outlasts the false alarms of Bloom filters. */
     private int credit;
@@ -94,7 +91,6 @@ final class LookUps {
     private void send() {
         List<Miss> all = misses;
         misses = new ArrayList<>();
-        int mostKeys = Math.clamp(BATCH_NANOS / Math.max(1, nanosPerKey), 1, MOST_BATCH_KEYS);
         int batches = Math.ceilDiv(all.size(), mostKeys);
         for (int i = 0; i < batches; i++) {
             List<Miss> batch = all.subList(all.size() * i / batches, all.size() * (i + 1) / batches);
@@ -103,7 +99,7 @@ final class LookUps {
     }
 
     private void onAnswers(List<Miss> batch, Answers answers) {
-        nanosPerKey += (answers.nanos() / batch.size() - nanosPerKey) / SMOOTHING;
+        resize(answers.nanos() / batch.size());
         int found = 0;
         for (int i = 0; i < batch.size(); i++) {
             Read read = answers.reads().get(i);
@@ -111,5 +107,14 @@ final class LookUps {
             listener.accept(batch.get(i), read);
         }
         triesMemory = found < MANY_FOUND;
+    }
+
+    /**
+     * Changes the size of batches by one step, however long this one took. On a busy processor a thread sometimes
+     * waits for milliseconds, and an average would take that for a slow disk.
+     */
+    private void resize(long nanosPerKey) {
+        boolean isSlow = nanosPerKey * mostKeys > BATCH_NANOS;
+        mostKeys = Math.clamp(isSlow ? mostKeys * 3L / 4 : mostKeys * 4L / 3 + 1, 1, MOST_BATCH_KEYS);
     }
 }

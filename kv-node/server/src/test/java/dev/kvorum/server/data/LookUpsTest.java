@@ -78,12 +78,20 @@ class LookUpsTest {
 
     @Test
     void aSlowDiskGetsSmallBatchesUntilItIsFastAgain() {
-        store.nanosPerKey = 2_000_000;
-        turns(3, 32);
+        store.nanosPerKey = 5_000_000;
+        turns(8, 32);
         assertThat(store.batches).hasSize(32).containsOnly(1);
         store.nanosPerKey = 15_000;
-        turns(6, 32);
+        turns(2, 32);
         assertThat(store.batches).containsExactly(32);
+    }
+
+    @Test
+    void oneLongWaitDoesNotSplitTheNextBatch() {
+        store.nanosPerKey = 50_000_000;
+        turn(32);
+        turn(32);
+        assertThat(store.batches).containsExactly(32, 32);
     }
 
     /** Keeps the batches of the last turn only. */
