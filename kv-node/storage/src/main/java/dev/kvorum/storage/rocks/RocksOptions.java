@@ -22,7 +22,8 @@ import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBufferManager;
 
 /**
- * The options with which RocksDB is opened. The sizes of the block cache and of all memtables grow with the node, and come from {@link StorageConfig.Memory}.
+ * The options with which RocksDB is opened. The sizes of the block cache and of all memtables grow with the node,
+ * and come from {@link StorageConfig.Memory}.
  */
 public final class RocksOptions implements AutoCloseable {
 

@@ -1,4 +1,7 @@
-/** Workloads, the closed and the open loop, plain RESP connections, and the filling of a volume. It depends on no other package here. */
+/**
+ * Workloads, the closed and the open loop, plain RESP connections, and the filling of a volume. It depends on no other
+ * package here.
+ */
 @NullMarked
 package dev.kvorum.benchmarks.load;
 
