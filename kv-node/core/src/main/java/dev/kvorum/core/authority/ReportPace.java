@@ -10,12 +10,12 @@ import dev.kvorum.core.authority.state.StateForm.Snapshot;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Move;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides when this node sends the next of its reports of one kind. Each report is an entry of the log that every node
- * stores, and most bring a new ring and with it further barriers. So a report that holds up no copy waits for up to a
- * second, and then names many shards.
+ * stores, and most bring a new ring and with it further barriers. So a report waits for up to a second, and then names
+ * many shards, unless some node would meanwhile run out of shards to copy.
  */
 final class ReportPace {
 
@@ -41,17 +41,28 @@ final class ReportPace {
         if (report instanceof Rebuilt rebuilt) {
             return isUrgent(rebuilt, state);
         }
-        return report instanceof BarrierPassed passed
-                && (count(passed.shards(), state, shard -> !shard.incomplete().isEmpty()) > 0
-                        || !isMoving(passed.node(), state));
+        return report instanceof BarrierPassed passed && isUrgent(passed, state);
     }
 
     /** A node that copies shards reports when half of them are done. The other half keeps it busy meanwhile. */
     private static boolean isUrgent(Rebuilt report, AuthorityState state) {
-        Predicate<ShardState> isMissing =
-                shard -> shard.entry().isReplica(report.node()) && !shard.row().isComplete(report.node());
-        long missing = state.shards().stream().filter(isMissing).count();
-        return missing == 0 ? !isMoving(report.node(), state) : 2 * count(report.shards(), state, isMissing) >= missing;
+        long missing = missingAt(report.node(), state.shards().stream()).count();
+        long copied = missingAt(report.node(), shards(report.shards(), state)).count();
+        return missing == 0 ? !isMoving(report.node(), state) : 2 * copied >= missing;
+    }
+
+    private static boolean isUrgent(BarrierPassed report, AuthorityState state) {
+        return !isMoving(report.node(), state)
+                || shards(report.shards(), state)
+                        .flatMap(shard -> shard.incomplete().stream())
+                        .distinct()
+                        .anyMatch(target -> runsOutOfCopies(target, state));
+    }
+
+    /** Whether half of the shards that the node must copy still wait at their barriers. */
+    private static boolean runsOutOfCopies(NodeId node, AuthorityState state) {
+        List<ShardState> missing = missingAt(node, state.shards().stream()).toList();
+        return 2 * missing.stream().filter(ShardState::isSettled).count() <= missing.size();
     }
 
     /** Whether the node is the source or target of a copy. If not, nothing else would go on while it gathers. */
@@ -61,10 +72,12 @@ final class ReportPace {
                 .anyMatch(move -> move != null && move.stage() == Move.Stage.COPYING && move.involves(node));
     }
 
-    private static long count(List<ShardEpoch> reported, AuthorityState state, Predicate<ShardState> condition) {
-        return reported.stream()
-                .map(each -> state.shards().get(each.shard()))
-                .filter(condition)
-                .count();
+    private static Stream<ShardState> missingAt(NodeId node, Stream<ShardState> shards) {
+        return shards.filter(
+                shard -> shard.entry().isReplica(node) && !shard.row().isComplete(node));
+    }
+
+    private static Stream<ShardState> shards(List<ShardEpoch> reported, AuthorityState state) {
+        return reported.stream().map(each -> state.shards().get(each.shard()));
     }
 }

@@ -45,12 +45,15 @@ class ReportPaceTest {
     }
 
     @Test
-    void aBarrierWaitsOnlyIfNoCopyNeedsItAndTheNodeHasOtherWork() {
+    void aBarrierWaitsOnlyWhileTheTargetHasEnoughToCopyAndTheNodeHasOtherWork() {
         cluster.apply(rebuilt(TARGET, 0));
 
-        assertThat(allows(1, passed(SOURCE, 0))).isFalse();
-        assertThat(allows(1, passed(SOURCE, 0, 4))).isTrue();
+        assertThat(allows(1, passed(SOURCE, 0, 4))).isFalse();
         assertThat(allows(1, passed(BYSTANDER, 0))).isTrue();
+
+        cluster.apply(rebuilt(TARGET, 1));
+        assertThat(allows(1, passed(SOURCE, 0, 1))).isFalse();
+        assertThat(allows(1, passed(SOURCE, 0, 1, 4, 5))).isTrue();
     }
 
     @Test
