@@ -9,8 +9,9 @@ import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Compares Kvorum with another build or with Valkey, each running as a cluster of its own. The load goes to one cluster at a time. A shared
- * machine changes its speed within minutes, so each ratio between the builds comes from two consecutive measurements.
+ * Compares Kvorum with another build or with Valkey, each running as a cluster of its own. The load goes to one cluster
+ * at a time. A shared machine changes its speed within minutes, so each ratio between the builds comes from two
+ * consecutive measurements.
  */
 record Comparison(Meter own, Meter other, int pairs, int warmUpSeconds) {
 

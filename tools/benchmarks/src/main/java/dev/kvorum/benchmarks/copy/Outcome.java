@@ -12,8 +12,8 @@ record Outcome(Copy copy, Copy.Progress progress, Transfer transfer, Clients cli
     /** What the clients have seen. */
     record Clients(double restP99Ms, double duringP99Ms, Traffic.Counts counts) {}
 
-    static final String HEAD =
-            "build   copy     seconds   shards  MB/s a node  cpu s/GB  p99 at rest  p99 during  requests  retried  failed  lost";
+    static final String HEAD = "build   copy     seconds   shards  MB/s a node  cpu s/GB"
+            + "  p99 at rest  p99 during  requests  retried  failed  lost";
 
     String line(String build) {
         return String.format(
