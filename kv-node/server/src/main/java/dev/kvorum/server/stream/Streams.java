@@ -151,6 +151,10 @@ public final class Streams {
     }
 
     private void ingest(Inflow flow) {
+        if (closed) {
+            flow.discard();
+            return;
+        }
         StreamInput answer;
         try {
             answer = flow.ingest();
