@@ -6,8 +6,8 @@ package dev.kvorum.server.config;
  *
  * @param repairBytesPerSecond the rate limit for a node's background work. It covers copying shards to an empty disk,
  *     anti-entropy, delivering hints, and reading data to check them or to remove tombstones. The streams of a rebuild
- *     may use as much again. The node slows down further by itself while clients keep it busy. Fetching writes lost in a host crash is not limited, because reads
- *     may have to wait for it.
+ *     may use as much again. The node slows down further by itself while clients keep it busy. Fetching writes
+ *     lost in a host crash is not limited, because reads may have to wait for it.
  * @param hintBytes the most disk space for hints; 0 keeps none. Anti-entropy delivers the writes that did not fit.
  * @param hintMs how long a node keeps a hint.
  * @param removeAfterMs the least time for which a deleted or expired key stays on disk. It is removed only when all its

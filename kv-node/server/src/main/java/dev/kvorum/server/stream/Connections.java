@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The open connections of a node's streams, and the one event loop that reads and writes them all. Greetings are checked
- * as on a link: at the beginning, and again whenever the authority's state changes. May be used from any thread.
+ * The open connections of a node's streams, and the one event loop that reads and writes them all. Greetings are
+ * checked as on a link: at the beginning, and again whenever the authority's state changes. For any thread.
  */
 final class Connections {
 
@@ -36,8 +36,6 @@ final class Connections {
         this.limits = limits;
         var threads = new DefaultThreadFactory("stream-loop", true, Thread.NORM_PRIORITY);
         this.loop = new MultiThreadIoEventLoopGroup(1, threads, transport.ioHandlerFactory());
-        // Start the thread here. If a stream's thread started it, it would inherit the low priority.
-        loop.execute(() -> {});
     }
 
     /** A connection that is not attached to a socket yet. */

@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 /**
  * All streams into and out of one node. May be used from any thread, and only {@link #close} blocks.
  *
- * <p>A stream first waits for a turn on its target, and then for one on its source. One that has both waits for no other
- * stream, so nodes that pull from each other cannot block each other.
+ * <p>A stream first waits for a turn on its target, and then for one on its source. One that has both waits for no
+ * other stream, so nodes that pull from each other cannot block each other.
  */
 public final class Streams {
 
@@ -55,12 +55,9 @@ public final class Streams {
     private final Supplier<Transfers> transfers;
     private final Listener lanes;
     private final Traffic traffic;
-    private final Turns pulls = Turns.ofLowPriority("stream-in", 1);
-    private final Turns exports = Turns.ofLowPriority("stream-out", 1);
-
-    /** Not of low priority, because all writes of the node wait during a part of an ingestion. */
-    private final Turns ingestions = Turns.of("stream-ingest", 1);
-
+    private final Turns pulls = new Turns("stream-in");
+    private final Turns exports = new Turns("stream-out");
+    private final Turns ingestions = new Turns("stream-ingest");
     private final Map<Long, Inflow> inflows = new ConcurrentHashMap<>();
     private final Map<Long, Outflow> outflows = new ConcurrentHashMap<>();
     private final AtomicLong timesAsked = new AtomicLong();

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts what the streams of a node do, and shares one {@link StreamPace} among their threads. Only those take its lock:
- * they have a low priority, so a loop that waited for one of them could wait for long.
+ * Counts what the streams of a node do, and shares one {@link StreamPace} among their threads. Only those take its
+ * lock, so that no loop ever waits for a stream.
  */
 final class Traffic {
 

@@ -5,7 +5,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a few blocking tasks at once, and the others in the order of their arrival. An idle node has no such threads. */
+/** Runs a few blocking tasks at once, and the others in the order of their arrival. Idle threads end. */
 final class Turns {
 
     private static final int IDLE_S = 10;
@@ -13,29 +13,13 @@ final class Turns {
 
     private final ThreadPoolExecutor pool;
 
-    private Turns(int atOnce, ThreadFactory threads) {
+    /** Runs one task at a time until it is resized. */
+    Turns(String name) {
+        ThreadFactory threads = Thread.ofPlatform().daemon().name(name + "-", 0).factory();
         var ignoredAfterClose = new ThreadPoolExecutor.DiscardPolicy();
         pool = new ThreadPoolExecutor(
-                atOnce, atOnce, IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads, ignoredAfterClose);
+                1, 1, IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads, ignoredAfterClose);
         pool.allowCoreThreadTimeOut(true);
-    }
-
-    static Turns of(String name, int atOnce) {
-        return new Turns(atOnce, threads(name));
-    }
-
-    static Turns ofLowPriority(String name, int atOnce) {
-        ThreadFactory threads = threads(name);
-        return new Turns(
-                atOnce,
-                work -> threads.newThread(() -> {
-                    LowPriority.take();
-                    work.run();
-                }));
-    }
-
-    private static ThreadFactory threads(String name) {
-        return Thread.ofPlatform().daemon().name(name + "-", 0).factory();
     }
 
     void add(Runnable task) {
