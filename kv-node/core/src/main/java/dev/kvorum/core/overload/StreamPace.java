@@ -7,7 +7,7 @@ package dev.kvorum.core.overload;
 public final class StreamPace {
 
     /** Lag does not lower the limit below this, because a shard has too few replicas until its copy ends. */
-    static final long LEAST_BYTES_PER_SECOND = 12 << 20;
+    static final long LEAST_BYTES_PER_SECOND = 24 << 20;
 
     /** A loop that is late by this much slows its clients noticeably. Shorter delays occur on any busy host. */
     static final int LAG_MS = 20;

@@ -72,17 +72,27 @@ final class Inflow {
     }
 
     private long receive(SlotImport files, Traffic.Direction traffic) throws IOException {
-        StreamMessage message = connection.receive();
-        for (; message instanceof Chunk chunk; message = connection.receive()) {
-            connection.rest(traffic.spend(add(chunk, files), pull.bytesPerSecond()));
-            connection.send(new More());
-        }
+        StreamMessage message = addInTurn(files, traffic);
         if (message instanceof Confirmed(long horizonMs)) {
             return horizonMs;
         }
         throw message instanceof Refused
                 ? new StreamFailure(Cause.REFUSED, "the source has refused it")
                 : connection.unexpected(message);
+    }
+
+    /** Writes the chunks into the files, and returns the message that follows them. */
+    private StreamMessage addInTurn(SlotImport files, Traffic.Direction traffic) throws IOException {
+        connection.awaitMessage();
+        try (Turns.Turn turn = traffic.turns.ask()) {
+            connection.restUntil(turn);
+            StreamMessage message = connection.receive();
+            for (; message instanceof Chunk chunk; message = connection.receive()) {
+                connection.rest(traffic.spend(add(chunk, files), pull.bytesPerSecond()));
+                connection.send(new More());
+            }
+            return message;
+        }
     }
 
     private int add(Chunk chunk, SlotImport files) throws IOException {

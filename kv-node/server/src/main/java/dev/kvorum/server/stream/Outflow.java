@@ -34,6 +34,16 @@ final class Outflow {
     void run(Transfers transfers, Traffic.Direction traffic, Consumer<StreamInput> lane) throws IOException {
         lane.accept(asked);
         if (connection.await(mayExport)) {
+            sendInTurn(transfers, traffic, lane);
+        }
+        connection.send(connection.await(verdict));
+        connection.awaitEnd();
+    }
+
+    private void sendInTurn(Transfers transfers, Traffic.Direction traffic, Consumer<StreamInput> lane)
+            throws IOException {
+        try (Turns.Turn turn = traffic.turns.ask()) {
+            connection.restUntil(turn);
             try (SlotExport export = transfers.export(request.slots())) {
                 send(export, traffic);
             }
@@ -41,8 +51,6 @@ final class Outflow {
                 lane.accept(new StreamInput.Exported(asked.id()));
             }
         }
-        connection.send(connection.await(verdict));
-        connection.awaitEnd();
     }
 
     private void send(SlotExport export, Traffic.Direction traffic) throws IOException {

@@ -6,6 +6,8 @@ import dev.kvorum.server.stream.StreamMessage.Chunk;
 import dev.kvorum.server.stream.StreamMessage.Waiting;
 import dev.kvorum.server.thread.Clock;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -33,6 +35,9 @@ final class StreamConnection implements AutoCloseable {
     /** So many {@link Waiting}s are sent in the time after which the other node would give up. */
     private static final int BEATS = 10;
 
+    /** Netty's default allocator keeps no buffers as large as a chunk, so it would zero new memory for each. */
+    private static final ByteBufAllocator BUFFERS = new PooledByteBufAllocator(true, 0, 1, 8 << 10, 8, 0, 0, false);
+
     private final EventLoop loop;
     private final long silenceMs;
     private final Allowance memory;
@@ -59,6 +64,7 @@ final class StreamConnection implements AutoCloseable {
         }
         loop.register(released).addListener(registered -> {
             channel = released;
+            released.config().setAllocator(BUFFERS);
             released.pipeline().addLast(StreamCodec.framer(), new Arrivals());
             released.closeFuture().addListener(gone -> end("the connection was closed"));
             if (ended.isDone()) {
@@ -124,7 +130,7 @@ final class StreamConnection implements AutoCloseable {
 
     /** The next message. A chunk must be given back with {@link #release}. */
     StreamMessage receive() throws IOException {
-        awaitTrue(() -> !inbox.isEmpty(), "the other node");
+        awaitMessage();
         return inbox.remove();
     }
 
@@ -173,6 +179,22 @@ final class StreamConnection implements AutoCloseable {
             beats.cancel(false);
             checkOpen();
         }
+    }
+
+    /** Waits for the turn, however long that takes, without looking silent to the other node. */
+    void restUntil(Turns.Turn turn) throws IOException {
+        var _ = turn.begun.thenRun(news::release);
+        Future<?> beats = keepWaiting();
+        while (!ended.isDone() && !turn.begun.isDone()) {
+            awaitNews(Clock.nowMs() + silenceMs);
+        }
+        beats.cancel(false);
+        checkOpen();
+    }
+
+    /** Waits until there is a message to {@link #receive}. */
+    void awaitMessage() throws IOException {
+        awaitTrue(() -> !inbox.isEmpty(), "the other node");
     }
 
     private void awaitTrue(BooleanSupplier condition, String awaited) throws IOException {

@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 /**
  * All streams into and out of one node. May be used from any thread, and only {@link #close} blocks.
  *
- * <p>A stream first waits for a turn on its target, and then for one on its source. One that has both waits for no
- * other stream, so nodes that pull from each other cannot block each other.
+ * <p>A stream waits for a thread on its target, a thread on its source, a turn on its source, and a turn on its target,
+ * always in this order. So nodes that pull from each other cannot block each other.
  */
 public final class Streams {
 
@@ -38,7 +38,13 @@ public final class Streams {
     /** The most streams in each direction, whatever the cluster allows: each takes a thread and up to 1 MiB. */
     private static final int MOST_AT_ONCE = 8;
 
-    /** Far more than a cluster opens, because a target dials only for the streams that have their turn. */
+    /**
+     * So many further streams may be opening or closing. That takes several answers from the lanes, and on a busy node
+     * longer than the bytes of a small shard.
+     */
+    private static final int AHEAD = 4;
+
+    /** Far more than a cluster opens, because a target dials only for the streams that have a thread. */
     private static final int MOST_WAITING = 1_024;
 
     /** The lanes of the node. Calls come from any thread, and must take effect in their order. */
@@ -55,9 +61,9 @@ public final class Streams {
     private final Supplier<Transfers> transfers;
     private final Listener lanes;
     private final Traffic traffic;
-    private final Turns pulls = new Turns("stream-in");
-    private final Turns exports = new Turns("stream-out");
-    private final Turns ingestions = new Turns("stream-ingest");
+    private final Threads pulls = new Threads("stream-in");
+    private final Threads exports = new Threads("stream-out");
+    private final Threads ingestions = new Threads("stream-ingest");
     private final Map<Long, Inflow> inflows = new ConcurrentHashMap<>();
     private final Map<Long, Outflow> outflows = new ConcurrentHashMap<>();
     private final AtomicLong timesAsked = new AtomicLong();
@@ -90,8 +96,11 @@ public final class Streams {
      */
     public void become(long atOnce) {
         connections.judgeAgain();
-        pulls.resize(Math.clamp(atOnce, 1, MOST_AT_ONCE));
-        exports.resize(Math.clamp(atOnce, 1, MOST_AT_ONCE));
+        int moving = Math.clamp(atOnce, 1, MOST_AT_ONCE);
+        traffic.in.turns.resize(moving);
+        traffic.out.turns.resize(moving);
+        pulls.resize(moving + AHEAD);
+        exports.resize(moving + AHEAD);
     }
 
     /** An event loop that works for clients ran late by this much. */
@@ -120,13 +129,13 @@ public final class Streams {
 
     private void queue(Inflow flow) {
         inflows.put(flow.pull.id(), flow);
-        pulls.add(() -> traffic.in.run(() -> pull(flow)));
+        pulls.add(() -> pull(flow));
     }
 
     private void pull(Inflow flow) {
         long id = flow.pull.id();
         try {
-            LOG.debug("{} has its turn", flow.pull);
+            LOG.debug("{} has its thread", flow.pull);
             StreamInput.Pulled pulled = flow.run(connections, traffic.in);
             if (inflows.containsKey(id)) {
                 tell(pulled);
@@ -174,7 +183,7 @@ public final class Streams {
         Future<?> beats = connection.keepWaiting();
         exports.add(() -> {
             beats.cancel(false);
-            traffic.out.run(() -> serve(target, connection));
+            serve(target, connection);
         });
     }
 
@@ -242,8 +251,8 @@ public final class Streams {
     public void close() throws InterruptedException {
         closed = true;
         connections.endAll();
-        for (Turns turns : List.of(pulls, exports, ingestions)) {
-            turns.close();
+        for (Threads threads : List.of(pulls, exports, ingestions)) {
+            threads.close();
         }
         inflows.values().forEach(Inflow::discard);
         connections.close();

@@ -10,33 +10,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Counts what the streams of a node do, and shares one {@link StreamPace} among their threads. Only those take its
- * lock, so that no loop ever waits for a stream.
- */
+/** Counts what the streams of a node do, gives them their turns, and shares one {@link StreamPace} among them. */
 final class Traffic {
 
     /** The streams into this node, or those out of it. */
     final class Direction {
+        final Turns turns = new Turns();
         private final String word;
-        private final AtomicInteger running = new AtomicInteger();
         private final AtomicLong bytes = new AtomicLong();
 
         private Direction(String word) {
             this.word = word;
-        }
-
-        /** Counts a stream as running until the task returns. */
-        void run(Runnable stream) {
-            running.incrementAndGet();
-            try {
-                stream.run();
-            } finally {
-                running.decrementAndGet();
-            }
         }
 
         /**
@@ -75,7 +61,7 @@ final class Traffic {
     }
 
     private boolean isRunning() {
-        return in.running.get() + out.running.get() > 0;
+        return in.turns.running() + out.turns.running() > 0;
     }
 
     private synchronized long charge(int chunkBytes, long bytesPerSecond) {
@@ -94,7 +80,7 @@ final class Traffic {
         }
         for (Direction way : List.of(in, out)) {
             String help = "Streams that have their turn.";
-            readings.add(Reading.of("streams_running", help, "direction", way.word, way.running.get()));
+            readings.add(Reading.of("streams_running", help, "direction", way.word, way.turns.running()));
         }
         for (Cause cause : Cause.values()) {
             String word = cause.name().toLowerCase(Locale.ROOT);

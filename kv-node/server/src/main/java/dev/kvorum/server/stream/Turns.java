@@ -1,49 +1,53 @@
 package dev.kvorum.server.stream;
 
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
 
-/** Runs a few blocking tasks at once, and the others in the order of their arrival. Idle threads end. */
+/** Lets a few streams move bytes at once, and the others in the order in which they ask. For any thread. */
 final class Turns {
 
-    private static final int IDLE_S = 10;
-    private static final int STOP_S = 5;
+    /** A place in the queue. Closing it ends the turn, or gives the place up. */
+    final class Turn implements AutoCloseable {
+        final CompletableFuture<Void> begun = new CompletableFuture<>();
 
-    private final ThreadPoolExecutor pool;
-
-    /** Runs one task at a time until it is resized. */
-    Turns(String name) {
-        ThreadFactory threads = Thread.ofPlatform().daemon().name(name + "-", 0).factory();
-        var ignoredAfterClose = new ThreadPoolExecutor.DiscardPolicy();
-        pool = new ThreadPoolExecutor(
-                1, 1, IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads, ignoredAfterClose);
-        pool.allowCoreThreadTimeOut(true);
-    }
-
-    void add(Runnable task) {
-        pool.execute(task);
-    }
-
-    int waiting() {
-        return pool.getQueue().size();
-    }
-
-    /** Changes the number of tasks that run at once. Those that have begun go on. For one thread only. */
-    void resize(int atOnce) {
-        if (atOnce > pool.getMaximumPoolSize()) {
-            pool.setMaximumPoolSize(atOnce);
-            pool.setCorePoolSize(atOnce);
-        } else if (atOnce < pool.getMaximumPoolSize()) {
-            pool.setCorePoolSize(atOnce);
-            pool.setMaximumPoolSize(atOnce);
+        @Override
+        public void close() {
+            end(this);
         }
     }
 
-    /** Takes no more tasks, and waits a while for the others. An interrupt would close the files that they use. */
-    void close() throws InterruptedException {
-        pool.shutdown();
-        var _ = pool.awaitTermination(STOP_S, TimeUnit.SECONDS);
+    private final ArrayDeque<Turn> waiting = new ArrayDeque<>();
+    private int atOnce = 1;
+    private int running;
+
+    synchronized int running() {
+        return running;
+    }
+
+    synchronized Turn ask() {
+        Turn turn = new Turn();
+        waiting.add(turn);
+        beginNext();
+        return turn;
+    }
+
+    /** Changes the number of turns at once. Those that have begun go on. */
+    synchronized void resize(int nextAtOnce) {
+        atOnce = nextAtOnce;
+        beginNext();
+    }
+
+    private synchronized void end(Turn turn) {
+        if (!waiting.remove(turn)) {
+            running--;
+            beginNext();
+        }
+    }
+
+    private void beginNext() {
+        while (running < atOnce && !waiting.isEmpty()) {
+            running++;
+            waiting.remove().begun.complete(null);
+        }
     }
 }

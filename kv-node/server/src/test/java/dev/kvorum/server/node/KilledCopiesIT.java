@@ -25,7 +25,7 @@ class KilledCopiesIT {
 
     /** Staging, streaming, before the ingestion, after it, in the replay, and before the report. */
     private static final List<String> STEPS = List.of(
-            "has its turn",
+            "has its thread",
             "has written a chunk",
             "hears Pulled",
             "hears Ingested",

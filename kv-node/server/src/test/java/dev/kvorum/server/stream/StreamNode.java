@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +94,17 @@ final class StreamNode implements Streams.Listener, PeerLinks.Self, PeerLinks.Li
                 .findFirst()
                 .orElseThrow()
                 .value();
+    }
+
+    /** Waits until so many streams out of this node have their turn. */
+    void awaitSending(int streams) {
+        long untilNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(SOON_S);
+        while (reading("streams_running", "out") != streams) {
+            assertThat(System.nanoTime() - untilNs)
+                    .as("%s streams send", streams)
+                    .isNegative();
+            LockSupport.parkNanos(1_000_000);
+        }
     }
 
     List<Path> importedFiles() throws IOException {

@@ -111,20 +111,23 @@ class StreamsIT {
     }
 
     @Test
-    void twoStreamsRunAndTheOthersWaitInOrder() throws Exception {
+    void sixStreamsAreOpenAndTheOthersWaitInOrder() throws Exception {
         List<SlotRange> shards = ALL.split(64);
         for (int shard = 0; shard < shards.size(); shard++) {
             pair.pull(shard, shards.get(shard), REBUILD);
         }
-        List<Asked> running = new ArrayList<>(List.of(source.hear(Asked.class), source.hear(Asked.class)));
-        assertThat(running).extracting(Asked::slots).containsExactlyInAnyOrder(shards.get(0), shards.get(1));
-        for (int next = 2; !running.isEmpty(); next++) {
-            Asked oldest = running.removeFirst();
+        List<Asked> open = new ArrayList<>();
+        while (open.size() < 6) {
+            open.add(source.hear(Asked.class));
+        }
+        assertThat(open).extracting(Asked::slots).containsExactlyInAnyOrderElementsOf(shards.subList(0, 6));
+        for (int next = open.size(); !open.isEmpty(); next++) {
+            Asked oldest = open.removeFirst();
             source.streams.perform(new Export(oldest.id()));
             ingest(pair.confirm(oldest.id()).id(), oldest.slots());
             if (next < shards.size()) {
-                running.add(source.hear(Asked.class));
-                assertThat(running.getLast().slots()).isEqualTo(shards.get(next));
+                open.add(source.hear(Asked.class));
+                assertThat(open.getLast().slots()).isEqualTo(shards.get(next));
             }
         }
         assertTargetHasAll();
@@ -138,11 +141,13 @@ class StreamsIT {
         SlotRange oneChunk = ALL.split(8).getFirst();
         pair.pull(1, oneChunk, CHUNK_BYTES / 6);
         long first = pair.export();
+        source.awaitSending(1);
         pair.pull(2, ALL.split(8).getLast(), REBUILD);
+        long second = pair.export();
 
         assertThat(pair.confirm(first).id()).isEqualTo(1);
         assertThat(Duration.ofNanos(System.nanoTime() - begunNs)).isGreaterThan(SHORT_SILENCE);
-        assertThat(pair.confirm(pair.export()).id()).isEqualTo(2);
+        assertThat(pair.confirm(second).id()).isEqualTo(2);
     }
 
     @Test
@@ -233,17 +238,20 @@ class StreamsIT {
 
     @Test
     void aStopDoesNotWaitForStreamsThatRestOrQueue() throws Exception {
-        for (int id = 1; id <= 4; id++) {
+        for (int id = 1; id <= 8; id++) {
             pair.pull(id, ALL, CRAWL);
         }
-        List<Asked> running = List.of(source.hear(Asked.class), source.hear(Asked.class));
-        running.forEach(asked -> source.streams.perform(new Export(asked.id())));
+        for (int open = 0; open < 6; open++) {
+            pair.export();
+        }
+        source.awaitSending(2);
         target.streams.close();
 
         assertThat(target.reading("streams_running", "in")).isZero();
         assertThat(target.heard).isEmpty();
-        assertThat(List.of(source.hear(Failed.class), source.hear(Failed.class)))
-                .allMatch(failed -> failed.cause() == Cause.BROKEN);
+        for (int open = 0; open < 6; open++) {
+            assertThat(source.hear(Failed.class).cause()).isEqualTo(Cause.BROKEN);
+        }
     }
 
     @Test
