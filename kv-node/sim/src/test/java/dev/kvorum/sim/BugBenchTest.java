@@ -29,6 +29,7 @@ class BugBenchTest {
             "replication.TORN_TAIL_VOTES",
             "replication.ACTOR_OUTLIVES_FAILED_STORE",
             "replication.HINT_NOTED_ONCE",
+            "ring.LOST_SOURCE_REPLACED_FROM_ONE",
             "shell.TORN_TAIL_VOTES",
             "shell.NEW_VOLUME_UNDER_OLD_ROWS",
             "shell.ABSENCE_UNNOTICED",
