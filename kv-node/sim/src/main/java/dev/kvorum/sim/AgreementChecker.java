@@ -11,7 +11,7 @@ import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.Scope;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
-import dev.kvorum.sim.check.Violation;
+import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Node;
 import java.util.HashMap;
 import java.util.Map;

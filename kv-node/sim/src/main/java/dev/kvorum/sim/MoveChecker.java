@@ -5,7 +5,7 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Move;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.sim.check.DotChecker;
-import dev.kvorum.sim.check.Violation;
+import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
 import java.util.List;

@@ -15,7 +15,7 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Loss;
-import dev.kvorum.sim.check.Violation;
+import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Node;
 import java.util.ArrayList;
 import java.util.HashMap;

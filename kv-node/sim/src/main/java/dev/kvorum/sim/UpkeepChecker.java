@@ -6,7 +6,7 @@ import dev.kvorum.core.lane.ReplicationMessage.HintKept;
 import dev.kvorum.core.lane.ReplicationMessage.KeepHint;
 import dev.kvorum.core.lane.ReplicationMessage.SweepDone;
 import dev.kvorum.core.lane.ReplicationMessage.SweepStep;
-import dev.kvorum.sim.check.Violation;
+import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Node;
 import java.util.HashMap;
 import java.util.HashSet;

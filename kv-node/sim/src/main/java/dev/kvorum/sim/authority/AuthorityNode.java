@@ -21,11 +21,11 @@ import dev.kvorum.core.node.EnrolmentInput;
 import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
-import dev.kvorum.sim.check.Violation;
 import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Life;
 import dev.kvorum.sim.engine.Victim;
+import dev.kvorum.sim.engine.Violation;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated node: its address, its disk, and the process that runs its part of the authority. */

@@ -6,6 +6,7 @@ import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Sibling;
+import dev.kvorum.sim.engine.Violation;
 import java.util.TreeSet;
 
 /**

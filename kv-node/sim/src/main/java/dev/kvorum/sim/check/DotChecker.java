@@ -11,6 +11,7 @@ import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.version.Version;
+import dev.kvorum.sim.engine.Violation;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

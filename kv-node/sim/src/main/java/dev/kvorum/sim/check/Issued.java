@@ -5,6 +5,7 @@ import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.version.Version;
+import dev.kvorum.sim.engine.Violation;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;

@@ -3,6 +3,7 @@ package dev.kvorum.sim.check;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Version;
+import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

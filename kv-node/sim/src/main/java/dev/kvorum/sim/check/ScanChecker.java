@@ -5,6 +5,7 @@ import dev.kvorum.core.node.link.ScanPosition;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Version;
+import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.WallClock;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package dev.kvorum.sim.check;
 
+import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.kvorum.sim.course;
 
 import dev.kvorum.core.step.InvariantViolation;
-import dev.kvorum.sim.check.Violation;
 import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Schedule;
 import dev.kvorum.sim.engine.Trail;
+import dev.kvorum.sim.engine.Violation;
 import org.jspecify.annotations.Nullable;
 
 /** One simulated run of one seed. It simulates a cluster with client data, a bare Raft group, or the authority. */

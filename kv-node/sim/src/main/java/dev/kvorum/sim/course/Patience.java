@@ -1,8 +1,8 @@
 package dev.kvorum.sim.course;
 
-import dev.kvorum.sim.check.Violation;
 import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Schedule;
+import dev.kvorum.sim.engine.Violation;
 import java.util.function.BooleanSupplier;
 
 /**

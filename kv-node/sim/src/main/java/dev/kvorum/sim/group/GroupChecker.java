@@ -18,7 +18,7 @@ import dev.kvorum.core.consensus.packet.ConsensusMessage.PreVoteReply;
 import dev.kvorum.core.consensus.packet.ConsensusMessage.VoteReply;
 import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import dev.kvorum.core.wire.WireReader;
-import dev.kvorum.sim.check.Violation;
+import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

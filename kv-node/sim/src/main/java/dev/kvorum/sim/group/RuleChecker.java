@@ -8,7 +8,7 @@ import dev.kvorum.core.consensus.log.Mark;
 import dev.kvorum.core.consensus.log.Position;
 import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.core.wire.WireReader;
-import dev.kvorum.sim.check.Violation;
+import dev.kvorum.sim.engine.Violation;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

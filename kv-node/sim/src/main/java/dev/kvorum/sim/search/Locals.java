@@ -21,7 +21,7 @@ import dev.kvorum.core.consensus.packet.ConsensusMessage.Vote;
 import dev.kvorum.core.consensus.packet.ConsensusMessage.VoteReply;
 import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import dev.kvorum.core.step.InvariantViolation;
-import dev.kvorum.sim.check.Violation;
+import dev.kvorum.sim.engine.Violation;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

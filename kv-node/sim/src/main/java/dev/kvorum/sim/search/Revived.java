@@ -22,7 +22,7 @@ import dev.kvorum.core.consensus.packet.ConsensusMessage.VoteReply;
 import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.WireWriter;
-import dev.kvorum.sim.check.Violation;
+import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.kvorum.sim.search;
 
 import dev.kvorum.core.consensus.Role;
-import dev.kvorum.sim.check.Violation;
+import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.BitSet;

@@ -3,7 +3,7 @@ package dev.kvorum.sim.swarm;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.ring.change.Move;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.sim.check.Violation;
+import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Node;
 import java.util.List;
 

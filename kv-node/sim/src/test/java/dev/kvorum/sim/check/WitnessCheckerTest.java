@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.sim.check.WitnessChecker.Shown;
+import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,4 +1,4 @@
-package dev.kvorum.sim.check;
+package dev.kvorum.sim.engine;
 
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +12,7 @@ public final class Violation extends RuntimeException {
         super(message);
     }
 
-    static void unless(boolean holds, String message, @Nullable Object... arguments) {
+    public static void unless(boolean holds, String message, @Nullable Object... arguments) {
         if (!holds) {
             throw new Violation(String.format(Locale.ROOT, message, arguments));
         }
