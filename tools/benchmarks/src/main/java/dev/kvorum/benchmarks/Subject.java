@@ -87,7 +87,7 @@ final class Subject {
 
     @Option(
             names = "--default-jit",
-            description = "starts the nodes without huge pages and limits on the JIT, as d0d75e2 does;"
+            description = "starts the nodes without huge pages and limits of inlining, as d0d75e2 does;"
                     + " with --against, only those of the other build")
     private boolean hasDefaultJit;
 

@@ -118,21 +118,11 @@ enum Program {
     /**
      * JVM flags for the JIT compiler. A node limits inlining: otherwise the JIT builds a few huge methods, and
      * recompiles them whenever a new kind of message arrives. That keeps a new node on few cores slow for a long time.
-     * For the same reason a method must run ten times as often as usual before the C2 compiler takes it, or a ring
-     * change would spend a third of its processor time on compiling code that it hardly needs.
      * The operator does so little work that it uses only the C1 compiler.
      */
     private List<String> compiler() {
         return switch (this) {
-            case KV_NODE ->
-                List.of(
-                        "-XX:MaxInlineLevel=5",
-                        "-XX:InlineSmallCode=1000",
-                        "-XX:FreqInlineSize=150",
-                        "-XX:Tier4InvocationThreshold=50000",
-                        "-XX:Tier4MinInvocationThreshold=6000",
-                        "-XX:Tier4CompileThreshold=150000",
-                        "-XX:Tier4BackEdgeThreshold=400000");
+            case KV_NODE -> List.of("-XX:MaxInlineLevel=5", "-XX:InlineSmallCode=1000", "-XX:FreqInlineSize=150");
             case OPERATOR -> List.of("-XX:TieredStopAtLevel=1");
         };
     }

@@ -1,6 +1,5 @@
 package dev.kvorum.benchmarks.servers;
 
-import dev.kvorum.core.ring.Feature;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +26,7 @@ public final class KvorumCluster implements Servers {
      * @param loops event loops of each node; null leaves the choice to the node
      * @param read the consistency level of reads in the default bucket, since the Redis protocol cannot choose one for
      *     a request
-     * @param hasDefaultJit whether the nodes run without the huge pages and limits on the JIT of their container image
+     * @param hasDefaultJit whether the nodes run without the huge pages and inlining limits of their container image
      */
     public record Shape(Path jar, int nodes, @Nullable Integer loops, String read, boolean hasDefaultJit) {}
 
@@ -37,13 +35,6 @@ public final class KvorumCluster implements Servers {
             "-XX:InlineSmallCode=1000",
             "-XX:FreqInlineSize=150",
             "-XX:+UseTransparentHugePages");
-
-    /** What the image has besides from release 0.2.0 on, the first with streams. */
-    private static final List<String> LATE_C2 = List.of(
-            "-XX:Tier4InvocationThreshold=50000",
-            "-XX:Tier4MinInvocationThreshold=6000",
-            "-XX:Tier4CompileThreshold=150000",
-            "-XX:Tier4BackEdgeThreshold=400000");
 
     /** The number of zones. It is also the replication factor, and the number of voters. */
     private static final int ZONES = 3;
@@ -59,7 +50,6 @@ public final class KvorumCluster implements Servers {
     private final OwnProcesses processes;
     private final Shape shape;
     private final String subnet;
-    private final int level;
     private final KvorumAdmin admin;
     private JsonObject document = new JsonObject();
     private Map<String, String> settings = Map.of();
@@ -68,7 +58,6 @@ public final class KvorumCluster implements Servers {
         this.processes = processes;
         this.shape = shape;
         this.subnet = subnet;
-        this.level = FeatureLevel.knownTo(shape.jar());
         this.admin = new KvorumAdmin(this::host);
     }
 
@@ -96,6 +85,7 @@ public final class KvorumCluster implements Servers {
                 IntStream.range(0, shape.nodes()).mapToObj(this::awaitIdentity).toList();
         document = document(nodes, shape.read());
         IntStream.range(0, shape.nodes()).forEach(node -> admin.found(node, document));
+        int level = FeatureLevel.knownTo(shape.jar());
         for (int node = 0; node < shape.nodes(); node++) {
             int asked = node;
             processes.await(node, patience(), () -> admin.isReady(asked) && admin.featureLevel(asked) >= level);
@@ -220,16 +210,9 @@ public final class KvorumCluster implements Servers {
                 "-jar",
                 shape.jar().toString());
         if (!shape.hasDefaultJit()) {
-            builder.command().addAll(1, tuning(level));
+            builder.command().addAll(1, TUNING);
         }
         return builder;
-    }
-
-    /** The flags for speed that the image of a build has, by the highest feature level that it knows. */
-    static List<String> tuning(int level) {
-        return level < Feature.STREAMS.level()
-                ? TUNING
-                : Stream.concat(TUNING.stream(), LATE_C2.stream()).toList();
     }
 
     /** Waits until the node answers. Returns its id, zone and addresses, as the bootstrap document lists them. */

@@ -1,6 +1,5 @@
 package dev.kvorum.benchmarks.servers;
 
-import dev.kvorum.core.ring.Feature;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
 import java.nio.file.Files;
@@ -29,6 +28,10 @@ public final class LoneNode implements AutoCloseable {
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:+UseSerialGC",
             "-XX:+UseCompactObjectHeaders",
+            "-XX:+UseTransparentHugePages",
+            "-XX:MaxInlineLevel=5",
+            "-XX:InlineSmallCode=1000",
+            "-XX:FreqInlineSize=150",
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow");
 
@@ -83,7 +86,6 @@ public final class LoneNode implements AutoCloseable {
 
     private ProcessBuilder command(Map<String, String> settings) {
         List<String> java = new ArrayList<>(FLAGS);
-        java.addAll(KvorumCluster.tuning(Feature.KNOWN_LEVEL));
         java.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         if (cgroup == null) {
             java.add("-XX:MaxRAM=" + limitBytes);

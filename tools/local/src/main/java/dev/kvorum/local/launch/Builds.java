@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 record Builds(Program node, Program operator) {
 
     // JVM flags for a node of the local cluster. Heap and metaspace start large enough, because growing them would
-    // pause a starting node for half a second. Huge pages and the limits on the JIT are those of the container image:
+    // pause a starting node for half a second. Huge pages and the limits on inlining are those of the container image:
     // the first make requests cheaper, the second shorten JIT compilation after a start.
     private static final List<String> NODE = List.of(
             "-Xms256m",
@@ -24,11 +24,7 @@ record Builds(Program node, Program operator) {
             "-Xlog:pagesize=off",
             "-XX:MaxInlineLevel=5",
             "-XX:InlineSmallCode=1000",
-            "-XX:FreqInlineSize=150",
-            "-XX:Tier4InvocationThreshold=50000",
-            "-XX:Tier4MinInvocationThreshold=6000",
-            "-XX:Tier4CompileThreshold=150000",
-            "-XX:Tier4BackEdgeThreshold=400000");
+            "-XX:FreqInlineSize=150");
 
     private static final List<String> OPERATOR = List.of("-Xmx256m", "-XX:TieredStopAtLevel=1");
 
