@@ -4,12 +4,14 @@ import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.state.Draft;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.authority.state.ShardState;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.ring.change.Move;
 import dev.kvorum.core.ring.change.RingChange;
 import dev.kvorum.core.ring.change.RingTarget;
 import dev.kvorum.core.ring.change.Row;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -50,18 +52,38 @@ final class Moves {
             }
         }
         boolean isDone = true;
+        List<Row> due = new ArrayList<>();
         for (ShardState shard : List.copyOf(draft.shards)) {
             boolean rests = shard.row().move() == null && shard.isSettled();
             boolean isThere = shard.row().replicas().equals(wanted(shard.row()));
             isDone &= rests && isThere;
             if (rests && !isThere) {
-                begin(shard.row());
+                due.add(shard.row());
             }
         }
+        inOrder(due).forEach(this::begin);
         activateRelievedNodes();
         if (isDone) {
             draft.history = draft.history.ended(RingChange.State.DONE);
         }
+    }
+
+    /**
+     * Puts the shards with the most moves first, because the moves of a shard follow each other. Otherwise a few such
+     * shards would be left at the end, while the nodes idle. Older builds go by the shards' numbers alone.
+     */
+    private List<Row> inOrder(List<Row> rows) {
+        if (draft.featureLevel < Feature.STREAMS.level()) {
+            return rows;
+        }
+        TreeMap<Integer, List<Row>> byMoves = new TreeMap<>();
+        for (Row row : rows) {
+            int moves = target.movesFrom(row);
+            byMoves.computeIfAbsent(moves, first -> new ArrayList<>()).add(row);
+        }
+        List<Row> ordered = new ArrayList<>(rows.size());
+        byMoves.descendingMap().values().forEach(ordered::addAll);
+        return ordered;
     }
 
     private List<NodeId> wanted(Row row) {
@@ -92,7 +114,9 @@ final class Moves {
             draft.announce(row.advancedTo(Move.Stage.CANCELLING));
         } else {
             occupy(move);
-            draft.put(shard.with(row.withMove(move.withRate(limits.bytesPerSecond()))));
+            if (move.bytesPerSecond() != limits.bytesPerSecond()) {
+                draft.put(shard.with(row.withMove(move.withRate(limits.bytesPerSecond()))));
+            }
         }
     }
 

@@ -37,7 +37,16 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table) {
     public int movesFrom(List<Row> rows) {
         int moves = 0;
         for (int shard = 0; shard < table.size(); shard++) {
-            moves += missingIn(rows.get(shard).readSet(), table.get(shard)).size();
+            moves += movesFrom(rows.get(shard));
+        }
+        return moves;
+    }
+
+    /** The same for one shard. */
+    public int movesFrom(Row row) {
+        int moves = 0;
+        for (NodeId wanted : table.get(row.shard())) {
+            moves += row.readSet().contains(wanted) ? 0 : 1;
         }
         return moves;
     }

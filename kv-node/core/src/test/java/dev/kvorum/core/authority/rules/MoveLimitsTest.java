@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests how many moves begin, and at which rate, when node 3 is to take half of the 256 shards of node 0. */
+/** Tests how many moves begin, and at which rate, when new nodes are to take some of 256 shards. */
 class MoveLimitsTest {
 
     private static final long MI = 1 << 20;
@@ -27,7 +27,7 @@ class MoveLimitsTest {
 
     @BeforeEach
     void updateAndSplit() {
-        for (int node = 0; node < 4; node++) {
+        for (int node = 0; node < 6; node++) {
             Start old = Cluster.start(node, 100 + node, 2);
             cluster.apply(new Command.Register(
                     new Start(old.clusterId(), old.generation(), old.node(), old.volume(), Feature.KNOWN_LEVEL)));
@@ -66,9 +66,38 @@ class MoveLimitsTest {
         assertThat(moves()).hasSize(16).allMatch(move -> move.bytesPerSecond() == 128 * MI);
     }
 
+    @Test
+    void shardsWithTheMostMovesBeginFirstOnceShardsAreStreamed() {
+        must(new Command.RaiseFeatureLevel(Feature.STREAMS.level()));
+        growTo(6);
+
+        assertThat(cluster.state.rows().stream().filter(row -> row.move() != null))
+                .hasSize(48)
+                .allMatch(row -> movesOf(row) >= 2);
+    }
+
+    @Test
+    void shardsBeginByTheirNumbersBesideOlderBuilds() {
+        growTo(6);
+
+        assertThat(cluster.state.rows().stream().filter(row -> row.move() != null))
+                .hasSize(6)
+                .allMatch(row -> row.shard() < 16);
+    }
+
+    private int movesOf(Row row) {
+        return cluster.state.history().target().movesFrom(row);
+    }
+
+    /** Node 3 takes half of the shards of node 0. */
     private void grow() {
-        Weights four = Weights.of(IntStream.range(0, 4).mapToObj(Cluster::place).toList());
-        must(RingPlan.of(cluster.state, four).command("", 0));
+        growTo(4);
+    }
+
+    private void growTo(int nodes) {
+        Weights all =
+                Weights.of(IntStream.range(0, nodes).mapToObj(Cluster::place).toList());
+        must(RingPlan.of(cluster.state, all).command("", 0));
     }
 
     private void must(Command command) {
