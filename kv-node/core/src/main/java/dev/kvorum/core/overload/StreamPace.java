@@ -12,6 +12,9 @@ public final class StreamPace {
     /** A loop that is late by this much slows its clients noticeably. Shorter delays occur on any busy host. */
     static final int LAG_MS = 20;
 
+    /** A shorter lag takes away at most a third of the configured limit. Every node that has just started has them. */
+    static final int LONG_LAG_MS = 100;
+
     /** The limit is halved at most once in this time, so that one pause, which all loops report, counts once. */
     static final int SETTLE_MS = 100;
 
@@ -42,7 +45,9 @@ public final class StreamPace {
     /** An event loop that works for clients ran late by this much. */
     public void onLag(long nowMs, long lagMs) {
         if (lagMs >= LAG_MS && (!wasLowered || nowMs - loweredAtMs >= SETTLE_MS)) {
-            loweredBytesPerSecond = Math.max(LEAST_BYTES_PER_SECOND, bytesPerSecond(nowMs) / 2);
+            long present = bytesPerSecond(nowMs);
+            long least = lagMs >= LONG_LAG_MS ? 0 : Math.min(present, mostBytesPerSecond * 2 / 3);
+            loweredBytesPerSecond = Math.max(Math.max(LEAST_BYTES_PER_SECOND, least), present / 2);
             loweredAtMs = nowMs;
             wasLowered = true;
         }

@@ -3,6 +3,7 @@ package dev.kvorum.core.overload;
 import static dev.kvorum.core.overload.StreamPace.BURST_MS;
 import static dev.kvorum.core.overload.StreamPace.LAG_MS;
 import static dev.kvorum.core.overload.StreamPace.LEAST_BYTES_PER_SECOND;
+import static dev.kvorum.core.overload.StreamPace.LONG_LAG_MS;
 import static dev.kvorum.core.overload.StreamPace.SETTLE_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -61,6 +62,22 @@ class StreamPaceTest {
     }
 
     @Test
+    void shortLagsTakeAwayOnlyAThirdOfTheLimit() {
+        for (long nowMs = 0; nowMs <= 5_000; nowMs += SETTLE_MS) {
+            pace.onLag(nowMs, LONG_LAG_MS - 1);
+        }
+        assertThat(pace.bytesPerSecond(5_000)).isEqualTo(MOST * 2 / 3);
+    }
+
+    @Test
+    void aShortLagAfterLongOnesDoesNotRaiseTheLimit() {
+        long nowMs = lagFor(1_000) + SETTLE_MS;
+        long before = pace.bytesPerSecond(nowMs);
+        pace.onLag(nowMs, LAG_MS);
+        assertThat(pace.bytesPerSecond(nowMs)).isEqualTo(before);
+    }
+
+    @Test
     void theLimitIsBackFourSecondsAfterTheLastLag() {
         long nowMs = lagFor(60_000);
         assertThat(pace.bytesPerSecond(nowMs)).isEqualTo(LEAST_BYTES_PER_SECOND);
@@ -76,7 +93,7 @@ class StreamPaceTest {
 
     private long lagFor(int durationMs) {
         for (int passedMs = 0; passedMs <= durationMs; passedMs += SETTLE_MS) {
-            pace.onLag(START_MS + passedMs, LAG_MS);
+            pace.onLag(START_MS + passedMs, LONG_LAG_MS);
         }
         return START_MS + durationMs;
     }
