@@ -47,6 +47,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -400,12 +401,13 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
     private void report() {
         AuthorityState known = keeper.durable().state();
         VolumeId volume = registration.start().volume().volume();
-        report(Purpose.BARRIER, barrierPace, adoption.report(known, self, volume));
-        report(Purpose.REBUILT, rebuiltPace, adoption.reportRebuilt(known, self, volume));
+        report(Purpose.BARRIER, barrierPace, () -> adoption.report(known, self, volume));
+        report(Purpose.REBUILT, rebuiltPace, () -> adoption.reportRebuilt(known, self, volume));
     }
 
-    private void report(Purpose purpose, ReportPace pace, @Nullable Command report) {
-        if (report != null && !submissions.has(purpose) && pace.allows(nowMs, report, keeper.durable())) {
+    private void report(Purpose purpose, ReportPace pace, Supplier<@Nullable Command> news) {
+        Command report = submissions.has(purpose) ? null : news.get();
+        if (report != null && pace.allows(nowMs, report, keeper.durable())) {
             pace.onSent(nowMs);
             trace(new AuthorityTrace.Asked(report));
             ask(report, purpose);

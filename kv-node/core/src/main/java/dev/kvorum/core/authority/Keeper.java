@@ -68,7 +68,7 @@ final class Keeper {
                 "the applied index went back from %s to %s",
                 durable.index(),
                 newest.index());
-        underWay = StateForm.batch(stored.sections(), newest);
+        underWay = StateForm.batch(stored, durable.state(), newest);
         leadsTo = newest;
         out.accept(new AuthorityEffect.Store(++opId, underWay));
     }

@@ -73,8 +73,9 @@ final class ReportPace {
     }
 
     private static Stream<ShardState> missingAt(NodeId node, Stream<ShardState> shards) {
-        return shards.filter(
-                shard -> shard.entry().isReplica(node) && !shard.row().isComplete(node));
+        return shards.filter(shard -> !shard.row().isWhole()
+                && shard.entry().isReplica(node)
+                && !shard.row().isComplete(node));
     }
 
     private static Stream<ShardState> shards(List<ShardEpoch> reported, AuthorityState state) {

@@ -102,7 +102,7 @@ public final class MissingShards {
         Row row = here.table().row(shard);
         boolean isSettled = here.table().isSettled(shard);
         boolean isReported = rebuilt.getOrDefault(shard, 0L) == row.epoch();
-        if (!lane.owns(shard) || !isSettled || isReported || row.loss() == Loss.POSSIBLE || copies.has(shard)) {
+        if (!isSettled || isReported || row.loss() == Loss.POSSIBLE || copies.has(shard)) {
             return;
         }
         copies.add(shard);

@@ -3,6 +3,7 @@ package dev.kvorum.core.ring;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies a node for as long as its data directory exists: 160 bits, written as 40 hex digits. Never an address and
@@ -55,6 +56,17 @@ public record NodeId(long high, long middle, int low) implements Comparable<Node
         }
         int byMiddle = Long.compareUnsigned(middle, that.middle);
         return byMiddle != 0 ? byMiddle : Integer.compareUnsigned(low, that.low);
+    }
+
+    /** A record's own methods are slow until the JIT has optimised them, and a new node compares ids all the time. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof NodeId that && high == that.high && middle == that.middle && low == that.low;
+    }
+
+    @Override
+    public int hashCode() {
+        return (Long.hashCode(high) * 31 + Long.hashCode(middle)) * 31 + low;
     }
 
     @Override

@@ -311,10 +311,16 @@ public final class Ring {
         Checks.require(
                 nodesById.size() == nodes.size(), "number of distinct ids", nodesById.size(), "name each node once");
         for (int shard = 0; shard < shards; shard++) {
-            ShardEntry entry = entries.get(shard);
+            requireConsistent(shard, entries.get(shard));
+        }
+    }
+
+    /** Builds the messages only for a wrong entry, because each step of a move makes a new ring. */
+    private void requireConsistent(int shard, ShardEntry entry) {
+        boolean known = nodesById.keySet().containsAll(entry.replicas());
+        if (!known || entry.shard() != shard || entry.epoch() < 1 || entry.epoch() > epoch) {
             Checks.require(entry.shard() == shard, "shard of entry " + shard, entry.shard(), "keep the table in order");
             Checks.requireRange("epoch of shard " + shard, entry.epoch(), 1, epoch);
-            boolean known = nodesById.keySet().containsAll(entry.replicas());
             Checks.require(known, "replicas of shard " + shard, entry.replicas(), "name only nodes of the ring");
         }
     }

@@ -57,7 +57,7 @@ public final class Links {
         changed = true;
     }
 
-    public void onRingChanged() {
+    public void onNodesChanged() {
         changed = true;
     }
 

@@ -1,5 +1,6 @@
 package dev.kvorum.core.shard;
 
+import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.ReplicationInput.RingChanged;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
@@ -14,14 +15,17 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 
 /**
  * The ring, the rows and the bucket settings, indexed for look-ups by shard and key. Tells, for example, whether this
- * node may coordinate a shard, and how many replicas must be read. Built anew whenever any of these inputs changes.
+ * node may coordinate a shard, and how many replicas must be read. Each lane builds one whenever any of these inputs
+ * changes, and indexes only its own shards: for the others, this node counts as no replica.
  */
 public final class Table {
 
+    private final Lane lane;
     private final Ring ring;
     private final List<BucketSettings> buckets;
     private final List<Row> rows;
@@ -35,18 +39,20 @@ public final class Table {
 
     private record Place(int shard, NodeId replica) {}
 
-    public Table(NodeId self, RingChanged told) {
+    public Table(NodeId self, Lane lane, RingChanged told) {
+        this.lane = lane;
         this.ring = told.ring();
         this.buckets = told.buckets();
         this.rows = told.rows();
         this.features = told.features();
         this.unsettled = told.unsettled();
         this.own = new boolean[ring.shards()];
-        for (Row row : rows) {
-            own[row.shard()] = row.isComplete(self);
-            read.set(row.shard(), row.voters().contains(self));
-            if (!row.isComplete(self) && row.entry().isReplica(self)) {
-                lacking.add(row.shard());
+        for (int shard = lane.number(); shard < own.length; shard += lane.lanes()) {
+            Row row = row(shard);
+            own[shard] = row.isComplete(self);
+            read.set(shard, row.voters().contains(self));
+            if (!own[shard] && row.entry().isReplica(self)) {
+                lacking.add(shard);
             }
         }
         this.weakestWrite = weakest(buckets, ring.factor());
@@ -98,7 +104,7 @@ public final class Table {
         return read.get(shard);
     }
 
-    /** The shards that are assigned to this node, but whose data it has yet to copy from other replicas. */
+    /** The lane's shards that are assigned to this node, but whose data it has yet to copy from other replicas. */
     public List<Integer> lacking() {
         return lacking;
     }
@@ -166,11 +172,11 @@ public final class Table {
 
     // ---- what changed
 
-    /** The shards that are new since the former table, or whose row differs from it. */
+    /** The lane's shards that are new since the former table, or whose row differs from it. */
     public List<Integer> changedSince(Table former) {
         List<Integer> changed = new ArrayList<>();
-        for (int shard = 0; shard < ring.shards(); shard++) {
-            if (!former.hasShard(shard) || !row(shard).equals(former.row(shard))) {
+        for (int shard = lane.number(); shard < ring.shards(); shard += lane.lanes()) {
+            if (!former.hasShard(shard) || !Objects.equals(row(shard), former.row(shard))) {
                 changed.add(shard);
             }
         }

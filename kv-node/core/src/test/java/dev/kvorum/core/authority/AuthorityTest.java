@@ -217,7 +217,7 @@ class AuthorityTest {
 
     private Authority leading(AuthorityState state) {
         StoredState stored = StoredState.EMPTY.with(
-                StateForm.batch(StoredState.EMPTY.sections(), new StateForm.Snapshot(4, 1, state)));
+                StateForm.batch(StoredState.EMPTY, AuthorityState.EMPTY, new StateForm.Snapshot(4, 1, state)));
         Authority leader = new Authority(
                 new Arrival.Kept(start(0, 100, 2)),
                 Cluster.document(3),

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class MoveTimes {
 
+    /** To count the moves that are left takes a look at every shard, and a change brings many states a second. */
+    private static final int COUNT_EVERY_MS = 500;
+
     /** A ring change, for as long as its conditions stay the same. */
     private record Stretch(String change, Conditions conditions, MoveClock clock) {}
 
@@ -30,6 +33,7 @@ final class MoveTimes {
     private final Map<Boolean, MoveSpeed> speeds = new HashMap<>();
 
     private @Nullable Stretch running;
+    private long countedMs;
 
     MoveTimes(Function<AuthorityState, Future<Long>> shardBytes) {
         this.shardBytes = shardBytes;
@@ -43,15 +47,23 @@ final class MoveTimes {
     synchronized void onAdopted(long nowMs, AuthorityState state) {
         RingChange change = state.history().running();
         Stretch former = running;
-        int left = state.history().target().mostMovesOfANode(state.rows());
         if (former != null && isGoingOn(former, state)) {
-            former.clock().onProgress(nowMs, left);
+            if (nowMs - countedMs >= COUNT_EVERY_MS) {
+                former.clock().onProgress(nowMs, countMovesLeft(nowMs, state));
+            }
             return;
         }
-        running = change == null ? null : new Stretch(change.id(), conditions(state), new MoveClock(nowMs, left));
+        running = change == null
+                ? null
+                : new Stretch(change.id(), conditions(state), new MoveClock(nowMs, countMovesLeft(nowMs, state)));
         if (former != null) {
             shardBytes.apply(state).onSuccess(bytes -> learn(former, bytes));
         }
+    }
+
+    private int countMovesLeft(long nowMs, AuthorityState state) {
+        countedMs = nowMs;
+        return state.history().target().mostMovesOfANode(state.rows());
     }
 
     private static boolean isGoingOn(Stretch stretch, AuthorityState state) {

@@ -105,7 +105,7 @@ public record ShardState(Row row, SortedSet<NodeId> awaited) {
     void write(WireWriter out) {
         out.putVar(row.epoch());
         write(row.replicas(), out);
-        write(row.incomplete(), out);
+        write(row.isWhole() ? List.of() : row.incomplete(), out);
         write(awaited, out);
         Move move = row.move();
         out.putByte(LOSSES.indexOf(row.loss()) + (move == null ? 0 : MOVING));

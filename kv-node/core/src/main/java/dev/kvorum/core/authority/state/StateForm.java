@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -88,10 +89,14 @@ public final class StateForm {
     /**
      * The disk write that turns the stored state {@code before} into {@code after}. The encoded state is divided into
      * sections, and the batch contains only those that differ.
+     *
+     * @param stored the encoded form of {@code before}
      */
-    public static StoreBatch batch(SortedMap<Integer, byte[]> before, Snapshot after) {
-        SortedMap<Integer, byte[]> changed = sections(after.state());
-        changed.entrySet().removeIf(section -> Arrays.equals(section.getValue(), before.get(section.getKey())));
+    public static StoreBatch batch(StoredState stored, AuthorityState before, Snapshot after) {
+        SortedMap<Integer, byte[]> changed = sections(before, after.state());
+        changed.entrySet()
+                .removeIf(
+                        each -> Arrays.equals(each.getValue(), stored.sections().get(each.getKey())));
         return new StoreBatch(after.index(), after.term(), changed);
     }
 
@@ -129,6 +134,11 @@ public final class StateForm {
      * under its own key.
      */
     public static SortedMap<Integer, byte[]> sections(AuthorityState state) {
+        return sections(AuthorityState.EMPTY, state);
+    }
+
+    /** Leaves out those of the large sections that are as they were before. */
+    private static SortedMap<Integer, byte[]> sections(AuthorityState before, AuthorityState state) {
         TreeMap<Integer, byte[]> sections = new TreeMap<>();
         sections.put(HEAD, head(state));
         WireWriter recents = new WireWriter();
@@ -142,16 +152,23 @@ public final class StateForm {
         nodes.putVar(state.nodes().size());
         state.nodes().values().forEach(node -> node.write(nodes));
         sections.put(NODES, nodes.toBytes());
-        if (!state.history().equals(RingHistory.NONE)) {
+        if (!Objects.equals(state.history(), before.history())) {
             sections.put(HISTORY, state.history().encode());
         }
-        for (int first = 0; first < state.shards().size(); first += SHARDS_EACH) {
-            WireWriter out = new WireWriter();
-            int end = Math.min(state.shards().size(), first + SHARDS_EACH);
-            state.shards().subList(first, end).forEach(shard -> shard.write(out));
-            sections.put(FIRST_SHARDS + first / SHARDS_EACH, out.toBytes());
-        }
+        putShards(before.shards(), state.shards(), sections);
         return sections;
+    }
+
+    private static void putShards(List<ShardState> before, List<ShardState> shards, Map<Integer, byte[]> sections) {
+        for (int first = 0; first < shards.size(); first += SHARDS_EACH) {
+            int end = Math.min(shards.size(), first + SHARDS_EACH);
+            List<ShardState> section = shards.subList(first, end);
+            if (before.size() != shards.size() || !section.equals(before.subList(first, end))) {
+                WireWriter out = new WireWriter();
+                section.forEach(shard -> shard.write(out));
+                sections.put(FIRST_SHARDS + first / SHARDS_EACH, out.toBytes());
+            }
+        }
     }
 
     private static byte[] head(AuthorityState state) {

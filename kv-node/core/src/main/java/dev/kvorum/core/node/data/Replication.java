@@ -67,6 +67,7 @@ import java.util.random.RandomGenerator;
 public final class Replication implements Machine<ReplicationInput, ReplicationEffect> {
 
     final LaneState here;
+    private final Lane lane;
     private final LocalObjects objects;
 
     final Links links;
@@ -89,6 +90,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
      * @param random generates the lane's actors. They must be unique, so two processes must never share a seed
      */
     public Replication(NodeId self, ReplicationConfig config, Lane lane, RandomGenerator random) {
+        this.lane = lane;
         here = new LaneState(self, config, lane, random);
         objects = new LocalObjects(here, new ObjectRouting(this));
 
@@ -284,7 +286,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
 
     private void onRingChanged(RingChanged change) {
         if (!here.hasRing() || change.ring().epoch() >= here.ring().epoch()) {
-            adopt(new Table(here.self, change));
+            adopt(new Table(here.self, lane, change));
         }
     }
 
@@ -292,7 +294,9 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         Table former = here.hasRing() ? here.table() : null;
         List<Integer> changed = former == null ? List.of() : table.changedSince(former);
         here.becomeTable(table);
-        links.onRingChanged();
+        if (former == null || !former.ring().nodes().equals(table.ring().nodes())) {
+            links.onNodesChanged();
+        }
         hints.onRingChanged();
 
         if (former != null && former.ring().shards() < table.ring().shards()) {

@@ -67,6 +67,11 @@ public record Row(
         return complete.contains(node);
     }
 
+    /** Whether every replica is complete. */
+    public boolean isWhole() {
+        return complete.size() == replicas().size();
+    }
+
     /** The incomplete replicas, which have lost their volume or are the target of a move. */
     public SortedSet<NodeId> incomplete() {
         TreeSet<NodeId> incomplete = new TreeSet<>(replicas());
@@ -81,7 +86,10 @@ public record Row(
      * and reads switch; then only the target can.
      */
     public List<NodeId> voters() {
-        return hasTwoSets() ? complete.stream().filter(readSet()::contains).toList() : complete;
+        if (!hasTwoSets() || !isComplete(replicas().getLast())) {
+            return complete;
+        }
+        return complete.stream().filter(readSet()::contains).toList();
     }
 
     /** Whether writes must reach an old and a new replica set, because a replica is moving. */
@@ -185,7 +193,11 @@ public record Row(
      * @param chosen tells whether a replica backs the home
      */
     public boolean isEnoughToStayHome(Predicate<NodeId> chosen) {
-        return 2 * readSet().stream().filter(chosen).count() > factor();
+        int backers = 0;
+        for (NodeId replica : readSet()) {
+            backers += chosen.test(replica) ? 1 : 0;
+        }
+        return 2 * backers > factor();
     }
 
     /** Whether any two write quorums of this size have a replica in common. */

@@ -76,10 +76,11 @@ class RulesPropertyTest {
                 straight = rules.apply(
                                 straight, i + 1, Submission.decode(log.get(i).encode()))
                         .state();
+                AuthorityState before = stored;
                 stored = rules.apply(stored, i + 1, log.get(i)).state();
                 StateForm.Snapshot snapshot = new StateForm.Snapshot(i + 1, 1, stored);
                 disk = disk.with(StoreBatch.decode(
-                        StateForm.batch(disk.sections(), snapshot).encode()));
+                        StateForm.batch(disk, before, snapshot).encode()));
                 stored = i % 2 == 0
                         ? disk.read().state()
                         : StateForm.decode(StateForm.encode(snapshot)).state();
