@@ -4,7 +4,6 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.wire.MalformedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -26,12 +25,12 @@ public final class SlotImport implements AutoCloseable {
     private final StreamReader reader;
     private @Nullable ImportStep ended;
 
-    SlotImport(StoreParts parts, LevelZero levelZero, SlotRange slots, Path directory, Consumer<SlotImport> onEnded) {
+    SlotImport(StoreParts parts, LevelZero levelZero, SlotRange slots, TableFiles files, Consumer<SlotImport> onEnded) {
         this.parts = parts;
         this.levelZero = levelZero;
         this.slots = slots;
         this.onEnded = onEnded;
-        this.files = new TableFiles(parts.store(), directory);
+        this.files = files;
         this.objects = new ImportedObjects(slots, files, levelZero);
         this.reader = new StreamReader(objects);
     }

@@ -20,8 +20,8 @@ import org.rocksdb.SstFileWriter;
 
 /**
  * The table files of one import, in a directory of their own. They get the options that the family {@code data} has at
- * that moment, so they are small on a disk that is getting full. But they use LZ4, which takes much less processor time
- * than ZSTD.
+ * that moment, so they are small on a disk that is getting full. But {@link Compressing} chooses their
+ * compression.
  */
 final class TableFiles implements AutoCloseable {
 
@@ -31,17 +31,23 @@ final class TableFiles implements AutoCloseable {
     private static final long SYNC_EVERY_BYTES = 1 << 20;
 
     private final RocksStore store;
+    private final Compressing compressing;
     private final Path directory;
     private final List<String> paths = new ArrayList<>();
     private final NativeHandles handles = new NativeHandles();
     private @Nullable SstFileWriter writer;
 
-    /** How many more bytes the present file takes, before compression. */
-    private long roomBytes;
+    private CompressionType compression = CompressionType.NO_COMPRESSION;
+
+    /** How many bytes the present file has got, and how many it takes, before compression. */
+    private long givenBytes;
+
+    private long mostBytes;
 
     private boolean doubles;
 
-    TableFiles(RocksStore store, Path directory) {
+    TableFiles(RocksStore store, Compressing compressing, Path directory) {
+        this.compressing = compressing;
         this.store = store;
         this.directory = directory;
     }
@@ -61,19 +67,22 @@ final class TableFiles implements AutoCloseable {
     /** Keys must come in ascending order. */
     void put(byte[] key, byte[] value) throws IOException, RocksDBException {
         int bytes = key.length + value.length;
-        if (writer == null || bytes > roomBytes) {
+        if (writer == null || givenBytes + bytes > mostBytes) {
             finish();
             writer = begin();
         }
         writer.put(key, value);
-        roomBytes -= bytes;
+        givenBytes += bytes;
     }
 
     private SstFileWriter begin() throws IOException, RocksDBException {
         ColumnFamilyOptions family =
                 handles.own(store.family(Family.DATA).getDescriptor().getOptions());
         family.setBottommostCompressionType(CompressionType.DISABLE_COMPRESSION_OPTION);
-        roomBytes = Math.min(MOST_BYTES, family.targetFileSizeBase()) << (doubles ? paths.size() : 0);
+        compression = compressing.next();
+        family.setCompressionType(compression);
+        givenBytes = 0;
+        mostBytes = Math.min(MOST_BYTES, family.targetFileSizeBase()) << (doubles ? paths.size() : 0);
         Options options = handles.own(new Options(handles.own(new DBOptions()), family));
         EnvOptions writing = handles.own(new EnvOptions()).setBytesPerSync(SYNC_EVERY_BYTES);
         SstFileWriter begun = handles.own(new SstFileWriter(writing, options));
@@ -87,6 +96,7 @@ final class TableFiles implements AutoCloseable {
     void finish() throws RocksDBException {
         if (writer != null) {
             writer.finish();
+            compressing.onFile(compression, givenBytes, writer.fileSize());
             writer = null;
             handles.close();
         }

@@ -24,6 +24,7 @@ public final class Transfers {
     private final StoreParts parts;
     private final Gate gate;
     private final LevelZero levelZero;
+    private final Compressing compressing = new Compressing();
     private final Set<SlotExport> exports = ConcurrentHashMap.newKeySet();
     private final Set<SlotImport> imports = ConcurrentHashMap.newKeySet();
     private final AtomicLong lastImport = new AtomicLong();
@@ -50,7 +51,8 @@ public final class Transfers {
     /** Begins an import into these slots. */
     public SlotImport begin(SlotRange slots) {
         Path directory = parts.volume().names().imports().resolve(Long.toString(lastImport.incrementAndGet()));
-        SlotImport begun = new SlotImport(parts, levelZero, slots, directory, imports::remove);
+        TableFiles files = new TableFiles(parts.store(), compressing, directory);
+        SlotImport begun = new SlotImport(parts, levelZero, slots, files, imports::remove);
         if (!whileOpen(() -> imports.add(begun))) {
             begun.close();
         }

@@ -14,7 +14,9 @@ import dev.kvorum.storage.rocks.RocksOptions;
 import dev.kvorum.storage.rocks.RocksStore;
 import dev.kvorum.storage.rocks.StorageConfig;
 import dev.kvorum.storage.rocks.StoredKey;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,6 +41,7 @@ class TablesIT {
     private final Path directory;
     private final RocksStore store;
     private final Gate gate = new Gate();
+    private final Compressing compressing = new Compressing();
     private final LevelZero levelZero;
 
     TablesIT(@TempDir Path directory) throws RocksDBException {
@@ -55,7 +58,7 @@ class TablesIT {
 
     @Test
     void filesHaveTheSizeIndexAndFilterOfTheStoresOwnButNoZstd() throws Exception {
-        try (TableFiles files = new TableFiles(store, directory.resolve("import"));
+        try (TableFiles files = new TableFiles(store, compressing, directory.resolve("import"));
                 Options options = new Options();
                 SstFileReader reader = new SstFileReader(options)) {
             for (byte key = 0; key < 25; key++) {
@@ -74,6 +77,19 @@ class TablesIT {
     }
 
     @Test
+    void compressionPausesAfterAFileOfRandomValues() throws Exception {
+        byte[] value = new byte[600_000];
+        new SplittableRandom(1).nextBytes(value);
+        try (TableFiles files = new TableFiles(store, compressing, directory.resolve("import"))) {
+            files.put(new byte[] {1}, value);
+            files.put(new byte[] {2}, new byte[value.length]);
+            files.finish();
+
+            assertThat(Files.size(Path.of(files.paths().getLast()))).isGreaterThan(value.length);
+        }
+    }
+
+    @Test
     void largeImportIntoLevelZeroHasTooFewFilesToSlowWritesDown() throws Exception {
         SlotRange slots = new SlotRange(1, Slots.COUNT - 1);
         store.putDurably(Family.DATA, StoredKey.firstOf(0), new byte[1]);
@@ -81,7 +97,7 @@ class TablesIT {
         store.flush();
         store.compact(SlotRange.ALL);
         Key key = new Key(0, new byte[] {1});
-        try (TableFiles files = new TableFiles(store, directory.resolve("import"))) {
+        try (TableFiles files = new TableFiles(store, compressing, directory.resolve("import"))) {
             new ImportedObjects(slots, files, levelZero)
                     .receive(StoredKey.of(key.slot(), 0, new byte[] {1}), KvObject.ABSENT.encode());
             for (byte number = 0; number < 120; number++) {
