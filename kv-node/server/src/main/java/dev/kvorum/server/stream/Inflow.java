@@ -13,6 +13,7 @@ import dev.kvorum.storage.transfer.ImportStep;
 import dev.kvorum.storage.transfer.SlotImport;
 import dev.kvorum.storage.transfer.Transfers;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -97,7 +98,9 @@ final class Inflow {
 
     private int add(Chunk chunk, SlotImport files) throws IOException {
         try {
-            check(files.add(chunk.bytes().nioBuffer()));
+            for (ByteBuffer part : chunk.bytes().nioBuffers()) {
+                check(files.add(part));
+            }
             LOG.debug("{} has written a chunk", pull);
             return chunk.bytes().readableBytes();
         } finally {

@@ -8,6 +8,7 @@ import dev.kvorum.server.stream.StreamMessage.Request;
 import dev.kvorum.storage.transfer.ExportStep;
 import dev.kvorum.storage.transfer.SlotExport;
 import dev.kvorum.storage.transfer.Transfers;
+import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -54,20 +55,28 @@ final class Outflow {
     }
 
     private void send(SlotExport export, Traffic.Direction traffic) throws IOException {
-        ByteBuffer chunk = ByteBuffer.allocate(StreamMessage.CHUNK_BYTES);
-        for (long sent = 0; !verdict.isDone() && fill(chunk, export); sent++) {
-            if (sent >= StreamMessage.WINDOW) {
-                connection.receive(More.class);
+        for (long sent = 0; !verdict.isDone(); sent++) {
+            ByteBuf chunk = StreamConnection.newChunk();
+            try {
+                if (!fill(chunk, export)) {
+                    return;
+                }
+                if (sent >= StreamMessage.WINDOW) {
+                    connection.receive(More.class);
+                }
+                long restMs = traffic.spend(chunk.readableBytes(), request.bytesPerSecond());
+                connection.sendChunk(chunk);
+                connection.rest(restMs);
+            } finally {
+                chunk.release();
             }
-            int sizeBytes = chunk.remaining();
-            connection.sendChunk(chunk);
-            connection.rest(traffic.spend(sizeBytes, request.bytesPerSecond()));
         }
     }
 
-    private static boolean fill(ByteBuffer chunk, SlotExport export) throws IOException {
-        ExportStep step = export.next(chunk.clear());
-        chunk.flip();
+    private static boolean fill(ByteBuf chunk, SlotExport export) throws IOException {
+        ByteBuffer room = chunk.nioBuffer(0, chunk.capacity());
+        ExportStep step = export.next(room);
+        chunk.writerIndex(room.position());
         return switch (step) {
             case ExportStep.Chunk() -> true;
             case ExportStep.End ignored -> false;

@@ -17,7 +17,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandler;
+import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
@@ -41,8 +43,10 @@ final class StreamCodec {
 
     /** The handler that cuts the bytes of one connection into what {@link #read} takes. */
     static ChannelHandler framer() {
-        return new LengthFieldBasedFrameDecoder(
+        var framer = new LengthFieldBasedFrameDecoder(
                 HEAD_BYTES + StreamMessage.CHUNK_BYTES, 0, Integer.BYTES, 0, Integer.BYTES);
+        framer.setCumulator(ByteToMessageDecoder.COMPOSITE_CUMULATOR);
+        return framer;
     }
 
     static ByteBuf write(StreamMessage message) {
@@ -72,7 +76,8 @@ final class StreamCodec {
         CRC32C checksum = new CRC32C();
         checksum.update(CHUNK);
         checksum.update(bytes.nioBuffer());
-        ByteBuf head = Unpooled.buffer(HEAD_BYTES)
+        ByteBuf head = bytes.alloc()
+                .directBuffer(HEAD_BYTES)
                 .writeInt(Integer.BYTES + 1 + bytes.readableBytes())
                 .writeInt((int) checksum.getValue())
                 .writeByte(CHUNK);
@@ -108,7 +113,9 @@ final class StreamCodec {
         }
         int expected = frame.readInt();
         CRC32C checksum = new CRC32C();
-        checksum.update(frame.nioBuffer());
+        for (ByteBuffer part : frame.nioBuffers()) {
+            checksum.update(part);
+        }
         if ((int) checksum.getValue() != expected) {
             throw new MalformedException("a frame whose checksum does not match");
         }

@@ -8,14 +8,13 @@ import dev.kvorum.server.thread.Clock;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
-import io.netty.buffer.Unpooled;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
+import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.SimpleChannelInboundHandler;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +22,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,10 +38,15 @@ final class StreamConnection implements AutoCloseable {
     /** Netty's default allocator keeps no buffers as large as a chunk, so it would zero new memory for each. */
     private static final ByteBufAllocator BUFFERS = new PooledByteBufAllocator(true, 0, 1, 8 << 10, 8, 0, 0, false);
 
+    /** A read may take a whole chunk. */
+    private static final RecvByteBufAllocator READS =
+            new AdaptiveRecvByteBufAllocator(64, 1 << 10, StreamMessage.CHUNK_BYTES);
+
     private final EventLoop loop;
     private final long silenceMs;
     private final Allowance memory;
     private final Queue<StreamMessage> inbox = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger unwritten = new AtomicInteger();
     private final Semaphore news = new Semaphore(0);
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private volatile @Nullable Channel channel;
@@ -64,7 +69,7 @@ final class StreamConnection implements AutoCloseable {
         }
         loop.register(released).addListener(registered -> {
             channel = released;
-            released.config().setAllocator(BUFFERS);
+            released.config().setAllocator(BUFFERS).setRecvByteBufAllocator(READS);
             released.pipeline().addLast(StreamCodec.framer(), new Arrivals());
             released.closeFuture().addListener(gone -> end("the connection was closed"));
             if (ended.isDone()) {
@@ -114,18 +119,24 @@ final class StreamConnection implements AutoCloseable {
 
     // ---- on the stream's thread
 
-    /** Sends a chunk, and returns when the socket has taken it, so that the buffer may be filled again. */
-    void sendChunk(ByteBuffer bytes) throws IOException {
-        checkOpen();
-        int sizeBytes = bytes.remaining();
-        memory.add(sizeBytes);
-        ChannelFuture written = Objects.requireNonNull(channel)
-                .writeAndFlush(StreamCodec.write(new Chunk(Unpooled.wrappedBuffer(bytes))));
-        if (!written.awaitUninterruptibly(silenceMs)) {
-            end("the other node has read nothing for " + silenceMs + " ms");
+    /** An empty buffer for {@link #sendChunk}. The socket can write it without a copy. */
+    static ByteBuf newChunk() {
+        return BUFFERS.directBuffer(StreamMessage.CHUNK_BYTES, StreamMessage.CHUNK_BYTES);
+    }
+
+    /** Sends a chunk without waiting, and keeps its bytes until the socket has taken them. */
+    void sendChunk(ByteBuf bytes) throws IOException {
+        if (unwritten.incrementAndGet() > StreamMessage.WINDOW) {
+            end("the other node asks for more than it reads");
         }
-        memory.add(-sizeBytes);
         checkOpen();
+        memory.add(StreamMessage.CHUNK_BYTES);
+        Objects.requireNonNull(channel)
+                .writeAndFlush(StreamCodec.write(new Chunk(bytes.retain())))
+                .addListener(written -> {
+                    unwritten.decrementAndGet();
+                    memory.add(-StreamMessage.CHUNK_BYTES);
+                });
     }
 
     /** The next message. A chunk must be given back with {@link #release}. */

@@ -61,9 +61,10 @@ public final class Streams {
     private final Supplier<Transfers> transfers;
     private final Listener lanes;
     private final Traffic traffic;
-    private final Threads pulls = new Threads("stream-in");
-    private final Threads exports = new Threads("stream-out");
-    private final Threads ingestions = new Threads("stream-ingest");
+    private final Scheduling scheduling = new Scheduling();
+    private final Threads pulls = new Threads("stream-in", scheduling);
+    private final Threads exports = new Threads("stream-out", scheduling);
+    private final Threads ingestions = new Threads("stream-ingest", scheduling);
     private final Map<Long, Inflow> inflows = new ConcurrentHashMap<>();
     private final Map<Long, Outflow> outflows = new ConcurrentHashMap<>();
     private final AtomicLong timesAsked = new AtomicLong();

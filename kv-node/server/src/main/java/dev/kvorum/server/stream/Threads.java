@@ -14,8 +14,12 @@ final class Threads {
     private final ThreadPoolExecutor pool;
 
     /** Runs one task at a time until it is resized. */
-    Threads(String name) {
-        ThreadFactory threads = Thread.ofPlatform().daemon().name(name + "-", 0).factory();
+    Threads(String name, Scheduling scheduling) {
+        ThreadFactory named = Thread.ofPlatform().daemon().name(name + "-", 0).factory();
+        ThreadFactory threads = work -> named.newThread(() -> {
+            scheduling.giveWay();
+            work.run();
+        });
         var ignoredAfterClose = new ThreadPoolExecutor.DiscardPolicy();
         pool = new ThreadPoolExecutor(
                 1, 1, IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads, ignoredAfterClose);
