@@ -35,7 +35,7 @@ final class Traffic implements AutoCloseable {
 
     private final List<Door> doors;
     private final Ledger ledger;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService threads = Executors.newSingleThreadExecutor();
     private final AtomicLong requests = new AtomicLong();
     private final AtomicLong retried = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
@@ -81,7 +81,8 @@ final class Traffic implements AutoCloseable {
     private void schedule(int perSecond) {
         SplittableRandom random = new SplittableRandom(1);
         long beganNs = System.nanoTime();
-        try (ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
+        // Virtual threads would wake several further threads for each request, at the cost of the nodes.
+        try (ExecutorService senders = Executors.newCachedThreadPool()) {
             for (long number = 0; !isClosed; number++) {
                 long dueNs = beganNs + number * 1_000_000_000L / perSecond;
                 LockSupport.parkNanos(dueNs - System.nanoTime());

@@ -21,7 +21,10 @@ import org.HdrHistogram.Histogram;
  */
 final class Trial {
 
-    private static final Duration LOOK = Duration.ofMillis(200);
+    /** Asking for the progress takes processor time from the copy, so it is frequent only near the end. */
+    private static final Duration LOOK = Duration.ofSeconds(1);
+
+    private static final Duration LAST_LOOKS = Duration.ofMillis(200);
     private static final int PROGRESS_SECONDS = 10;
     private static final int WARM_UP_ROUND_KEYS = 1_000;
 
@@ -104,7 +107,7 @@ final class Trial {
         double seconds = 0;
         int nextLine = PROGRESS_SECONDS;
         while (!progress.isOver() && seconds < mostSeconds) {
-            Pause.of(LOOK);
+            Pause.of(progress.done() < progress.all() * 4 / 5 ? LOOK : LAST_LOOKS);
             cluster.requireAlive();
             progress = watch.get().orElse(progress);
             seconds = (System.nanoTime() - beganNs) / 1e9;
