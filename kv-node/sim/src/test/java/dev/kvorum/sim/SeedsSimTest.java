@@ -48,6 +48,8 @@ class SeedsSimTest {
             SWARM, 10694, the judge took a value that had expired before the horizon for one that was back
             SWARM, 19426, the judge went by a W that fell after an unacknowledged value was lost
             SWARM, 16600, a home without backers stored an increment that later replaced acknowledged ones
+            SWARM, 33007114, the judge did not excuse the first increment of a home whose clock led by a few seconds
+            SWARM, 33019137, the judge did not excuse an increment that one replica had acknowledged
             PARTITION, 270, two homes that both reached a third node gave one number to two increments
             PARTITION, 483, the same
             CRASH, 313, the same

@@ -186,22 +186,22 @@ public final class DotChecker {
         var levels = attempt.request().levels();
         requireAchieved(attempt, reply.achieved(), levels.write());
         if (levels.write() >= terms.write(attempt.key())) {
-            promise(attempt, reply, written.sibling, nowUs);
+            promise(attempt, reply, written, nowUs);
         }
         return written.sibling;
     }
 
-    private void promise(Attempt attempt, ClientReply.Written reply, Sibling written, long nowUs) {
+    private void promise(Attempt attempt, ClientReply.Written reply, Issued written, long nowUs) {
         Promise promise = new Promise(
-                promised(attempt, reply, written.dot()),
+                promised(attempt, reply, written.sibling.dot()),
                 holders(attempt, reply.achieved()),
                 nowUs,
                 attempt.startedUs());
         note(attempt.key(), promise);
-        ledger(attempt.key()).owe(written.dot(), promise);
+        ledger(attempt.key()).owe(written.sibling.dot(), promise);
         if (attempt.request().operation() instanceof Operation.Add
                 && 2 * attempt.request().levels().write() > factor) {
-            requireNewCount(attempt, Values.countOf(written.value()), promise);
+            requireNewCount(attempt, written, promise);
         }
     }
 
@@ -224,15 +224,16 @@ public final class DotChecker {
 
     /**
      * Checks that no two increments of a counter return the same number. That is allowed only if the first increment
-     * may have been lost, for example in a data loss that an administrator accepted.
+     * may have been lost, for example in a data loss that an administrator accepted, or in the cases of {@link Counts}.
      */
-    private void requireNewCount(Attempt attempt, long count, Promise promise) {
-        Promise former = ledger(attempt.key()).giveCount(count, promise);
+    private void requireNewCount(Attempt attempt, Issued written, Promise promise) {
+        KeyLedger ledger = ledger(attempt.key());
+        Promise former = ledger.counts.give(written, promise, ledger.issued(), factor / 2);
         Violation.unless(
                 former == null || isVoid(attempt.key(), former) || !terms.hadOneClock(),
                 "I15: %s was given %s, like the client of %s",
                 attempt,
-                count,
+                Values.countOf(written.sibling.value()),
                 former);
     }
 

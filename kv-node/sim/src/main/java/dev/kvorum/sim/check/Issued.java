@@ -66,6 +66,18 @@ final class Issued {
                         && sibling.value().length > Values.LEAST_BYTES);
     }
 
+    /** Whether its client is known to have asked for at most this many replicas. */
+    boolean askedForAtMost(int replicas) {
+        return attempt != null && attempt.request().levels().write() <= replicas;
+    }
+
+    /** Whether it has the later timestamp of two writes that did not know of each other. */
+    boolean winsOver(Issued other) {
+        return !claim.covers(other.sibling.dot())
+                && !other.claim.covers(sibling.dot())
+                && sibling.hlc() > other.sibling.hlc();
+    }
+
     /** Records which request caused this write. For some writes this is known only after the client got its answer. */
     void attribute(Attempt answered) {
         Violation.unless(

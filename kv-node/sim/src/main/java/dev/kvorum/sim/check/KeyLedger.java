@@ -10,6 +10,7 @@ import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -24,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 final class KeyLedger {
 
     final Removed removed = new Removed();
+    final Counts counts = new Counts();
     private final List<Promise> promises = new ArrayList<>();
     private final TreeMap<Dot, Promise> owed = new TreeMap<>();
     private final TreeMap<Long, Attempt> attempts = new TreeMap<>();
     private final TreeSet<Long> denied = new TreeSet<>();
     private final TreeMap<Dot, Issued> issued = new TreeMap<>();
     private final TreeMap<Long, Dot> dotsOfValues = new TreeMap<>();
-    private final TreeMap<Long, Promise> countsGiven = new TreeMap<>();
     private Version made = Version.EMPTY;
     private int expiresAsked;
     private int expiresIssued;
@@ -84,14 +85,8 @@ final class KeyLedger {
                 countsAsked);
     }
 
-    /**
-     * Called when a client is told the new value of a counter.
-     *
-     * @return the guarantee given to an earlier client that was told the same value; null if there was no such client
-     */
-    @Nullable
-    Promise giveCount(long count, Promise promise) {
-        return countsGiven.put(count, promise);
+    Collection<Issued> issued() {
+        return issued.values();
     }
 
     @Nullable

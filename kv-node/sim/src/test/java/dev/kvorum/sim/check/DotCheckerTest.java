@@ -92,6 +92,22 @@ class DotCheckerTest {
                 atUs);
     }
 
+    /** Tells the checker of an increment that its home stores on top of {@code base}. Returns the stored object. */
+    private KvObject unanswered(Attempt attempt, String count, long actor, KvObject base) {
+        KvObject object = base.overwriteAll(count(attempt, count, actor, attempt.number()));
+        checker.onAsked(attempt);
+        checker.onStored(KEY, object, 0, 2);
+        return object;
+    }
+
+    /** As {@link #unanswered}, but the client gets the acknowledgement. */
+    private KvObject counted(Attempt attempt, String count, long actor, KvObject base) {
+        KvObject object = unanswered(attempt, count, actor, base);
+        var reply = new ClientReply.Written(object.version(), 100 + attempt.number(), 0, base, 0, byTwo());
+        checker.onWritten(attempt, reply, attempt.number());
+        return object;
+    }
+
     private void shown(Attempt attempt, KvObject object, long atUs) {
         checker.onAsked(attempt);
         checker.onShown(attempt, new ClientReply.Value(object, 0, byTwo()), atUs);
@@ -154,7 +170,30 @@ class DotCheckerTest {
         assertThatCode(() -> written(other, there, there.version(), 20)).doesNotThrowAnyException();
     }
 
+    @Test
+    void firstCountOfAnotherHomeMaySetTheCounterBack() {
+        KvObject ahead = counted(count(2), "2", A, counted(count(1), "1", A, KvObject.ABSENT));
+        KvObject forked = ahead.merge(unanswered(count(9), "1", B, KvObject.ABSENT));
+        assertThatCode(() -> counted(count(10), "2", A, forked)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void countThatOneReplicaAcknowledgedMaySetTheCounterBack() {
+        KvObject first = counted(count(1), "1", B, KvObject.ABSENT);
+        KvObject ahead = counted(count(3), "3", A, counted(count(2), "2", A, first));
+        KvObject forked = ahead.merge(counted(countOnOneReplica(9), "2", B, first));
+        assertThatCode(() -> counted(count(10), "3", A, forked)).doesNotThrowAnyException();
+    }
+
     // ---- violations that the checker finds
+
+    @Test
+    void findsACounterThatALaterCountOfAFormerHomeSetsBack() {
+        KvObject first = counted(count(1), "1", B, KvObject.ABSENT);
+        KvObject ahead = counted(count(3), "3", A, counted(count(2), "2", A, first));
+        KvObject forked = ahead.merge(unanswered(count(9), "2", B, first));
+        assertThatThrownBy(() -> counted(count(10), "3", A, forked)).hasMessageContaining("was given 3");
+    }
 
     @Test
     void findsANumberThatTwoClientsWereGiven() {
