@@ -2,7 +2,8 @@ package dev.kvorum.core.overload;
 
 /**
  * How fast the streams of one node may go, all together. The limit is the configured one until clients wait for a late
- * event loop. Then it is halved, again and again while they do, and rises steadily once they do not. Not thread-safe.
+ * event loop. Then it is halved, again and again while they do, and rises steadily once they do not. After a very long
+ * lag the streams rest. Not thread-safe.
  */
 public final class StreamPace {
 
@@ -14,6 +15,14 @@ public final class StreamPace {
 
     /** A shorter lag takes away at most a third of the configured limit. Every node that has just started has them. */
     static final int LONG_LAG_MS = 100;
+
+    /**
+     * After such a lag requests are about to time out, and a host that is this busy may not even reach the least limit.
+     * So the streams rest for twice as long as the lag was, but at most for {@link #MOST_REST_MS}.
+     */
+    static final int STALL_MS = 500;
+
+    static final int MOST_REST_MS = 3_000;
 
     /** The limit is halved at most once in this time, so that one pause, which all loops report, counts once. */
     static final int SETTLE_MS = 100;
@@ -44,6 +53,9 @@ public final class StreamPace {
 
     /** An event loop that works for clients ran late by this much. */
     public void onLag(long nowMs, long lagMs) {
+        if (lagMs >= STALL_MS) {
+            paidUntilUs = Math.max(paidUntilUs, (nowMs + Math.min(2 * lagMs, MOST_REST_MS)) * 1_000);
+        }
         if (lagMs >= LAG_MS && (!wasLowered || nowMs - loweredAtMs >= SETTLE_MS)) {
             long present = bytesPerSecond(nowMs);
             long least = lagMs >= LONG_LAG_MS ? 0 : Math.min(present, mostBytesPerSecond * 2 / 3);

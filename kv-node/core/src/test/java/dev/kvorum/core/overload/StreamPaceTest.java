@@ -4,7 +4,9 @@ import static dev.kvorum.core.overload.StreamPace.BURST_MS;
 import static dev.kvorum.core.overload.StreamPace.LAG_MS;
 import static dev.kvorum.core.overload.StreamPace.LEAST_BYTES_PER_SECOND;
 import static dev.kvorum.core.overload.StreamPace.LONG_LAG_MS;
+import static dev.kvorum.core.overload.StreamPace.MOST_REST_MS;
 import static dev.kvorum.core.overload.StreamPace.SETTLE_MS;
+import static dev.kvorum.core.overload.StreamPace.STALL_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,21 @@ class StreamPaceTest {
         assertThat(pace.bytesPerSecond(nowMs)).isEqualTo(LEAST_BYTES_PER_SECOND);
         assertThat(pace.bytesPerSecond(nowMs + 1_000)).isStrictlyBetween(LEAST_BYTES_PER_SECOND, MOST / 2);
         assertThat(pace.bytesPerSecond(nowMs + 4_000)).isEqualTo(MOST);
+    }
+
+    @Test
+    void afterAStallTheStreamsRestForTwiceAsLong() {
+        pace.onLag(START_MS, STALL_MS - 1);
+        assertThat(pace.spend(START_MS, 1, MOST)).isZero();
+        pace.onLag(START_MS, STALL_MS);
+        pace.onLag(START_MS, STALL_MS);
+        assertThat(pace.spend(START_MS, 1, MOST)).isEqualTo(2 * STALL_MS);
+    }
+
+    @Test
+    void aProcessThatStoodStillForAnHourRestsOnlyBriefly() {
+        pace.onLag(START_MS, 3_600_000);
+        assertThat(pace.spend(START_MS, 1, MOST)).isEqualTo(MOST_REST_MS);
     }
 
     @Test
