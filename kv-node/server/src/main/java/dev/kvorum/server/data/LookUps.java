@@ -58,7 +58,10 @@ final class LookUps {
     private boolean triesMemory = true;
     private int mostKeys = MOST_BATCH_KEYS;
 
-    /** What recent tries have saved, less what they have wasted. It outlasts the false alarms of Bloom filters. */
+    /**
+     * What recent tries have saved, less what they have wasted. It outlasts the false alarms of Bloom filters. A debt
+     * ends the tries for a few batches, or until one finds no key.
+     */
     private int credit;
 
     /** @param listener gets the answer for each miss once, possibly before {@link #begin} returns */
@@ -68,7 +71,7 @@ final class LookUps {
     }
 
     void begin(Miss miss) {
-        if (triesMemory && (misses.isEmpty() || credit > 0) && isAnsweredFromMemory(miss)) {
+        if (triesMemory && (misses.isEmpty() ? credit >= 0 : credit > 0) && isAnsweredFromMemory(miss)) {
             return;
         }
         if (misses.isEmpty()) {
@@ -80,7 +83,7 @@ final class LookUps {
     private boolean isAnsweredFromMemory(Miss miss) {
         Read read = store.fromMemory(miss.key());
         if (read instanceof Read.NeedsIo) {
-            credit = Math.max(0, credit - FAILURE_COST);
+            credit -= FAILURE_COST;
             return false;
         }
         credit = Math.min(MOST_CREDIT, credit + 1);
@@ -107,6 +110,9 @@ final class LookUps {
             listener.accept(batch.get(i), read);
         }
         triesMemory = found < MANY_FOUND;
+        if (credit < 0) {
+            credit = found == 0 ? 0 : credit + 1;
+        }
     }
 
     /**

@@ -37,6 +37,12 @@ class LookUpsTest {
     }
 
     @Test
+    void storedKeysThatComeOneByOneAreSeldomTried() {
+        turns(40, 1);
+        assertThat(store.tries).isEqualTo(10);
+    }
+
+    @Test
     void absentKeysNeverLeaveTheLoop() {
         store.content = number -> ABSENT;
         turn(40);
