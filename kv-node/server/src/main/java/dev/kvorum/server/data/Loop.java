@@ -148,7 +148,6 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     void begin(Lanes lanes, IntFunction<Replication> machines, NodeStorage storage, long cacheBytes) {
         data = new LaneLoop(number, lanes, machines, this);
         store = new StoreAccess(vertx, storage, new ObjectCache(cacheBytes), this, budget.objects());
-        tickTimer = vertx.setPeriodic(TICK_MS, timer -> onTick());
         onTick();
     }
 
@@ -359,6 +358,8 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     }
 
     private void onTick() {
+        // A periodic timer would make up for every tick that it has missed, just when the loop has no time.
+        tickTimer = vertx.setTimer(TICK_MS, timer -> onTick());
         reportLag();
         step(new ReplicationInput.Tick(Clock.wallMs()));
         sayFalls();
