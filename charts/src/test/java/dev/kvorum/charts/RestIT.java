@@ -63,7 +63,7 @@ class RestIT {
                     .mapToObj(number -> stand.alone("rest-" + number))
                     .toList();
             clusters.forEach(cluster -> cluster.ask(THREE));
-            await().atMost(PATIENCE).until(() -> clusters.stream().allMatch(cluster -> cluster.holds("Ready")));
+            await().atMost(PATIENCE).until(() -> clusters.stream().allMatch(RestIT::isAtRest));
             await().atMost(PATIENCE).until(() -> isCalm(operator));
             int renewalsBefore = renewals.get();
 
@@ -95,6 +95,11 @@ class RestIT {
 
             await().atMost(PATIENCE).until(() -> selectors(stand).equals(before));
         }
+    }
+
+    /** A new cluster is Ready one pass before it stops Progressing. */
+    private static boolean isAtRest(StandCluster cluster) {
+        return cluster.holds("Ready") && !cluster.holds("Progressing");
     }
 
     private static List<ObjectNode> selectors(Stand stand) {
