@@ -96,6 +96,11 @@ public final class PeerLinks {
     private static final class Dial {
         final RingNode node;
         int pauseMs = LEAST_PAUSE_MS;
+
+        /**
+         * Whether a connection is being made or greeted. A second one would replace it as soon as it is a link, and the
+         * requests in flight on it would be lost.
+         */
         boolean busy;
 
         Dial(RingNode node) {
@@ -271,7 +276,7 @@ public final class PeerLinks {
         addresses
                 .resolve(node.host())
                 .compose(address -> Contexts.on(loop.context(), () -> connect(node, address, loop)))
-                .onComplete(answer -> first.runOnContext(here -> onDialled(dial, answer.cause())));
+                .onFailure(failure -> first.runOnContext(here -> onUnreached(dial, failure)));
     }
 
     /** Opens a connection to a node. Runs on the event loop that will own the socket. */
@@ -281,18 +286,16 @@ public final class PeerLinks {
                 .mapEmpty();
     }
 
-    private void onDialled(Dial dial, @Nullable Throwable failure) {
+    private void onUnreached(Dial dial, Throwable failure) {
         dial.busy = false;
-        if (failure != null) {
-            RingNode node = dial.node;
-            LOG.debug(
-                    "node {} at {}:{} cannot be reached: {}",
-                    node.name(),
-                    node.host(),
-                    node.ports().peer(),
-                    failure.getMessage());
-            dialLater(dial);
-        }
+        RingNode node = dial.node;
+        LOG.debug(
+                "node {} at {}:{} cannot be reached: {}",
+                node.name(),
+                node.host(),
+                node.ports().peer(),
+                failure.getMessage());
+        dialLater(dial);
     }
 
     private void dialLater(Dial dial) {
@@ -319,6 +322,7 @@ public final class PeerLinks {
         }
         Dial dial = dials.get(link.peer);
         if (dial != null) {
+            dial.busy = false;
             dial.pauseMs = LEAST_PAUSE_MS;
         }
         LOG.info("link with node {} is open", link.peer);
@@ -367,6 +371,8 @@ public final class PeerLinks {
                 NodeId peer = link != null ? link.peer : dialled;
                 Dial dial = peer == null ? null : dials.get(peer);
                 if (dial != null) {
+                    // The end of an earlier link does not end the greeting on its successor.
+                    dial.busy &= link != null;
                     dialLater(dial);
                 }
             });

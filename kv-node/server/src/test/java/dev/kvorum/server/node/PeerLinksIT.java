@@ -1,6 +1,7 @@
 package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.authority.GreetingVerdict;
@@ -102,6 +103,23 @@ class PeerLinksIT {
 
         assertThat(usedBytes[0]).isBetween(allowance.mostBytes() / 4, allowance.mostBytes() / 2 + (256 << 10));
         LoopbackNodes.awaitTrue("all is given back", () -> allowance.usedBytes() == 0);
+    }
+
+    @Test
+    void aPeerIsNotDialledAgainWhileItsGreetingIsAwaited() throws Exception {
+        try (Socket unanswered = peer.accept()) {
+            assertThat(unanswered.getInputStream().read()).isNotNegative();
+            onContext(() -> {});
+
+            onContext(() -> links.hurry(PEER));
+
+            try (Socket _ = peer.accept()) {
+                unanswered.setSoTimeout(1);
+                assertThatCode(unanswered.getInputStream()::readAllBytes)
+                        .as("the node has closed one connection before it opens the next")
+                        .doesNotThrowAnyException();
+            }
+        }
     }
 
     /**

@@ -55,7 +55,8 @@ class RingChangesIT {
     void noKeyAndNoCountIsLostWhileAllFoundersAreReplaced() throws Exception {
         nodes.foundAll();
         assertThat(ask(0, KEYS, key -> List.of("SET", "old-" + key, "v".repeat(1_000))))
-                .containsOnly("+OK");
+                .filteredOn(reply -> !reply.equals("+OK"))
+                .isEmpty();
         join();
         grow();
         split();
