@@ -53,7 +53,9 @@ public final class Sockets implements Transport, io.vertx.core.transport.Transpo
     public IoHandlerFactory ioHandlerFactory() {
         IoHandlerFactory handlers = plain.ioHandlerFactory();
         return loop -> {
-            loops.add((SingleThreadEventExecutor) loop);
+            if (loop instanceof SingleThreadEventExecutor ofVertx) {
+                loops.add(ofVertx);
+            }
             return Epoll.isAvailable() ? new KeptInEpoll(handlers.newHandler(loop)) : handlers.newHandler(loop);
         };
     }

@@ -5,7 +5,6 @@ import dev.kvorum.core.lane.StreamInput;
 import dev.kvorum.core.lane.StreamInput.Cause;
 import dev.kvorum.server.stream.StreamMessage.Chunk;
 import dev.kvorum.server.stream.StreamMessage.Confirmed;
-import dev.kvorum.server.stream.StreamMessage.More;
 import dev.kvorum.server.stream.StreamMessage.Refused;
 import dev.kvorum.server.stream.StreamMessage.Request;
 import dev.kvorum.storage.rocks.StoredKey;
@@ -90,7 +89,6 @@ final class Inflow {
             StreamMessage message = connection.receive();
             for (; message instanceof Chunk chunk; message = connection.receive()) {
                 connection.rest(traffic.spend(add(chunk, files), pull.bytesPerSecond()));
-                connection.send(new More());
             }
             return message;
         }

@@ -1,8 +1,8 @@
 package dev.kvorum.server.stream;
 
 import dev.kvorum.core.lane.StreamInput;
+import dev.kvorum.server.stream.StreamMessage.Chunk;
 import dev.kvorum.server.stream.StreamMessage.Confirmed;
-import dev.kvorum.server.stream.StreamMessage.More;
 import dev.kvorum.server.stream.StreamMessage.Refused;
 import dev.kvorum.server.stream.StreamMessage.Request;
 import dev.kvorum.storage.transfer.ExportStep;
@@ -34,10 +34,10 @@ final class Outflow {
     /** Runs the stream, and blocks until the target has heard its end. */
     void run(Transfers transfers, Traffic.Direction traffic, Consumer<StreamInput> lane) throws IOException {
         lane.accept(asked);
-        if (connection.await(mayExport)) {
+        if (connection.await(mayExport, "the lane")) {
             sendInTurn(transfers, traffic, lane);
         }
-        connection.send(connection.await(verdict));
+        connection.send(connection.await(verdict, "the lane"));
         connection.awaitEnd();
     }
 
@@ -55,28 +55,22 @@ final class Outflow {
     }
 
     private void send(SlotExport export, Traffic.Direction traffic) throws IOException {
-        for (long sent = 0; !verdict.isDone(); sent++) {
-            ByteBuf chunk = StreamConnection.newChunk();
-            try {
-                if (!fill(chunk, export)) {
-                    return;
-                }
-                if (sent >= StreamMessage.WINDOW) {
-                    connection.receive(More.class);
-                }
-                long restMs = traffic.spend(chunk.readableBytes(), request.bytesPerSecond());
-                connection.sendChunk(chunk);
+        Chunk chunk = connection.newChunk();
+        try {
+            while (!verdict.isDone() && fill(chunk.bytes(), export)) {
+                long restMs = traffic.spend(chunk.bytes().readableBytes(), request.bytesPerSecond());
+                connection.send(chunk);
                 connection.rest(restMs);
-            } finally {
-                chunk.release();
             }
+        } finally {
+            connection.release(chunk);
         }
     }
 
     private static boolean fill(ByteBuf chunk, SlotExport export) throws IOException {
         ByteBuffer room = chunk.nioBuffer(0, chunk.capacity());
         ExportStep step = export.next(room);
-        chunk.writerIndex(room.position());
+        chunk.setIndex(0, room.position());
         return switch (step) {
             case ExportStep.Chunk() -> true;
             case ExportStep.End ignored -> false;

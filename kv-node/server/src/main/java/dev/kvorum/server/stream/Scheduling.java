@@ -16,14 +16,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells Linux that streams and the JIT's compilers are batch work: they then run in long slices, and never interrupt an
- * event loop when they wake up. That matters only while all processors are busy. Elsewhere this class does nothing.
+ * Tells Linux that the JIT's compilers are batch work: they then never interrupt an event loop when they wake up. That
+ * matters only while all processors are busy. Elsewhere this class does nothing.
  *
  * <p>The optimising compiler also gets a lower priority. A copy runs much code for the first time, and would otherwise
  * lose a quarter of the processors to compilations that end too late for it. A process cannot raise a priority again,
@@ -33,14 +32,10 @@ final class Scheduling {
 
     private static final Logger LOG = LoggerFactory.getLogger(Scheduling.class);
 
-    /** The threads whose names begin like this get a priority so much lower, and slices of this length. */
-    private record Kind(String name, int nicer, int sliceMs) {}
+    /** The threads whose names begin like this get a priority so much lower. */
+    private record Kind(String name, int nicer) {}
 
-    private static final List<Kind> KINDS = List.of(
-            new Kind("C1 Compiler", 0, 10),
-            new Kind("C2 Compiler", 8, 30),
-            new Kind("stream-in-", 0, 20),
-            new Kind("stream-out-", 0, 20));
+    private static final List<Kind> KINDS = List.of(new Kind("C1 Compiler", 0), new Kind("C2 Compiler", 8));
 
     private static final Path THREADS = Path.of("/proc/self/task");
 
@@ -55,7 +50,6 @@ final class Scheduling {
 
     private static final int POLICY_AT = 4;
     private static final int NICE_AT = 16;
-    private static final int SLICE_AT = 24;
 
     /** The places in a thread's {@code stat}, counted from the field behind its name. */
     private static final int NICE_FIELD = 16;
@@ -100,18 +94,17 @@ final class Scheduling {
             if (stat.startsWith(kind.name(), stat.indexOf('(') + 1)
                     && Integer.parseInt(fields.get(POLICY_FIELD)) == SCHED_OTHER) {
                 long id = Long.parseLong(thread.getFileName().toString());
-                set(linked, id, Integer.parseInt(fields.get(NICE_FIELD)) + kind.nicer(), kind.sliceMs());
+                set(linked, id, Integer.parseInt(fields.get(NICE_FIELD)) + kind.nicer());
             }
         }
     }
 
-    private void set(MethodHandle linked, long threadId, int nice, int sliceMs) throws Throwable {
+    private void set(MethodHandle linked, long threadId, int nice) throws Throwable {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment attributes = arena.allocate(ATTRIBUTES_BYTES, Long.BYTES);
             attributes.set(JAVA_INT, 0, ATTRIBUTES_BYTES);
             attributes.set(JAVA_INT, POLICY_AT, SCHED_BATCH);
             attributes.set(JAVA_INT, NICE_AT, nice);
-            attributes.set(JAVA_LONG, SLICE_AT, TimeUnit.MILLISECONDS.toNanos(sliceMs));
             if ((long) linked.invokeExact(call, threadId, attributes, 0L) != 0) {
                 LOG.debug("the kernel has refused to change the scheduling of thread {}", threadId);
             }

@@ -9,7 +9,6 @@ import dev.kvorum.core.wire.WireWriter;
 import dev.kvorum.server.stream.StreamMessage.Chunk;
 import dev.kvorum.server.stream.StreamMessage.Confirmed;
 import dev.kvorum.server.stream.StreamMessage.Greeted;
-import dev.kvorum.server.stream.StreamMessage.More;
 import dev.kvorum.server.stream.StreamMessage.Refused;
 import dev.kvorum.server.stream.StreamMessage.Request;
 import dev.kvorum.server.stream.StreamMessage.Waiting;
@@ -31,7 +30,6 @@ final class StreamCodec {
 
     private static final int REQUEST = 1;
     private static final int CHUNK = 2;
-    private static final int MORE = 3;
     private static final int WAITING = 4;
     private static final int CONFIRMED = 5;
     private static final int REFUSED = 6;
@@ -54,7 +52,6 @@ final class StreamCodec {
             case Greeted(Handshake handshake) -> frame(handshake::write);
             case Request request -> frame(out -> write(request, out));
             case Chunk(ByteBuf bytes) -> chunk(bytes);
-            case More() -> frame(out -> out.putByte(MORE));
             case Waiting() -> frame(out -> out.putByte(WAITING));
             case Confirmed(long horizonMs) ->
                 frame(out -> out.putByte(CONFIRMED).putLong(horizonMs));
@@ -81,7 +78,7 @@ final class StreamCodec {
                 .writeInt(Integer.BYTES + 1 + bytes.readableBytes())
                 .writeInt((int) checksum.getValue())
                 .writeByte(CHUNK);
-        return Unpooled.wrappedBuffer(head, bytes);
+        return Unpooled.wrappedBuffer(head, bytes.retain());
     }
 
     /**
@@ -99,7 +96,6 @@ final class StreamCodec {
         WireReader fields = new WireReader(content, 1, content.length - 1);
         return switch (kind) {
             case REQUEST -> readRequest(fields);
-            case MORE -> new More();
             case WAITING -> new Waiting();
             case CONFIRMED -> new Confirmed(fields.getLong());
             case REFUSED -> new Refused();

@@ -10,75 +10,59 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.SimpleChannelInboundHandler;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection of one stream. The stream's thread uses it through calls that block; they throw an {@link IOException}
- * once the connection has ended or is silent for too long. The other methods never block, and are for any thread.
+ * The connection of one stream. Its {@link StreamThread} uses it through calls that block; they throw an {@link
+ * IOException} once the connection has ended or is silent for too long. The socket is read only while no message
+ * waits, so TCP holds a source back that is faster than its target.
  */
 final class StreamConnection implements AutoCloseable {
-
     /** So many {@link Waiting}s are sent in the time after which the other node would give up. */
     private static final int BEATS = 10;
 
+    /** One read brings at most the rest of a chunk, the last chunk, and the verdict. */
+    private static final int MOST_UNREAD = 3;
+
+    /** Linux doubles this. Left to itself, it would charge the container up to 32 MiB for each socket. */
+    private static final int SOCKET_BYTES = 512 << 10;
+
     /** Netty's default allocator keeps no buffers as large as a chunk, so it would zero new memory for each. */
-    private static final ByteBufAllocator BUFFERS = new PooledByteBufAllocator(true, 0, 1, 8 << 10, 8, 0, 0, false);
+    private static final ByteBufAllocator BUFFERS = new PooledByteBufAllocator(true, 0, 1, 8 << 10, 9, 0, 0, false);
 
     /** A read may take a whole chunk. */
     private static final RecvByteBufAllocator READS =
-            new AdaptiveRecvByteBufAllocator(64, 1 << 10, StreamMessage.CHUNK_BYTES);
+            new AdaptiveRecvByteBufAllocator(64, 1 << 10, StreamMessage.CHUNK_BYTES).maxMessagesPerRead(1);
 
-    private final EventLoop loop;
     private final long silenceMs;
     private final Allowance memory;
-    private final Queue<StreamMessage> inbox = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger unwritten = new AtomicInteger();
-    private final Semaphore news = new Semaphore(0);
+    private final Queue<StreamMessage> inbox = new ArrayDeque<>();
     private final CompletableFuture<String> ended = new CompletableFuture<>();
-    private volatile @Nullable Channel channel;
     private volatile @Nullable Greeting peer;
-    private volatile long heardMs = Clock.nowMs();
-    private volatile boolean closed;
+    private @Nullable Channel channel;
+    private long heardMs = Clock.nowMs();
+    private long saidMs = heardMs;
 
     /** Prepares a connection, whose chunks in flight count towards {@code memory}. */
-    StreamConnection(EventLoop loop, long silenceMs, Allowance memory) {
-        this.loop = loop;
+    StreamConnection(long silenceMs, Allowance memory) {
         this.silenceMs = silenceMs;
         this.memory = memory;
     }
 
-    /** Takes over a channel that belongs to no event loop, and then runs a task, which may {@link #send}. */
-    void attach(Channel released, Runnable then) {
-        if (ended.isDone()) {
-            var _ = released.close();
-            return;
-        }
-        loop.register(released).addListener(registered -> {
-            channel = released;
-            released.config().setAllocator(BUFFERS).setRecvByteBufAllocator(READS);
-            released.pipeline().addLast(StreamCodec.framer(), new Arrivals());
-            released.closeFuture().addListener(gone -> end("the connection was closed"));
-            if (ended.isDone()) {
-                var _ = released.close();
-            } else {
-                then.run();
-            }
-        });
-    }
+    // ---- on any thread
 
     /** The other node's greeting; null until it is known. */
     @Nullable
@@ -90,27 +74,9 @@ final class StreamConnection implements AutoCloseable {
         peer = other;
     }
 
-    /** Sends a message unless the connection is not attached yet. A failure shows in the next call that blocks. */
-    void send(StreamMessage message) {
-        Channel open = channel;
-        if (open != null && !ended.isDone()) {
-            var _ = open.writeAndFlush(StreamCodec.write(message));
-        }
-    }
-
-    /** Tells the other node again and again that this one waits, until the result is cancelled. */
-    Future<?> keepWaiting() {
-        long beatMs = silenceMs / BEATS;
-        return loop.scheduleWithFixedDelay(() -> send(new Waiting()), beatMs, beatMs, TimeUnit.MILLISECONDS);
-    }
-
-    /** Closes the socket, and makes the stream's thread fail for this reason. */
+    /** Makes the stream's thread fail for this reason. */
     void end(String why) {
-        Channel open = ended.complete(why) ? channel : null;
-        if (open != null) {
-            var _ = open.close();
-        }
-        news.release();
+        ended.complete(why);
     }
 
     void whenEnded(Runnable task) {
@@ -119,24 +85,42 @@ final class StreamConnection implements AutoCloseable {
 
     // ---- on the stream's thread
 
-    /** An empty buffer for {@link #sendChunk}. The socket can write it without a copy. */
-    static ByteBuf newChunk() {
-        return BUFFERS.directBuffer(StreamMessage.CHUNK_BYTES, StreamMessage.CHUNK_BYTES);
+    /** Waits for a channel that belongs to no event loop, and takes it over. */
+    void attach(CompletableFuture<Channel> released) throws IOException {
+        Channel taken;
+        try {
+            wakeAt(ended);
+            taken = await(released, "the other node");
+        } catch (IOException | RuntimeException failure) {
+            var _ = released.thenAccept(Channel::close);
+            throw failure;
+        }
+        channel = taken;
+        EventLoop loop = StreamThread.loop();
+        var _ = loop.register(taken);
+        taken.config().setAllocator(BUFFERS).setRecvByteBufAllocator(READS);
+        taken.config().setOption(ChannelOption.SO_SNDBUF, SOCKET_BYTES);
+        taken.config().setOption(ChannelOption.SO_RCVBUF, SOCKET_BYTES);
+        taken.pipeline().addLast(StreamCodec.framer(), new Arrivals());
+        taken.closeFuture().addListener(gone -> end("the connection was closed"));
     }
 
-    /** Sends a chunk without waiting, and keeps its bytes until the socket has taken them. */
-    void sendChunk(ByteBuf bytes) throws IOException {
-        if (unwritten.incrementAndGet() > StreamMessage.WINDOW) {
-            end("the other node asks for more than it reads");
-        }
+    /** Sends a message, and waits until the socket has taken it. */
+    void send(StreamMessage message) throws IOException {
         checkOpen();
-        memory.add(StreamMessage.CHUNK_BYTES);
-        Objects.requireNonNull(channel)
-                .writeAndFlush(StreamCodec.write(new Chunk(bytes.retain())))
-                .addListener(written -> {
-                    unwritten.decrementAndGet();
-                    memory.add(-StreamMessage.CHUNK_BYTES);
-                });
+        saidMs = Clock.nowMs();
+        ChannelFuture written = Objects.requireNonNull(channel).writeAndFlush(StreamCodec.write(message));
+        awaitTrue(written::isDone, "the other node");
+        if (!written.isSuccess()) {
+            throw new IOException("the connection was closed", written.cause());
+        }
+    }
+
+    /** A chunk to fill and {@link #send} again and again. It must be given back with {@link #release}. */
+    Chunk newChunk() {
+        ByteBuf bytes = BUFFERS.directBuffer(StreamMessage.CHUNK_BYTES, StreamMessage.CHUNK_BYTES);
+        memory.add(bytes.capacity());
+        return new Chunk(bytes);
     }
 
     /** The next message. A chunk must be given back with {@link #release}. */
@@ -161,16 +145,16 @@ final class StreamConnection implements AutoCloseable {
 
     void release(StreamMessage message) {
         if (message instanceof Chunk(ByteBuf bytes)) {
-            memory.add(-bytes.readableBytes());
+            memory.add(-bytes.capacity());
             bytes.release();
         }
     }
 
-    /** Waits for what a lane of this node decides. */
-    <T> T await(CompletableFuture<T> decision) throws IOException {
-        var _ = decision.thenRun(news::release);
-        awaitTrue(decision::isDone, "the lane");
-        return decision.resultNow();
+    /** Waits for what another thread gets from {@code awaited}. */
+    <T> T await(CompletableFuture<T> result, String awaited) throws IOException {
+        wakeAt(result);
+        awaitTrue(result::isDone, awaited);
+        return result.resultNow();
     }
 
     /** Waits until the other node closes. To close first could discard what it has not received yet. */
@@ -180,27 +164,27 @@ final class StreamConnection implements AutoCloseable {
 
     /** Lets this much time pass, without looking silent to the other node. */
     void rest(long durationMs) throws IOException {
-        checkOpen();
-        if (durationMs > 0) {
-            Future<?> beats = keepWaiting();
-            long untilMs = Clock.nowMs() + durationMs;
-            while (!ended.isDone() && Clock.nowMs() < untilMs) {
-                awaitNews(untilMs);
-            }
-            beats.cancel(false);
-            checkOpen();
+        long untilMs = Clock.nowMs() + durationMs;
+        for (long beatMs = beat(); Clock.nowMs() < untilMs; beatMs = beat()) {
+            runLoop(Math.min(untilMs, beatMs));
         }
     }
 
     /** Waits for the turn, however long that takes, without looking silent to the other node. */
     void restUntil(Turns.Turn turn) throws IOException {
-        var _ = turn.begun.thenRun(news::release);
-        Future<?> beats = keepWaiting();
-        while (!ended.isDone() && !turn.begun.isDone()) {
-            awaitNews(Clock.nowMs() + silenceMs);
+        wakeAt(turn.begun);
+        for (long beatMs = beat(); !turn.begun.isDone(); beatMs = beat()) {
+            runLoop(beatMs);
         }
-        beats.cancel(false);
+    }
+
+    /** Sends a {@link Waiting} if one is due, and returns the time for the next. */
+    private long beat() throws IOException {
         checkOpen();
+        if (Clock.nowMs() - saidMs >= silenceMs / BEATS) {
+            send(new Waiting());
+        }
+        return saidMs + silenceMs / BEATS;
     }
 
     /** Waits until there is a message to {@link #receive}. */
@@ -210,26 +194,26 @@ final class StreamConnection implements AutoCloseable {
 
     private void awaitTrue(BooleanSupplier condition, String awaited) throws IOException {
         long sinceMs = Clock.nowMs();
-        // The end is read first, because what arrived before it still counts.
-        for (boolean isOver = ended.isDone(); !condition.getAsBoolean(); isOver = ended.isDone()) {
+        while (!condition.getAsBoolean()) {
+            checkOpen();
             long untilMs = Math.max(sinceMs, heardMs) + silenceMs;
-            if (isOver) {
-                checkOpen();
-            } else if (Clock.nowMs() >= untilMs) {
+            if (Clock.nowMs() >= untilMs) {
                 throw new IOException(awaited + " has been silent for " + silenceMs + " ms");
             }
-            awaitNews(untilMs);
+            runLoop(untilMs);
         }
     }
 
-    private void awaitNews(long untilMs) {
-        try {
-            if (news.tryAcquire(untilMs - Clock.nowMs(), TimeUnit.MILLISECONDS)) {
-                news.drainPermits();
-            }
-        } catch (InterruptedException interrupted) {
-            end("its thread was interrupted");
+    /** Returns when the socket was read or written, when an event of {@link #wakeAt} has come, or at this time. */
+    private void runLoop(long untilMs) {
+        if (channel != null) {
+            channel.config().setAutoRead(inbox.isEmpty());
         }
+        StreamThread.loop().run(TimeUnit.MILLISECONDS.toNanos(Math.max(1, untilMs - Clock.nowMs())));
+    }
+
+    private static void wakeAt(CompletableFuture<?> event) {
+        var _ = event.thenRunAsync(() -> {}, StreamThread.loop());
     }
 
     void checkOpen() throws IOException {
@@ -241,41 +225,33 @@ final class StreamConnection implements AutoCloseable {
     @Override
     public void close() {
         end("the stream is over");
-        closed = true;
-        discardInbox();
-    }
-
-    private void discardInbox() {
-        for (StreamMessage unread = inbox.poll(); unread != null; unread = inbox.poll()) {
-            release(unread);
+        inbox.forEach(this::release);
+        inbox.clear();
+        if (channel != null) {
+            var _ = channel.close();
+            channel = null;
+            // Netty frees the socket's buffers in a task.
+            StreamThread.loop().runNow();
         }
     }
 
-    /** Reads messages into the inbox, on the event loop of the streams. */
+    /** Reads messages into the inbox. */
     private final class Arrivals extends SimpleChannelInboundHandler<ByteBuf> {
-
         @Override
         protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
             StreamMessage message = StreamCodec.read(frame);
             heardMs = Clock.nowMs();
             if (message instanceof Chunk(ByteBuf bytes)) {
-                memory.add(bytes.readableBytes());
+                memory.add(bytes.capacity());
             }
-            if (inbox.size() > StreamMessage.WINDOW) {
-                end("the other node sends more than it may");
+            if (inbox.size() > MOST_UNREAD) {
+                // When the other node closes, Netty reads all that is left without being asked.
+                end("the other node has closed the connection, or sends out of turn");
             }
             if (ended.isDone() || message instanceof Waiting) {
                 release(message);
             } else {
-                keep(message);
-            }
-        }
-
-        private void keep(StreamMessage message) {
-            inbox.add(message);
-            news.release();
-            if (closed) {
-                discardInbox();
+                inbox.add(message);
             }
         }
 

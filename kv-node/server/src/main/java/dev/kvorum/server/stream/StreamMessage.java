@@ -10,9 +10,6 @@ import io.netty.buffer.ByteBuf;
  */
 sealed interface StreamMessage {
 
-    /** The most chunks that the source may have sent beyond the target's last {@link More}. */
-    int WINDOW = 3;
-
     /** The size of each chunk but the last. */
     int CHUNK_BYTES = 256 << 10;
 
@@ -24,10 +21,7 @@ sealed interface StreamMessage {
     /** Objects in the form of the storage. Whoever has received the bytes must release them. */
     record Chunk(ByteBuf bytes) implements StreamMessage {}
 
-    /** The target has dealt with a chunk, so the source may send another. */
-    record More() implements StreamMessage {}
-
-    /** The sender waits for its turn or for its pace, and must not be taken for silent. */
+    /** The sender waits for its turn or its pace, or works through chunks, and must not be taken for silent. */
     record Waiting() implements StreamMessage {}
 
     record Confirmed(long horizonMs) implements StreamMessage {}

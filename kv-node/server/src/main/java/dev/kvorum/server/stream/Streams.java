@@ -1,5 +1,6 @@
 package dev.kvorum.server.stream;
 
+import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.StreamEffect;
 import dev.kvorum.core.lane.StreamEffect.Pull;
@@ -13,12 +14,13 @@ import dev.kvorum.server.net.Sockets;
 import dev.kvorum.server.peer.StreamSockets;
 import dev.kvorum.server.stream.StreamMessage.Request;
 import dev.kvorum.storage.transfer.Transfers;
+import io.netty.channel.Channel;
+import io.netty.channel.IoHandlerFactory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -28,8 +30,8 @@ import org.slf4j.LoggerFactory;
 /**
  * All streams into and out of one node. May be used from any thread, and only {@link #close} blocks.
  *
- * <p>A stream waits for a thread on its target, a thread on its source, a turn on its source, and a turn on its target,
- * always in this order. So nodes that pull from each other cannot block each other.
+ * <p>A stream waits for a thread on its target, a turn on its source, and a turn on its target, always in this order.
+ * So nodes that pull from each other cannot block each other.
  */
 public final class Streams {
 
@@ -42,10 +44,10 @@ public final class Streams {
      * So many further streams may be opening or closing. That takes several answers from the lanes, and on a busy node
      * longer than the bytes of a small shard.
      */
-    private static final int AHEAD = 4;
+    private static final int AHEAD = 8;
 
     /** Far more than a cluster opens, because a target dials only for the streams that have a thread. */
-    private static final int MOST_WAITING = 1_024;
+    private static final int MOST_ACCEPTED = 256;
 
     /** The lanes of the node. Calls come from any thread, and must take effect in their order. */
     public interface Listener {
@@ -61,10 +63,9 @@ public final class Streams {
     private final Supplier<Transfers> transfers;
     private final Listener lanes;
     private final Traffic traffic;
-    private final Scheduling scheduling = new Scheduling();
-    private final Threads pulls = new Threads("stream-in", scheduling);
-    private final Threads exports = new Threads("stream-out", scheduling);
-    private final Threads ingestions = new Threads("stream-ingest", scheduling);
+    private final Threads pulls;
+    private final Threads exports;
+    private final Threads ingestions;
     private final Map<Long, Inflow> inflows = new ConcurrentHashMap<>();
     private final Map<Long, Outflow> outflows = new ConcurrentHashMap<>();
     private final AtomicLong timesAsked = new AtomicLong();
@@ -81,12 +82,16 @@ public final class Streams {
             StreamLimits limits,
             Supplier<Transfers> transfers,
             Listener lanes) {
-        this.connections = new Connections(sockets, transport, limits);
+        this.connections = new Connections(sockets, limits);
         this.traffic = new Traffic(limits.rebuildBytesPerSecond());
         this.transfers = transfers;
         this.lanes = lanes;
-        sockets.onAccepted(
-                (other, channel) -> connections.accept(other, channel, connection -> queue(other.node(), connection)));
+        Scheduling scheduling = new Scheduling();
+        IoHandlerFactory loops = transport.ioHandlerFactory();
+        pulls = Threads.inOrder(Threads.named("stream-in", loops, scheduling));
+        exports = Threads.atOnce(MOST_ACCEPTED, Threads.named("stream-out", loops, scheduling));
+        ingestions = Threads.inOrder(Threads.named("stream-ingest", loops, scheduling));
+        sockets.onAccepted(this::accept);
     }
 
     /**
@@ -101,7 +106,6 @@ public final class Streams {
         traffic.in.turns.resize(moving);
         traffic.out.turns.resize(moving);
         pulls.resize(moving + AHEAD);
-        exports.resize(moving + AHEAD);
     }
 
     /** An event loop that works for clients ran late by this much. */
@@ -176,20 +180,16 @@ public final class Streams {
 
     // ---- on the source
 
-    private void queue(NodeId target, StreamConnection connection) {
-        if (exports.waiting() >= MOST_WAITING) {
-            connection.close();
-            return;
+    private void accept(Greeting other, Channel channel) {
+        if (!exports.add(() -> serve(other, channel))) {
+            var _ = channel.close();
         }
-        Future<?> beats = connection.keepWaiting();
-        exports.add(() -> {
-            beats.cancel(false);
-            serve(target, connection);
-        });
     }
 
-    private void serve(NodeId target, StreamConnection connection) {
-        try (connection) {
+    private void serve(Greeting other, Channel channel) {
+        NodeId target = other.node();
+        try (StreamConnection connection = connections.create()) {
+            connections.accept(connection, other, channel);
             Request request = connection.receive(Request.class);
             connection.checkOpen();
             long id = Lane.of(request.id(), Lanes.OF_CLUSTERS) - timesAsked.incrementAndGet() * Lanes.OF_CLUSTERS;
@@ -256,6 +256,5 @@ public final class Streams {
             threads.close();
         }
         inflows.values().forEach(Inflow::discard);
-        connections.close();
     }
 }

@@ -1,11 +1,16 @@
 package dev.kvorum.server.stream;
 
+import io.netty.channel.IoHandlerFactory;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** Runs a few blocking tasks at once, and the others in the order of their arrival. Idle threads end. */
+/** Runs blocking tasks on {@link StreamThread}s. Idle threads end. */
 final class Threads {
 
     private static final int IDLE_S = 10;
@@ -13,25 +18,40 @@ final class Threads {
 
     private final ThreadPoolExecutor pool;
 
-    /** Runs one task at a time until it is resized. */
-    Threads(String name, Scheduling scheduling) {
-        ThreadFactory named = Thread.ofPlatform().daemon().name(name + "-", 0).factory();
-        ThreadFactory threads = work -> named.newThread(() -> {
-            scheduling.giveWay();
-            work.run();
-        });
-        var ignoredAfterClose = new ThreadPoolExecutor.DiscardPolicy();
-        pool = new ThreadPoolExecutor(
-                1, 1, IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads, ignoredAfterClose);
+    private Threads(int kept, int most, BlockingQueue<Runnable> waiting, ThreadFactory threads) {
+        pool = new ThreadPoolExecutor(kept, most, IDLE_S, TimeUnit.SECONDS, waiting, threads);
         pool.allowCoreThreadTimeOut(true);
     }
 
-    void add(Runnable task) {
-        pool.execute(task);
+    /** Runs one task at a time until it is resized, and the others in the order of their arrival. */
+    static Threads inOrder(ThreadFactory threads) {
+        return new Threads(1, 1, new LinkedBlockingQueue<>(), threads);
     }
 
-    int waiting() {
-        return pool.getQueue().size();
+    /** Runs so many tasks at once, and refuses further ones. */
+    static Threads atOnce(int most, ThreadFactory threads) {
+        return new Threads(0, most, new SynchronousQueue<>(), threads);
+    }
+
+    static ThreadFactory named(String name, IoHandlerFactory transport, Scheduling scheduling) {
+        AtomicInteger numbers = new AtomicInteger();
+        return work -> {
+            Runnable beforeCompilers = () -> {
+                scheduling.giveWay();
+                work.run();
+            };
+            return new StreamThread(beforeCompilers, name + "-" + numbers.getAndIncrement(), transport);
+        };
+    }
+
+    /** Returns false if the task is refused, as all are after {@link #close}. */
+    boolean add(Runnable task) {
+        try {
+            pool.execute(task);
+            return true;
+        } catch (RejectedExecutionException refused) {
+            return false;
+        }
     }
 
     /** Changes the number of tasks that run at once. Those that have begun go on. For one thread only. */

@@ -21,8 +21,8 @@ class SchedulingTest {
     private final Scheduling scheduling = new Scheduling();
 
     @ParameterizedTest
-    @CsvSource({"stream-in-0, 3, 0", "stream-out-11, 3, 0", "C2 CompilerThread9, 3, 8", "a) loop (1, 0, 0"})
-    void streamsAndCompilersBecomeBatchWorkOnce(String name, int policy, int nicer) throws Exception {
+    @CsvSource({"C1 CompilerThread9, 3, 0", "C2 CompilerThread9, 3, 8", "a) loop (1, 0, 0"})
+    void compilersBecomeBatchWorkOnce(String name, int policy, int nicer) throws Exception {
         Seen before = ofThisThread();
         assumeTrue(before.policy() == 0, "the tests run under the usual policy");
         FutureTask<Seen> after = new FutureTask<>(() -> {

@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests streams between two real stores, over real sockets. No test may leave a file or a counted byte behind. */
 class StreamsIT {
 
-    /** Enough for more chunks than the source may send at once. */
+    /** Enough for several chunks. */
     private static final int KEYS = 130;
 
     private static final Duration LONG_SILENCE = Duration.ofSeconds(StreamNode.SOON_S * 2);
@@ -111,16 +112,16 @@ class StreamsIT {
     }
 
     @Test
-    void sixStreamsAreOpenAndTheOthersWaitInOrder() throws Exception {
+    void tenStreamsAreOpenAndTheOthersWaitInOrder() throws Exception {
         List<SlotRange> shards = ALL.split(64);
         for (int shard = 0; shard < shards.size(); shard++) {
             pair.pull(shard, shards.get(shard), REBUILD);
         }
         List<Asked> open = new ArrayList<>();
-        while (open.size() < 6) {
+        while (open.size() < 10) {
             open.add(source.hear(Asked.class));
         }
-        assertThat(open).extracting(Asked::slots).containsExactlyInAnyOrderElementsOf(shards.subList(0, 6));
+        assertThat(open).extracting(Asked::slots).containsExactlyInAnyOrderElementsOf(shards.subList(0, 10));
         for (int next = open.size(); !open.isEmpty(); next++) {
             Asked oldest = open.removeFirst();
             source.streams.perform(new Export(oldest.id()));
@@ -208,7 +209,7 @@ class StreamsIT {
     @Test
     void aFullDiskEndsTheStreamAndKeepsNoFile() throws Exception {
         startAnew(LONG_SILENCE, new Reserve(Long.MAX_VALUE / 2, 0));
-        pair.pull(1, ALL, REBUILD);
+        pair.pull(1, ALL, CRAWL);
         assertBothFail(pair.export(), Cause.DISK_FULL);
     }
 
@@ -238,10 +239,10 @@ class StreamsIT {
 
     @Test
     void aStopDoesNotWaitForStreamsThatRestOrQueue() throws Exception {
-        for (int id = 1; id <= 8; id++) {
+        for (int id = 1; id <= 12; id++) {
             pair.pull(id, ALL, CRAWL);
         }
-        for (int open = 0; open < 6; open++) {
+        for (int open = 0; open < 10; open++) {
             pair.export();
         }
         source.awaitSending(2);
@@ -249,7 +250,7 @@ class StreamsIT {
 
         assertThat(target.reading("streams_running", "in")).isZero();
         assertThat(target.heard).isEmpty();
-        for (int open = 0; open < 6; open++) {
+        for (int open = 0; open < 10; open++) {
             assertThat(source.hear(Failed.class).cause()).isEqualTo(Cause.BROKEN);
         }
     }
@@ -269,19 +270,41 @@ class StreamsIT {
         assertThat(pair.confirm(pair.export()).keys()).isEqualTo(KEYS);
     }
 
+    @Test
+    void aTargetThatDoesNotReadHoldsOneChunkUntilItsStreamFails() throws Exception {
+        startAnew(SHORT_SILENCE, Reserve.DEFAULT);
+        StreamPair.fill(source, 4 * KEYS);
+        try (Socket socket = greeted()) {
+            socket.getOutputStream().write(bytesOf(new Request(1, ALL, 1, REBUILD)));
+            long id = pair.export();
+
+            while (source.heard.isEmpty()) {
+                assertThat(source.memory.usedBytes()).isLessThanOrEqualTo(CHUNK_BYTES);
+                LockSupport.parkNanos(10_000_000);
+            }
+            assertThat(source.hear(Failed.class)).isEqualTo(new Failed(id, Cause.BROKEN));
+        }
+    }
+
     private static byte[] bytesOf(StreamMessage message) {
         return ByteBufUtil.getBytes(StreamCodec.write(message));
     }
 
     private void assertIsClosedAfter(byte[] sent) throws IOException {
-        try (Socket socket =
-                new Socket(source.place.host(), source.place.ports().peer())) {
-            socket.setSoTimeout((int) TimeUnit.SECONDS.toMillis(StreamNode.SOON_S));
-            socket.getOutputStream().write(FrameWriter.handshake(Handshake.ofStream(target.greeting(null, null))));
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            in.skipNBytes(in.readInt());
+        try (Socket socket = greeted()) {
             socket.getOutputStream().write(sent);
-            assertThat(in.read()).isEqualTo(-1);
+            assertThat(socket.getInputStream().read()).isEqualTo(-1);
         }
+    }
+
+    /** A connection to the source on which the test plays the target. */
+    private Socket greeted() throws IOException {
+        Socket socket = new Socket(source.place.host(), source.place.ports().peer());
+        socket.setReceiveBufferSize(CHUNK_BYTES);
+        socket.setSoTimeout((int) TimeUnit.SECONDS.toMillis(StreamNode.SOON_S));
+        socket.getOutputStream().write(FrameWriter.handshake(Handshake.ofStream(target.greeting(null, null))));
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        in.skipNBytes(in.readInt());
+        return socket;
     }
 }
