@@ -14,6 +14,9 @@ final class StreamReader {
     /** Merges can make an object larger than its limit. This only keeps a wrong length from exhausting the heap. */
     private static final int OBJECT_MOST_BYTES = 32 * Limits.OBJECT_MOST_BYTES;
 
+    /** Each copy out of a direct buffer is dear until the JIT has optimised it, so chunks pass through an array. */
+    private final byte[] window = new byte[16 << 10];
+
     private final Receiver receiver;
     private final byte[] header = new byte[StreamForm.HEADER_BYTES];
     private final ByteBuffer lengths = ByteBuffer.wrap(header);
@@ -48,8 +51,17 @@ final class StreamReader {
      */
     void read(ByteBuffer chunk) throws IOException, RocksDBException {
         while (chunk.hasRemaining()) {
-            int length = Math.min(part.length - filled, chunk.remaining());
-            chunk.get(part, filled, length);
+            int length = Math.min(window.length, chunk.remaining());
+            chunk.get(window, 0, length);
+            readWindow(length);
+        }
+    }
+
+    private void readWindow(int end) throws IOException, RocksDBException {
+        for (int at = 0; at < end; ) {
+            int length = Math.min(part.length - filled, end - at);
+            System.arraycopy(window, at, part, filled, length);
+            at += length;
             filled += length;
             if (filled == part.length) {
                 onPart();

@@ -84,12 +84,21 @@ final class TableFiles implements AutoCloseable {
         givenBytes = 0;
         mostBytes = Math.min(MOST_BYTES, family.targetFileSizeBase()) << (doubles ? paths.size() : 0);
         Options options = handles.own(new Options(handles.own(new DBOptions()), family));
-        EnvOptions writing = handles.own(new EnvOptions()).setBytesPerSync(SYNC_EVERY_BYTES);
-        SstFileWriter begun = handles.own(new SstFileWriter(writing, options));
-        Path file = Files.createDirectories(directory).resolve(paths.size() + ".sst");
-        paths.add(file.toString());
-        begun.open(file.toString());
-        return begun;
+        paths.add(Files.createDirectories(directory)
+                .resolve(paths.size() + ".sst")
+                .toString());
+        try {
+            // RocksDB drops these files from the page cache anyway, and to fill it takes a fifth of an import's time.
+            return open(options, handles.own(new EnvOptions()).setUseDirectWrites(true));
+        } catch (RocksDBException noDirectIo) {
+            return open(options, handles.own(new EnvOptions()).setBytesPerSync(SYNC_EVERY_BYTES));
+        }
+    }
+
+    private SstFileWriter open(Options options, EnvOptions writing) throws RocksDBException {
+        SstFileWriter opened = handles.own(new SstFileWriter(writing, options));
+        opened.open(paths.getLast());
+        return opened;
     }
 
     /** Ends the present file and syncs it. */
