@@ -44,6 +44,7 @@ final class PlacementFlow {
      */
     static int fill(PlacementNetwork network) {
         PlacementFlow flow = new PlacementFlow(network);
+        flow.keepInRounds();
         while (!flow.isComplete()) {
             flow.deal();
             flow.augment();
@@ -61,6 +62,20 @@ final class PlacementFlow {
             }
         }
         return true;
+    }
+
+    /**
+     * Lets every shard keep one of its present nodes before any keeps a second; at first only their arcs are tight.
+     * Otherwise a cluster that doubles would move all replicas of half of its shards. The moves of a shard follow each
+     * other, and its quorums would soon consist of cold nodes alone.
+     */
+    private void keepInRounds() {
+        for (boolean anyKept = true; anyKept; ) {
+            anyKept = false;
+            for (int shard : order) {
+                anyKept |= network.missing(shard) > 0 && dealOne(shard);
+            }
+        }
     }
 
     /**
