@@ -192,8 +192,6 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
             nextDutyMs = nowMs + DUTY_MS;
             report();
             lead();
-        } else if (state().history().running() != null) {
-            report();
         }
     }
 

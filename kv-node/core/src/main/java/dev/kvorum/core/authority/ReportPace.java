@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 
 /**
  * Decides when this node sends the next of its reports of one kind. Each report is an entry of the log that every node
- * stores, and most bring a new ring and with it further barriers. So a report waits for up to a second, and then names
- * many shards, unless some node would meanwhile run out of shards to copy.
+ * stores, and most bring a new ring and with it further barriers. So a report waits for about two seconds, and then
+ * names many shards, unless some node would meanwhile run out of shards to copy.
  */
 final class ReportPace {
 
-    private static final int GATHER_MS = 1_000;
+    private static final int GATHER_MS = 2_000;
 
     private long answerIndex;
     private long gathersUntilMs = Long.MIN_VALUE;

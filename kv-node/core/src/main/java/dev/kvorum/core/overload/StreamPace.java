@@ -8,7 +8,7 @@ package dev.kvorum.core.overload;
 public final class StreamPace {
 
     /** Lag does not lower the limit below this, because a shard has too few replicas until its copy ends. */
-    static final long LEAST_BYTES_PER_SECOND = 24 << 20;
+    static final long LEAST_BYTES_PER_SECOND = 48 << 20;
 
     /** A loop that is late by this much slows its clients noticeably. Shorter delays occur on any busy host. */
     static final int LAG_MS = 20;
@@ -30,8 +30,8 @@ public final class StreamPace {
     /** By how many bytes a second the limit rises in each millisecond: 32 MiB/s in a second. */
     static final long RISE = (32 << 20) / 1_000;
 
-    /** Streams may catch up on this much unused time, such as the gap between two shards. */
-    static final int BURST_MS = 50;
+    /** Streams may catch up on this much unused time, such as a wait for the next shard or for a processor. */
+    static final int BURST_MS = 250;
 
     private long mostBytesPerSecond;
     private boolean wasLowered;

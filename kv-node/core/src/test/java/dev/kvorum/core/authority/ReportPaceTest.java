@@ -38,9 +38,9 @@ class ReportPaceTest {
     }
 
     @Test
-    void aTargetReportsWhenHalfOfItsCopiesAreDoneOrAfterASecond() {
-        assertThat(allows(999, rebuilt(TARGET, 0))).isFalse();
-        assertThat(allows(1_000, rebuilt(TARGET, 0))).isTrue();
+    void aTargetReportsWhenHalfOfItsCopiesAreDoneOrAfterTwoSeconds() {
+        assertThat(allows(1_999, rebuilt(TARGET, 0))).isFalse();
+        assertThat(allows(2_000, rebuilt(TARGET, 0))).isTrue();
         assertThat(allows(1, rebuilt(TARGET, 0, 1))).isTrue();
     }
 

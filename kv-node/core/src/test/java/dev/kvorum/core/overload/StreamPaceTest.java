@@ -80,11 +80,11 @@ class StreamPaceTest {
     }
 
     @Test
-    void theLimitIsBackFourSecondsAfterTheLastLag() {
+    void theLimitIsBackThreeSecondsAfterTheLastLag() {
         long nowMs = lagFor(60_000);
         assertThat(pace.bytesPerSecond(nowMs)).isEqualTo(LEAST_BYTES_PER_SECOND);
-        assertThat(pace.bytesPerSecond(nowMs + 1_000)).isStrictlyBetween(LEAST_BYTES_PER_SECOND, MOST / 2);
-        assertThat(pace.bytesPerSecond(nowMs + 4_000)).isEqualTo(MOST);
+        assertThat(pace.bytesPerSecond(nowMs + 1_000)).isStrictlyBetween(LEAST_BYTES_PER_SECOND, MOST * 2 / 3);
+        assertThat(pace.bytesPerSecond(nowMs + 3_000)).isEqualTo(MOST);
     }
 
     @Test

@@ -12,7 +12,7 @@ import dev.kvorum.core.authority.rules.MoveLimits;
 record MoveSpeed(long barriersUs, long bytesPerSecond) {
 
     /** What is assumed before any measurement, for streams and for pages. See {@code docs/performance.md}. */
-    private static final MoveSpeed OF_STREAMS = new MoveSpeed(800_000, 30_000_000);
+    private static final MoveSpeed OF_STREAMS = new MoveSpeed(2_400_000, 30_000_000);
 
     private static final MoveSpeed OF_PAGES = new MoveSpeed(800_000, 3_000_000);
 

@@ -16,7 +16,7 @@ import java.util.function.ToLongFunction;
  */
 public record MoveLimits(long mostCopying, long bytesPerSecond) {
 
-    private static final int MOVES_PER_STREAM = 8;
+    private static final int MOVES_PER_STREAM = 24;
 
     /** The highest value of the setting, so that every stream that it allows has a move. */
     private static final int MOST_COPYING = 64;

@@ -39,7 +39,7 @@ class MoveLimitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5, 2, 25", "6, 2, 25", "7, 16, 128"})
+    @CsvSource({"5, 2, 25", "6, 2, 25", "7, 48, 128"})
     void theDefaultsOfOlderBuildsHoldUntilShardsAreStreamed(int level, int moves, long mebibytes) {
         must(new Command.RaiseFeatureLevel(level));
         grow();
@@ -48,7 +48,7 @@ class MoveLimitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"6, 1, 1, 64", "6, 32, 32, 2", "7, 1, 8, 64", "7, 4, 32, 64", "7, 64, 64, 64"})
+    @CsvSource({"6, 1, 1, 64", "6, 32, 32, 2", "7, 1, 24, 64", "7, 4, 64, 64", "7, 64, 64, 64"})
     void pagesDivideTheRateAndStreamsShareIt(int level, int atOnce, int moves, long mebibytes) {
         must(new Command.RaiseFeatureLevel(level));
         must(new Command.SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, atOnce));
@@ -63,16 +63,17 @@ class MoveLimitsTest {
         grow();
         must(new Command.RaiseFeatureLevel(Feature.STREAMS.level()));
 
-        assertThat(moves()).hasSize(16).allMatch(move -> move.bytesPerSecond() == 128 * MI);
+        assertThat(moves()).hasSize(48).allMatch(move -> move.bytesPerSecond() == 128 * MI);
     }
 
     @Test
     void shardsWithTheMostMovesBeginFirstOnceShardsAreStreamed() {
         must(new Command.RaiseFeatureLevel(Feature.STREAMS.level()));
+        must(new Command.SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, 1));
         growTo(6);
 
         assertThat(cluster.state.rows().stream().filter(row -> row.move() != null))
-                .hasSize(48)
+                .hasSize(72)
                 .allMatch(row -> movesOf(row) >= 2);
     }
 
@@ -83,6 +84,13 @@ class MoveLimitsTest {
         assertThat(cluster.state.rows().stream().filter(row -> row.move() != null))
                 .hasSize(6)
                 .allMatch(row -> row.shard() < 16);
+    }
+
+    @Test
+    void everyShardKeepsAReplicaWhenTheClusterDoubles() {
+        growTo(6);
+
+        assertThat(cluster.state.rows()).extracting(this::movesOf).containsOnly(1, 2);
     }
 
     private int movesOf(Row row) {
