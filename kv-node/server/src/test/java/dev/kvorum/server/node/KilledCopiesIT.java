@@ -8,20 +8,20 @@ import dev.kvorum.server.node.CopyingCluster.Reason;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Kills the source and the target of a copy with SIGKILL, each at each step. A step is known by a line of the target's
- * log, so the kill comes about a millisecond after the step has begun. By default one move is tested. The system
- * property {@code kvorum.copies} lists other rounds, such as {@code REBUILD,MOVE,REBUILD}.
+ * log, so the kill comes about a millisecond after the step has begun. A rebuild is tested at one step, and with
+ * {@code -Dkvorum.copies=all} at each.
  */
 class KilledCopiesIT {
 
     /** Slow enough that shards are left for the last kill. */
-    private static final int BYTES_PER_SECOND = 1 << 20;
+    private static final int BYTES_PER_SECOND = 512 << 10;
 
     /** Staging, streaming, before the ingestion, after it, in the replay, and before the report. */
     private static final List<String> STEPS = List.of(
@@ -32,15 +32,23 @@ class KilledCopiesIT {
             "reads notes of kind " + Note.STAGED,
             "is to be reported");
 
-    static List<Reason> rounds() {
-        return Stream.of(System.getProperty("kvorum.copies", "MOVE").split(",", -1))
-                .map(Reason::valueOf)
-                .toList();
+    static List<String> stepsOfRebuild() {
+        return "all".equals(System.getProperty("kvorum.copies")) ? STEPS : List.of("hears Ingested");
     }
 
+    @Test
+    void aMoveLosesNothingAcknowledged(@TempDir Path directory) throws Exception {
+        copyWithKills(Reason.MOVE, STEPS, directory);
+    }
+
+    /** While the source is down, the other replica streams all that is left. So each step needs a new rebuild. */
     @ParameterizedTest
-    @MethodSource("rounds")
-    void nothingAcknowledgedIsLost(Reason reason, @TempDir Path directory) throws Exception {
+    @MethodSource("stepsOfRebuild")
+    void aRebuildLosesNothingAcknowledged(String step, @TempDir Path directory) throws Exception {
+        copyWithKills(Reason.REBUILD, List.of(step), directory);
+    }
+
+    private static void copyWithKills(Reason reason, List<String> steps, Path directory) throws Exception {
         try (CopyingCluster cluster = new CopyingCluster(directory, reason, BYTES_PER_SECOND)) {
             LoopbackNodes nodes = cluster.nodes;
             cluster.beginCopies();
@@ -48,7 +56,7 @@ class KilledCopiesIT {
             nodes.stop(SOURCE);
             try (ChildNode source = new ChildNode(directory, nodes.environment(SOURCE));
                     ChildNode target = new ChildNode(directory, nodes.environment(cluster.target))) {
-                killAtEachStep(cluster, source, target);
+                killAt(steps, cluster, source, target);
                 cluster.awaitCopies();
                 assertThat(source.errors).isEmpty();
                 assertThat(target.errors).isEmpty();
@@ -59,9 +67,10 @@ class KilledCopiesIT {
         }
     }
 
-    private static void killAtEachStep(CopyingCluster cluster, ChildNode source, ChildNode target) throws Exception {
-        for (String step : STEPS) {
-            for (ChildNode victim : List.of(source, target)) {
+    private static void killAt(List<String> steps, CopyingCluster cluster, ChildNode source, ChildNode target)
+            throws Exception {
+        for (String step : steps) {
+            for (ChildNode victim : List.of(target, source)) {
                 await(cluster, "the source is asked", source.logs("hears Asked"));
                 await(cluster, "the target logs: " + step, target.logs(step).thenRun(victim::kill));
                 victim.startAgain();
