@@ -92,7 +92,9 @@ final class StreamConnection implements AutoCloseable {
             wakeAt(ended);
             taken = await(released, "the other node");
         } catch (IOException | RuntimeException failure) {
-            var _ = released.thenAccept(Channel::close);
+            var _ = released.thenAccept(late -> {
+                var _ = late.close();
+            });
             throw failure;
         }
         channel = taken;
