@@ -157,6 +157,14 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     }
 
     /**
+     * False for a dependent write once this node has resigned as the home. The next home relies on all such writes
+     * having arrived before the resignation, and may have given the same number to another increment by now.
+     */
+    boolean mayBeSentAgain() {
+        return !lead.isDependent || lead.tenure == null || !lead.tenure.hasStopped;
+    }
+
+    /**
      * Whether this write was applied and sent to the replicas under its own id. False for a write that was folded into
      * an earlier write of the same key, and is replicated under that write's id.
      */

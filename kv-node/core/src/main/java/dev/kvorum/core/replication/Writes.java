@@ -237,7 +237,7 @@ final class Writes {
     }
 
     void send(WriteOperation write, NodeId replica) {
-        if (!replica.equals(here.self) && !write.acked.contains(replica)) {
+        if (!replica.equals(here.self) && !write.acked.contains(replica) && write.mayBeSentAgain()) {
             here.send(replica, message(write));
         }
     }
@@ -330,6 +330,8 @@ final class Writes {
             abandon(write, ErrorCode.POSSIBLE_LOSS, here.table().possibleLoss(write.shard));
         } else if (!here.mayCoordinate(write.shard)) {
             abandon(write, ErrorCode.QUORUM_UNAVAILABLE, here.incomplete(write.shard));
+        } else if (!write.mayBeSentAgain()) {
+            abandon(write, ErrorCode.QUORUM_UNAVAILABLE, "home and replicas of shard " + write.shard + " have changed");
         } else if (write.isSent()) {
             write.acked.clear();
             if (write.isHeldHere && !write.acked.contains(here.self)) {

@@ -36,7 +36,7 @@ public final class Claim {
     State state = State.ASKING;
 
     /** Whether this node has told the other replicas that it has resigned. */
-    boolean hasStopped;
+    public boolean hasStopped;
 
     /** Whether this node became the home although it could not reach a majority of the replicas. */
     public boolean isAlone;

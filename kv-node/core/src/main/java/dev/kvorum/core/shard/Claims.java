@@ -99,6 +99,9 @@ public final class Claims {
     private void stop(Claim claim) {
         claim.state = Claim.State.ENDED;
         claim.hasStopped = true;
+        if (claim.former != null) {
+            claim.former.hasStopped = true;
+        }
         open.remove(claim.shard);
         backing.onStopped(here.self, claim.shard);
         for (NodeId replica : claim.asked()) {
