@@ -168,7 +168,7 @@ class DamageIT {
         }
         try (NodeStorage storage = open(template)) {
             storage.putMeta("bootstrap", Volume.value(1));
-            Tree.copy(template.dataDir(), older.resolve("1"));
+            Tree.copyWithoutTables(template.dataDir(), older.resolve("1"));
             Shard.ingested(new SlotRange(1_024, 2_048)).importInto(storage);
         }
     }

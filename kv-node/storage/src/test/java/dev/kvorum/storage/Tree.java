@@ -1,6 +1,7 @@
 package dev.kvorum.storage;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,21 @@ final class Tree {
                 return FileVisitResult.CONTINUE;
             }
         });
+    }
+
+    /** Copies all files but the tables, which a compaction of an open store may delete at any moment. */
+    static void copyWithoutTables(Path from, Path to) throws IOException {
+        Files.createDirectories(to);
+        try (DirectoryStream<Path> entries =
+                Files.newDirectoryStream(from, entry -> !entry.toString().contains(".sst"))) {
+            for (Path entry : entries) {
+                if (Files.isDirectory(entry)) {
+                    copyWithoutTables(entry, to.resolve(entry.getFileName()));
+                } else {
+                    Files.copy(entry, to.resolve(entry.getFileName()));
+                }
+            }
+        }
     }
 
     static void delete(Path root) throws IOException {
