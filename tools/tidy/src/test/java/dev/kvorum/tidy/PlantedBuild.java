@@ -110,7 +110,8 @@ record PlantedBuild(String output) {
         command.add("-Dstyle.color=never");
         command.add("-Dmaven.repo.local=" + System.getProperty("maven.repo.local"));
         command.add("-DskipTests");
-        command.add("verify");
+        // The goals of ./kvorum test, which has fetched their plugins. Later phases need others.
+        command.addAll(List.of("test", "spotless:check"));
         return command;
     }
 
