@@ -4,6 +4,8 @@ import dev.kvorum.server.config.InvalidConfiguration;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.config.SetUpException;
 import dev.kvorum.server.node.NodeServer;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.concurrent.CountDownLatch;
@@ -58,10 +60,12 @@ public final class Main {
     private static void run(ServerConfig config) {
         long limitMs = 2L * config.node().stopGraceMs() + STOP_REST_MS;
         NodeServer server = new NodeServer(config, () -> Runtime.getRuntime().halt(FAILED));
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, limitMs), "stop"));
-        server.start()
-                .onSuccess(started -> LOG.info("node {} is up", config.node().name()))
+        Promise<Void> started = Promise.promise();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, started.future(), limitMs), "stop"));
+        started.future()
+                .onSuccess(up -> LOG.info("node {} is up", config.node().name()))
                 .onFailure(failure -> fail(failure));
+        server.start().onComplete(started);
     }
 
     private static void fail(Throwable failure) {
@@ -77,8 +81,15 @@ public final class Main {
     /**
      * Stops the node in an orderly way, then halts the JVM with the right exit code. Left to itself, a JVM that got a
      * signal would exit with an error code even after a clean stop.
+     *
+     * <p>A node that is still starting ends at once. It has no requests to finish, it may wait long for its store, and
+     * an orderly stop would take the threads away from under the start.
      */
-    private static void stop(NodeServer server, long limitMs) {
+    private static void stop(NodeServer server, Future<Void> started, long limitMs) {
+        if (!started.isComplete()) {
+            LOG.info("asked to stop while starting");
+            Runtime.getRuntime().halt(STOPPED);
+        }
         CountDownLatch stopped = new CountDownLatch(1);
         server.stop().onComplete(done -> stopped.countDown());
         int code = FAILED;

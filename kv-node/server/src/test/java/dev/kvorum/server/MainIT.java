@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
@@ -24,11 +25,22 @@ class MainIT {
 
     @Test
     void aNodeThatIsAskedToStopEndsWithoutAFailure() throws Exception {
+        assertStopsWithoutAFailure(() -> output().contains("node alone is up"));
+        assertThat(output()).contains("this node is draining");
+    }
+
+    @Test
+    void aNodeThatIsAskedToStopWhileItStartsEndsWithoutAFailure() throws Exception {
+        assertStopsWithoutAFailure(MainIT::isStarted);
+        assertThat(output()).doesNotContain("ERROR");
+    }
+
+    private void assertStopsWithoutAFailure(Callable<Boolean> isTime) throws Exception {
         Process node = start("name: alone\ndataDir: " + directory.resolve("data") + "\nbindHost: " + HOST
                 + "\nobjectCacheBytes: 16777216\n");
         try {
             long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
-            while (node.isAlive() && !isStarted() && System.nanoTime() < deadlineNs) {
+            while (node.isAlive() && !isTime.call() && System.nanoTime() < deadlineNs) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
             }
             node.destroy();
