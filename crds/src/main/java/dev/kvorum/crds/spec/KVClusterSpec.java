@@ -170,6 +170,10 @@ public record KVClusterSpec(
         @JsonPropertyDescription("Who may reach the client doors.") @Default("{}")
         Clients clients,
 
+        @JsonPropertyDescription("TLS and logins at the doors. Absent: tls is Optional and anonymous is true.")
+        @Nullable
+        Security security,
+
         @JsonPropertyDescription("Who may read metrics.") @Default("{}")
         Monitoring monitoring,
 

@@ -46,6 +46,7 @@ public final class SpecRules {
         rules.judgeAutoscaling();
         rules.judgeRest();
         rules.judgePods();
+        rules.judgeSecurity();
         rules.broken.addAll(SchemaLimits.broken(spec));
         return rules.broken;
     }
@@ -193,6 +194,23 @@ public final class SpecRules {
         unless(
                 !spec.monitoring().serviceMonitor(),
                 "spec.monitoring.serviceMonitor is true; set it to false in this release");
+    }
+
+    private void judgeSecurity() {
+        Security security = Security.of(spec);
+        unless(
+                security.tls() != null && security.anonymous() != null,
+                "spec.security lacks tls or anonymous, which have no defaults; set both");
+        unless(
+                Stream.of(security.certificateSecret(), security.clientCaSecret())
+                        .allMatch(name -> name == null || Syntax.isSubdomain(name)),
+                "spec.security names a Secret with a bad name; use lower-case letters, digits, \"-\" and \".\"");
+        List<String> namespaces = security.userNamespaces().stream()
+                .map(Security.UserNamespace::name)
+                .toList();
+        unless(
+                isDistinct(namespaces) && namespaces.stream().allMatch(name -> name != null && name.matches(NAME)),
+                "spec.security.userNamespaces has a bad name, or one name twice; list each namespace once");
     }
 
     private void judgePods() {

@@ -202,7 +202,7 @@ public class Actor {
     }
 
     private NodeAdmin.Door door(String address, Observed seen) {
-        return new NodeAdmin.Door(address, settings.adminPort(), seen.token());
+        return seen.door(address, settings.adminPort());
     }
 
     /**

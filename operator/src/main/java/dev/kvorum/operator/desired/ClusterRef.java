@@ -95,6 +95,19 @@ public record ClusterRef(String namespace, String name, String uid) {
         return name + "-admin";
     }
 
+    public String keysSecret() {
+        return name + "-keys";
+    }
+
+    public String caSecret() {
+        return name + "-ca";
+    }
+
+    /** DNS name of the Service that clients use. */
+    public String clientHost() {
+        return clientService() + "." + namespace + ".svc";
+    }
+
     /** DNS name under which other nodes reach the node in this pod. */
     public String host(String pod) {
         return pod + "." + nodesService() + "." + namespace + ".svc";

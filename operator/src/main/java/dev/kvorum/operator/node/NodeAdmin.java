@@ -63,7 +63,11 @@ public interface NodeAdmin {
      * @param host an IP address
      * @param token bearer token of the cluster; empty while the Secret that holds it does not exist
      */
-    record Door(String host, int port, String token) {
+    record Door(String host, int port, String token, Trust trust) {
+
+        public Door(String host, int port, String token) {
+            this(host, port, token, Trust.PLAIN);
+        }
 
         @Override
         public String toString() {

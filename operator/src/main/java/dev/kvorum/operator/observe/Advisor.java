@@ -130,6 +130,6 @@ public class Advisor {
     }
 
     private Door door(Observed seen, String pod) {
-        return new Door(seen.pod(pod).map(PodSeen::address).orElseThrow(), settings.adminPort(), seen.token());
+        return seen.door(seen.pod(pod).map(PodSeen::address).orElseThrow(), settings.adminPort());
     }
 }

@@ -8,6 +8,7 @@ import dev.kvorum.operator.desired.NodeConfigMap;
 import dev.kvorum.operator.desired.ZoneSettings;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.MemberReport;
+import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.Session;
@@ -177,6 +178,11 @@ public record Observed(
 
     private static String setOf(String pod) {
         return pod.substring(0, pod.lastIndexOf('-'));
+    }
+
+    /** The admin door of the node at this address. */
+    public NodeAdmin.Door door(String address, int port) {
+        return new NodeAdmin.Door(address, port, token());
     }
 
     /** The bearer token of the nodes' admin API; empty while its Secret does not exist. */

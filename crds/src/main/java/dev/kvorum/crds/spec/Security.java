@@ -1,0 +1,78 @@
+package dev.kvorum.crds.spec;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who may use the doors of a cluster, and with which certificates. {@code tls} and {@code anonymous} have no defaults,
+ * so that nobody takes a cluster for closed because its spec has this section.
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Security(
+        @JsonPropertyDescription("Required refuses plain clients. Optional serves TLS and plain on one port.") @Required
+        Tls tls,
+
+        @JsonPropertyDescription("Whether clients without credentials may read and write everything.") @Required
+        Boolean anonymous,
+
+        @JsonPropertyDescription("Secret with the doors' tls.crt, tls.key and, if any, ca.crt. The certificate must"
+                + " name `CLUSTER-kv.NAMESPACE.svc` and `*.CLUSTER-nodes.NAMESPACE.svc`. Absent: the operator signs"
+                + " one.")
+        @Size(min = 1, max = 253)
+        @Pattern(Syntax.SUBDOMAIN)
+        @Nullable
+        String certificateSecret,
+
+        @JsonPropertyDescription("Secret whose ca.crt verifies client certificates. Absent: none are accepted.")
+        @Size(min = 1, max = 253)
+        @Pattern(Syntax.SUBDOMAIN)
+        @Nullable
+        String clientCaSecret,
+
+        @JsonPropertyDescription("Other namespaces whose KVUsers may name this cluster.") @Size(max = 256)
+        List<UserNamespace> userNamespaces) {
+
+    private static final Security OPEN = new Security(Tls.OPTIONAL, true, null, null, List.of());
+
+    public Security {
+        userNamespaces = List.copyOf(Objects.requireNonNullElse(userNamespaces, List.of()));
+    }
+
+    /** The section of this spec; if it has none, that of a cluster that admits everybody. */
+    public static Security of(KVClusterSpec spec) {
+        return Objects.requireNonNullElse(spec.security(), OPEN);
+    }
+
+    /** Whether clients must use TLS. */
+    public enum Tls {
+        @JsonProperty("Optional")
+        OPTIONAL,
+        @JsonProperty("Required")
+        REQUIRED
+    }
+
+    /** A namespace whose KVUsers may get rights on these buckets, and on no others. */
+    public record UserNamespace(
+            @JsonPropertyDescription("Name of the namespace.")
+            @Required
+            @Size(min = 1, max = 63)
+            @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
+            String name,
+
+            @JsonPropertyDescription("The buckets on which its users may have rights.")
+            @Required
+            @Size(min = 1, max = 30)
+            List<@Size(min = 1, max = 64) String> buckets) {
+
+        public UserNamespace {
+            buckets = List.copyOf(Objects.requireNonNullElse(buckets, List.of()));
+        }
+    }
+}
