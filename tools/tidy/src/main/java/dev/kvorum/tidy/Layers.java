@@ -40,7 +40,8 @@ final class Layers {
      * implements one feature and must not depend on another feature. Only the package {@code node}, which wires the
      * features together, may use them all.
      */
-    private static final Set<String> FOUNDATION = Set.of("step", "wire", "ring", "version", "request", "lane", "shard");
+    private static final Set<String> FOUNDATION =
+            Set.of("access", "step", "wire", "ring", "version", "request", "lane", "shard");
 
     /** The methods and constructors that open a socket, or make something that will, as {@code type#name}. */
     private static final Pattern OPENS_SOCKETS = Pattern.compile(String.join(
@@ -55,7 +56,7 @@ final class Layers {
     static final ArchRule CORE_KNOWS_ONLY_THE_JDK = classes()
             .that(resideInAPackage(CORE))
             .should()
-            .onlyDependOnClassesThat(resideInAnyPackage(CORE, "java..", "org.jspecify.."))
+            .onlyDependOnClassesThat(resideInAnyPackage(CORE, "java..", "javax.crypto..", "org.jspecify.."))
             .because("the protocols run unchanged in the server and in the simulator")
             .allowEmptyShould(true);
 

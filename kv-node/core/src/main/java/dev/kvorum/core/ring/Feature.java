@@ -19,10 +19,12 @@ public enum Feature {
     /** A replica with the same hash of a slot as the sender stores a write, or confirms a read, without a look-up. */
     SLOT_AGREEMENT(6),
     /** A missing shard is copied as a stream into table files, and many shards move at once. */
-    STREAMS(7);
+    STREAMS(7),
+    /** The authority holds users, and nodes can use TLS with each other. */
+    SECURITY(8);
 
     /** The highest feature level that this build supports. */
-    public static final int KNOWN_LEVEL = 7;
+    public static final int KNOWN_LEVEL = 8;
 
     /** The first level at which a node can report that it has finished copying or deleting a shard's data. */
     public static final int REBUILDS_LEVEL = 2;

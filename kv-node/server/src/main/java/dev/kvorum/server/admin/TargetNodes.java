@@ -106,6 +106,7 @@ record TargetNodes(AuthorityState state, Weights weights, Set<NodeId> imagined) 
                 state.settings(),
                 state.featureLevel(),
                 state.recents(),
-                state.history());
+                state.history(),
+                state.users());
     }
 }

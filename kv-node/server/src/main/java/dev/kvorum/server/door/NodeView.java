@@ -1,5 +1,6 @@
 package dev.kvorum.server.door;
 
+import dev.kvorum.core.access.Users;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.NodeId;
 import java.util.List;
@@ -23,6 +24,13 @@ public interface NodeView {
     /** The ring and the buckets that this node uses; null until it has joined a cluster. */
     @Nullable
     CurrentRing founded();
+
+    /**
+     * The users of the cluster; null while this node cannot tell who they are. Credentials must then be neither ignored
+     * nor called wrong.
+     */
+    @Nullable
+    Users users();
 
     /**
      * The home of {@code shard}, as this node sees it. The candidates are the shard's replicas, in ring order, that are

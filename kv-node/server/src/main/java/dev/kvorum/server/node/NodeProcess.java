@@ -1,5 +1,6 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.core.access.Users;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.node.AuthorityGroupInput;
@@ -421,6 +422,12 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     @Override
     public boolean isSteady() {
         return outlooks.areSteady();
+    }
+
+    @Override
+    public @Nullable Users users() {
+        CurrentRing ring = founded;
+        return ring == null ? null : ring.state().users();
     }
 
     @Override

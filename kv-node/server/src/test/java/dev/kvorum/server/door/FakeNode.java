@@ -1,5 +1,6 @@
 package dev.kvorum.server.door;
 
+import dev.kvorum.core.access.Users;
 import dev.kvorum.core.authority.rules.Rules;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.Bootstrap;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** A fake node in a cluster of three, with 16 shards whose homes are assigned round-robin. Tests can set its state. */
 public final class FakeNode implements NodeView {
 
+    private volatile @Nullable Users users = Users.NONE;
     public static final Bootstrap DOCUMENT = document();
     public static final Ring RING = ring(DOCUMENT);
 
@@ -77,6 +79,15 @@ public final class FakeNode implements NodeView {
     /** Puts the cluster's clock ahead of this host's. */
     public void leadClock(long ms) {
         clockLeadMs = ms;
+    }
+
+    @Override
+    public @Nullable Users users() {
+        return users;
+    }
+
+    public void users(@Nullable Users next) {
+        users = next;
     }
 
     @Override

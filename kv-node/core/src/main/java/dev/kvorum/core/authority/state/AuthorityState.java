@@ -1,5 +1,6 @@
 package dev.kvorum.core.authority.state;
 
+import dev.kvorum.core.access.Users;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.command.VolumeId;
@@ -21,7 +22,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The authority's state: nodes, shards, buckets and settings. Immutable. Equal logs give equal states in every process.
+ * The authority's state: nodes, shards, buckets, users and settings. Immutable. Equal logs give equal states in every
+ * process.
  *
  * @param nodes all nodes, including those that have left the cluster. One that has left is forgotten only to make room
  *     for a new node, at the limit of 1,024
@@ -45,7 +47,8 @@ public record AuthorityState(
         SortedMap<ClusterSetting, Long> settings,
         int featureLevel,
         Recents recents,
-        RingHistory history) {
+        RingHistory history,
+        Users users) {
 
     /** The state before the first log entry. */
     public static final AuthorityState EMPTY = new AuthorityState(
@@ -60,7 +63,8 @@ public record AuthorityState(
             new TreeMap<>(),
             0,
             Recents.NONE,
-            RingHistory.NONE);
+            RingHistory.NONE,
+            Users.NONE);
 
     public static final int MOST_NODES = 1_024;
     public static final int MOST_BUCKETS = 1_024;
@@ -181,6 +185,7 @@ public record AuthorityState(
                 && buckets.equals(other.buckets)
                 && settings.equals(other.settings)
                 && history.equals(other.history)
+                && users.equals(other.users)
                 && shards.equals(other.shards);
     }
 

@@ -1,5 +1,6 @@
 package dev.kvorum.core.authority.state;
 
+import dev.kvorum.core.access.Users;
 import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.NodeState;
@@ -33,6 +34,7 @@ public final class Draft {
     public int featureLevel;
     public Recents recents;
     public RingHistory history;
+    public Users users;
 
     private final long formerEpoch;
 
@@ -50,6 +52,7 @@ public final class Draft {
         featureLevel = state.featureLevel();
         recents = state.recents();
         history = state.history();
+        users = state.users();
     }
 
     public AuthorityState toState() {
@@ -65,7 +68,8 @@ public final class Draft {
                 settings,
                 featureLevel,
                 recents,
-                history);
+                history,
+                users);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.kvorum.core.authority.state;
 
+import dev.kvorum.core.access.Users;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.Texts;
 import dev.kvorum.core.ring.BucketSettings;
@@ -29,6 +30,7 @@ import java.util.zip.CRC32C;
  * key 2    buckets
  * key 3    nodes
  * key 4    ring changes and shard splits; absent until the first one
+ * key 5    users; absent until the first one
  * key 16+k shards 64k to 64k+63
  * </pre>
  */
@@ -45,6 +47,7 @@ public final class StateForm {
     private static final int BUCKETS = 2;
     private static final int NODES = 3;
     private static final int HISTORY = 4;
+    private static final int USERS = 5;
     private static final int FIRST_SHARDS = 16;
     private static final int SHARDS_EACH = 64;
     private static final int MOST_SHARDS = 16_384;
@@ -155,6 +158,9 @@ public final class StateForm {
         if (!Objects.equals(state.history(), before.history())) {
             sections.put(HISTORY, state.history().encode());
         }
+        if (!state.users().equals(before.users())) {
+            sections.put(USERS, state.users().encode());
+        }
         putShards(before.shards(), state.shards(), sections);
         return sections;
     }
@@ -202,6 +208,7 @@ public final class StateForm {
             whole(take(left, NODES), in -> Texts.list(in, NodeId.BYTES, NodeEntry::read))
                     .forEach(draft::put);
             draft.history = left.containsKey(HISTORY) ? whole(take(left, HISTORY), RingHistory::read) : draft.history;
+            draft.users = left.containsKey(USERS) ? whole(take(left, USERS), Users::read) : draft.users;
             for (int first = 0; first < shards; first += SHARDS_EACH) {
                 readShards(
                         draft, Math.min(shards, first + SHARDS_EACH), take(left, FIRST_SHARDS + first / SHARDS_EACH));
