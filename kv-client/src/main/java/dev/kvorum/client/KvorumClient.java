@@ -3,10 +3,13 @@ package dev.kvorum.client;
 import dev.kvorum.client.route.ClientLoop;
 import dev.kvorum.client.route.Target;
 import dev.kvorum.client.wire.Address;
+import dev.kvorum.client.wire.ClusterUri;
 import dev.kvorum.client.wire.Links;
 import dev.kvorum.client.wire.Request;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -17,33 +20,68 @@ import java.util.regex.Pattern;
 public final class KvorumClient implements AutoCloseable {
 
     private static final Pattern BUCKET_NAME = Pattern.compile("[a-z0-9-]{1,63}");
+    private static final int BINDING_PAUSE_MS = 1_000;
 
     private final ClientLoop loop;
     private final long timeoutMs;
+    private final CurrentAccess access;
 
-    private KvorumClient(ClientLoop loop, long timeoutMs) {
-        this.loop = loop;
-        this.timeoutMs = timeoutMs;
+    private KvorumClient(Vertx vertx, List<Address> seeds, ClientOptions options, CurrentAccess access) {
+        long silenceMs = options.silence().toMillis();
+        this.loop = new ClientLoop(
+                vertx,
+                seeds,
+                options.openRequests(),
+                context -> new Links(context, options.httpPort(), options.connections(), silenceMs),
+                access::get);
+        this.timeoutMs = options.timeout().toMillis();
+        this.access = access;
     }
 
     public static KvorumClient connect(Vertx vertx, String uri) {
         return connect(vertx, uri, ClientOptions.defaults());
     }
 
+    public static KvorumClient connect(Vertx vertx, String uri, ClientOptions options) {
+        return connect(vertx, uri, options, ClientSecurity.none());
+    }
+
     /**
      * Creates a client, which connects in the background. Requests wait for the connection, within their timeout.
      *
-     * @param uri {@code kvorum://HOST[:PORT],…} with the Redis-protocol (RESP) address of one or more nodes, or of
-     *     their Kubernetes Service
+     * @param uri {@code kvorums://[[USER]:PASSWORD@]HOST[:PORT],…} with the Redis-protocol (RESP) address of one or
+     *     more nodes, or of their Kubernetes Service; {@code kvorum://} does without TLS
      */
-    public static KvorumClient connect(Vertx vertx, String uri, ClientOptions options) {
-        long silenceMs = options.silence().toMillis();
-        ClientLoop loop = new ClientLoop(
-                vertx,
-                Address.allOf(uri),
-                options.openRequests(),
-                context -> new Links(context, options.httpPort(), options.connections(), silenceMs));
-        return new KvorumClient(loop, options.timeout().toMillis());
+    public static KvorumClient connect(Vertx vertx, String uri, ClientOptions options, ClientSecurity security) {
+        ClusterUri parsed = ClusterUri.parse(uri);
+        return new KvorumClient(vertx, parsed.seeds(), options, new CurrentAccess(vertx, parsed.access(), security));
+    }
+
+    public static KvorumClient bind(Vertx vertx, Path directory) {
+        return bind(vertx, directory, ClientOptions.defaults(), ClientSecurity.none());
+    }
+
+    /**
+     * Creates a client from the directory in which a KVUser's Secret is mounted. It reads the files now, on the calling
+     * thread, and then every second, so that it follows a new password or CA.
+     */
+    public static KvorumClient bind(Vertx vertx, Path directory, ClientOptions options, ClientSecurity security) {
+        Binding binding = new Binding(directory);
+        List<Address> seeds = List.of(binding.seed());
+        CurrentAccess access = new CurrentAccess(vertx, binding.access(security.parts()), security);
+        KvorumClient client = new KvorumClient(vertx, seeds, options, access);
+        client.loop.repeat(BINDING_PAUSE_MS, () -> access.reread(binding));
+        return client;
+    }
+
+    /**
+     * Replaces the parts that {@code security} sets, and keeps the others. Requests that were sent end on their
+     * connections, and all others go over new ones.
+     *
+     * @throws IllegalArgumentException if a part is unusable; then nothing changes
+     */
+    public void update(ClientSecurity security) {
+        access.update(security);
     }
 
     /**
@@ -57,7 +95,10 @@ public final class KvorumClient implements AutoCloseable {
         return new Bucket(loop, name, timeoutMs);
     }
 
-    /** Gives access to the default bucket as Redis clients see it: one value per key, and no versions. */
+    /**
+     * Gives access to the user's default bucket as Redis clients see it: one value per key, and no versions. Without
+     * credentials, that is the bucket {@code default}.
+     */
     public PlainBucket plain() {
         return new PlainBucket(loop, timeoutMs);
     }

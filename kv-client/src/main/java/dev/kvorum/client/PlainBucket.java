@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Reads and writes the default bucket over the Redis protocol (RESP), pipelined, at the consistency levels configured
- * for the bucket. Versions are hidden: a read returns the newest value, and a write replaces the values that the key's
- * home has. Any thread may use it. Arrays are copied, so the caller may reuse them at once.
+ * Reads and writes the user's default bucket over the Redis protocol (RESP), pipelined, at the consistency levels
+ * configured for the bucket. Versions are hidden: a read returns the newest value, and a write replaces the values that
+ * the key's home has. Any thread may use it. Arrays are copied, so the caller may reuse them at once.
  */
 public final class PlainBucket {
 

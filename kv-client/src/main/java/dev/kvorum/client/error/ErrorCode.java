@@ -31,7 +31,18 @@ public enum ErrorCode {
     /** Some slots got another home during a scan, so the scan could have missed keys. */
     HOMES_CHANGED,
     /** The client does not understand the answer. It may be an error that a later release has added. */
-    UNEXPECTED;
+    UNEXPECTED,
+    UNAUTHENTICATED,
+    FORBIDDEN,
+    RATE_LIMITED,
+    TLS_REQUIRED,
+    /** The client does not accept the node's certificate, or the node not the client's, or the port speaks no TLS. */
+    TLS_FAILED;
+
+    /** Whether the client cannot use the node for any request until credentials, certificates or settings change. */
+    public boolean shutsOut() {
+        return this == UNAUTHENTICATED || this == TLS_REQUIRED || this == TLS_FAILED;
+    }
 
     /** Parses an error code as nodes send it, such as {@code bad_request}. An unknown one gives {@link #UNEXPECTED}. */
     public static ErrorCode of(String word) {

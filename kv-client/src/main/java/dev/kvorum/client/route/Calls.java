@@ -62,6 +62,10 @@ final class Calls {
         }
     }
 
+    void onAccessChanged() {
+        router.onAccessChanged();
+    }
+
     /** Fails the open requests and all later ones. */
     void close() {
         closed = true;
@@ -123,6 +127,8 @@ final class Calls {
             if (node != null) {
                 dueMs = Retries.NEVER;
                 network.send(node, this);
+            } else if (router.isShutOut()) {
+                end(new Reply.Failed(router.whyNoNode()));
             }
         }
 
@@ -130,7 +136,7 @@ final class Calls {
             if (!sent && lastFailure != null) {
                 end(new Reply.Failed(lastFailure));
             } else if (node == null) {
-                giveUp(ErrorCode.UNREACHABLE, "no node is reachable: " + router.lastTrouble());
+                end(new Reply.Failed(router.whyNoNode()));
             } else {
                 giveUp(ErrorCode.TIMEOUT, node + " has not answered before the deadline");
             }

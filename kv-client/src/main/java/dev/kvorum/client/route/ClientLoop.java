@@ -3,6 +3,7 @@ package dev.kvorum.client.route;
 import dev.kvorum.client.error.ErrorCode;
 import dev.kvorum.client.error.KvorumException;
 import dev.kvorum.client.error.Outcome;
+import dev.kvorum.client.wire.Access;
 import dev.kvorum.client.wire.Address;
 import dev.kvorum.client.wire.Links;
 import dev.kvorum.client.wire.Reply;
@@ -15,11 +16,13 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import java.util.List;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Passes requests from any thread to the client's event loop, and their results back to the caller's Vert.x context. A
@@ -34,19 +37,30 @@ public final class ClientLoop {
     private final Links links;
     private final Calls calls;
     private final int openMost;
+    private final Supplier<Access> access;
     private final AtomicInteger open = new AtomicInteger();
     private final Promise<Void> ended = Promise.promise();
     private final Closeable closeHook = this::onOwnerClosed;
     private volatile boolean closing;
     private boolean stopped;
 
-    /** Uses the caller's event loop if there is one, so that its requests need not change threads. */
+    /** A client without TLS and credentials. */
     public ClientLoop(Vertx vertx, List<Address> seeds, int openMost, Function<Context, Links> linksOn) {
+        this(vertx, seeds, openMost, linksOn, () -> Access.OPEN);
+    }
+
+    /**
+     * Uses the caller's event loop if there is one, so that its requests need not change threads.
+     *
+     * @param access is asked before each request and tick, and must not block
+     */
+    public ClientLoop(Vertx vertx, List<Address> seeds, int openMost, Function<Context, Links> linksOn, Supplier<Access> access) {
         ContextInternal caller = ((ContextInternal) vertx.getOrCreateContext()).unwrap();
         this.context = caller.isEventLoopContext() ? caller : caller.owner().createEventLoopContext();
         this.links = linksOn.apply(context);
         this.calls = new Calls(links, seeds, ClientLoop::nowMs);
         this.openMost = openMost;
+        this.access = access;
         caller.addCloseHook(closeHook);
         ended.future().onComplete(over -> caller.removeCloseHook(closeHook));
         context.runOnContext(first -> tick());
@@ -64,15 +78,26 @@ public final class ClientLoop {
         long deadlineMs = nowMs() + timeoutMs;
         try {
             if (context.inThread()) {
-                calls.begin(target, request, deadlineMs, receiver);
+                begin(target, request, deadlineMs, receiver);
             } else {
-                context.runOnContext(onLoop -> calls.begin(target, request, deadlineMs, receiver));
+                context.runOnContext(onLoop -> begin(target, request, deadlineMs, receiver));
             }
         } catch (RejectedExecutionException vertxIsClosed) {
             closing = true;
             return refuse();
         }
         return result.future();
+    }
+
+    /** Runs a task that may block on a worker thread, again and again with this pause, until the client closes. */
+    public void repeat(long pauseMs, Runnable task) {
+        if (!closing) {
+            context.setTimer(pauseMs, due -> {
+                if (!closing) {
+                    context.executeBlocking(Executors.callable(task), false).onComplete(done -> repeat(pauseMs, task));
+                }
+            });
+        }
     }
 
     /** Refuses new requests, and closes the connections once the requests in flight have ended. */
@@ -90,6 +115,17 @@ public final class ClientLoop {
         if (!Context.isOnEventLoopThread()) {
             // Wait on a JDK future, because Vert.x's Future.await() throws when called on a worker thread.
             ended.future().toCompletionStage().toCompletableFuture().join();
+        }
+    }
+
+    private void begin(Target target, Request request, long deadlineMs, Consumer<Reply> receiver) {
+        followAccess();
+        calls.begin(target, request, deadlineMs, receiver);
+    }
+
+    private void followAccess() {
+        if (!stopped && links.use(access.get())) {
+            calls.onAccessChanged();
         }
     }
 
@@ -121,6 +157,7 @@ public final class ClientLoop {
             stop();
         } else if (!stopped) {
             context.setTimer(TICK_MS, next -> tick());
+            followAccess();
             links.tick(TICK_MS);
             calls.tick();
         }

@@ -29,7 +29,7 @@ final class Retries {
             return NEVER;
         }
         ErrorCode code = failure.code();
-        if (code == ErrorCode.UNREACHABLE || code == ErrorCode.CONNECTION_LOST) {
+        if (code == ErrorCode.UNREACHABLE || code == ErrorCode.CONNECTION_LOST || code.shutsOut()) {
             // Not charged to the retry budget: one broken connection fails many requests, and they retry elsewhere.
             return nowMs;
         }

@@ -11,7 +11,9 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +51,10 @@ final class Router {
         Health health = Health.UNREACHABLE;
         boolean probing;
 
+        /** Why the node's last probe was shut out, if it was. */
+        @Nullable
+        KvorumException refusal;
+
         Node(Address address) {
             this.address = address;
         }
@@ -82,9 +88,26 @@ final class Router {
         return best.isEmpty() ? null : best.get(slot % best.size()).address;
     }
 
-    /** The most recent reason for which any node was marked unreachable, for error messages. */
-    String lastTrouble() {
-        return lastTrouble;
+    /** The failure of a request for which no node can be chosen. A seed's refusal says most. */
+    KvorumException whyNoNode() {
+        return seeds.stream()
+                .flatMap(seed -> Stream.ofNullable(Objects.requireNonNull(nodes.get(seed)).refusal))
+                .findFirst()
+                .orElseGet(() -> KvorumException.notApplied(ErrorCode.UNREACHABLE, "no node is reachable: " + lastTrouble));
+    }
+
+    /**
+     * Whether every node has shut the client out, so that waiting is of no use. One node is not enough: it may not have
+     * learned of a new user yet, or its address may have passed to another cluster.
+     */
+    boolean isShutOut() {
+        return nodes.values().stream().allMatch(node -> node.refusal != null);
+    }
+
+    /** The next tick asks the nodes again, and until they answer requests wait. */
+    void onAccessChanged() {
+        nodes.values().forEach(node -> node.refusal = null);
+        nextProbeMs = Long.MIN_VALUE;
     }
 
     /** Marks the node as unreachable or impaired if the failure suggests that another node would do better. */
@@ -94,7 +117,7 @@ final class Router {
             return;
         }
         ErrorCode code = failure.code();
-        if (code == ErrorCode.UNREACHABLE || code == ErrorCode.CONNECTION_LOST) {
+        if (code == ErrorCode.UNREACHABLE || code == ErrorCode.CONNECTION_LOST || code.shutsOut()) {
             becomeUnreachable(node, failure.detail());
         } else if (code == ErrorCode.STARTING || code == ErrorCode.FENCED || code == ErrorCode.QUORUM_UNAVAILABLE) {
             node.health = Health.IMPAIRED;
@@ -119,14 +142,15 @@ final class Router {
         nodesThatAre(Health.UNREACHABLE).forEach(this::probe);
     }
 
+    /** A node that shuts the client out is not asked more often, since each try costs it a handshake. */
     private boolean isInTrouble() {
         for (Homes.Range range : homes.ranges()) {
             Node home = homeOfSlot[range.first()];
-            if (home != null && home.health != Health.SERVING) {
+            if (home != null && home.health != Health.SERVING && home.refusal == null) {
                 return true;
             }
         }
-        return homes.ranges().isEmpty();
+        return homes.ranges().isEmpty() && !isShutOut();
     }
 
     private void probe(Node node) {
@@ -138,6 +162,7 @@ final class Router {
 
     private void ask(Node node, Request request, Consumer<String> then) {
         network.send(node.address, new Question(request, reply -> {
+            node.refusal = reply instanceof Reply.Failed(var failed) && failed.code().shutsOut() ? failed : null;
             if (reply instanceof Reply.Bytes answer) {
                 then.accept(answer.text());
             } else {

@@ -21,7 +21,15 @@ final class Failures {
             ErrorCode.KEY_TOO_LARGE,
             ErrorCode.VALUE_TOO_LARGE,
             ErrorCode.BUCKET_UNKNOWN,
-            ErrorCode.SIBLING_LIMIT);
+            ErrorCode.SIBLING_LIMIT,
+            ErrorCode.TLS_REQUIRED);
+
+    /** The refusals that Redis has a prefix of its own for. */
+    private static final Map<String, ErrorCode> CODE_OF_PREFIX = Map.of(
+            "WRONGTYPE", ErrorCode.WRONG_KIND,
+            "NOAUTH", ErrorCode.UNAUTHENTICATED,
+            "WRONGPASS", ErrorCode.UNAUTHENTICATED,
+            "NOPERM", ErrorCode.FORBIDDEN);
 
     /** Matches the errors for invalid arguments that nodes word exactly as Redis does, without a Kvorum error code. */
     private static final Pattern BAD_REQUEST =
@@ -43,13 +51,14 @@ final class Failures {
 
     /** Reads an error line of RESP: a prefix, the code and the detail. */
     static KvorumException ofLine(String line) {
-        if (line.startsWith("WRONGTYPE ")) {
-            return KvorumException.notApplied(ErrorCode.WRONG_KIND, line);
+        String[] words = line.split(" ", 3);
+        ErrorCode ofPrefix = CODE_OF_PREFIX.get(words[0]);
+        if (ofPrefix != null) {
+            return KvorumException.notApplied(ofPrefix, line);
         }
         if (BAD_REQUEST.matcher(line).lookingAt()) {
             return KvorumException.notApplied(ErrorCode.BAD_REQUEST, line);
         }
-        String[] words = line.split(" ", 3);
         ErrorCode code = words.length < 3 ? ErrorCode.UNEXPECTED : ErrorCode.of(words[1]);
         boolean refused = REFUSING_PREFIXES.contains(words[0]) || REFUSING_CODES.contains(code);
         return new KvorumException(

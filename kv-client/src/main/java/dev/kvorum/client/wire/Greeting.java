@@ -13,14 +13,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The questions with which a connection begins, to learn whether its node is of the client's cluster. No request is
- * sent before that is known.
+ * The questions with which a connection begins: they log in, and learn whether its node is of the client's cluster. No
+ * request is sent before both have succeeded, since it would otherwise run as an anonymous one, in another bucket.
  */
 final class Greeting {
 
-    static final Request OVER_RESP = Request.Resp.of(Request.Purpose.PROBE, "CLUSTER", "INFO");
-    static final Request OVER_HTTP = new Request.Http(HttpMethod.GET, "/v1/ring", Map.of(), new byte[0]);
-
+    private static final Request RING = new Request.Http(HttpMethod.GET, "/v1/ring", Map.of(), new byte[0]);
+    private static final Request WHO = Request.Resp.of(Request.Purpose.PROBE, "ACL", "WHOAMI");
+    private static final Request INFO = Request.Resp.of(Request.Purpose.PROBE, "CLUSTER", "INFO");
     private static final Request NODES = Request.Resp.of(Request.Purpose.PROBE, "CLUSTER", "NODES");
     private static final Pattern CLUSTER_ID = Pattern.compile("(?m)^cluster_id:(\\S+)");
     private static final int STARTING_RETRY_MS = 200;
@@ -31,6 +31,9 @@ final class Greeting {
     private Request question;
     private @Nullable String shownId;
 
+    /** The login whose answer is awaited. */
+    private @Nullable Login login;
+
     private enum State {
         DUE,
         ASKED,
@@ -39,10 +42,24 @@ final class Greeting {
         UNDECIDED
     }
 
-    Greeting(ClusterPin pin, Request.Purpose purpose, Request first) {
+    private Greeting(ClusterPin pin, Request.Purpose purpose, Request first) {
         this.pin = pin;
         this.purpose = purpose;
         this.question = first;
+    }
+
+    static Greeting overHttp(ClusterPin pin, Request.Purpose purpose) {
+        return new Greeting(pin, purpose, RING);
+    }
+
+    static Greeting overResp(ClusterPin pin, Request.Purpose purpose, Access access) {
+        Login login = access.login();
+        if (login == null) {
+            return new Greeting(pin, purpose, access.certificate() == null ? INFO : WHO);
+        }
+        Greeting greeting = new Greeting(pin, purpose, login.overResp());
+        greeting.login = login;
+        return greeting;
     }
 
     boolean letsRequestsPass() {
@@ -60,7 +77,7 @@ final class Greeting {
 
     void onRequest() {
         if (state == State.UNDECIDED) {
-            ask(OVER_RESP);
+            ask(INFO);
         }
     }
 
@@ -68,15 +85,38 @@ final class Greeting {
     void onAnswer(Reply reply) throws KvorumException {
         switch (reply) {
             case Reply.Http ring -> onRing(ring.body());
+            case Reply.Bytes _ when login != null -> onLoggedIn();
+            case Reply.Bytes name when question.equals(WHO) -> onName(name.text());
             case Reply.Bytes text when question.equals(NODES) -> onNodes(text.text());
             case Reply.Bytes text -> onState(text.text());
-            case Reply.Failed(var failure)
-            when failure.retryAfterMs() > 0 ->
-                throw new KvorumException(
-                        failure.code(), Outcome.NOT_APPLIED, failure.detail(), failure.retryAfterMs());
-            case Reply.Failed(var failure) -> throw unreachable(failure.detail());
+            case Reply.Failed(var failure) -> throw refusalFor(failure);
             case Reply.Nothing _, Reply.Count _, Reply.Many _ -> throw unreachable("this is no node");
         }
+    }
+
+    private KvorumException refusalFor(KvorumException failure) {
+        // A server that does not know AUTH may quote its arguments.
+        String detail = login == null ? failure.detail() : failure.detail().replace(login.password(), "***");
+        if (failure.retryAfterMs() > 0 || failure.code().shutsOut()) {
+            return new KvorumException(failure.code(), Outcome.NOT_APPLIED, detail, failure.retryAfterMs());
+        }
+        boolean hasNoUsers = detail.startsWith("ERR AUTH ");
+        return hasNoUsers ? KvorumException.notApplied(ErrorCode.UNAUTHENTICATED, detail) : unreachable(detail);
+    }
+
+    private void onLoggedIn() {
+        login = null;
+        ask(INFO);
+    }
+
+    /** TLS withholds a certificate silently if the node asks for none, or for one of another CA. */
+    private void onName(String user) {
+        if (user.equals(Login.ANY_USER)) {
+            throw KvorumException.notApplied(
+                    ErrorCode.UNAUTHENTICATED,
+                    "the client certificate logs in no user; check clientCaSecret and the user's certificateName");
+        }
+        ask(INFO);
     }
 
     private void onState(String lines) {

@@ -9,6 +9,7 @@ import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientConnection;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpConnectOptions;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.RequestOptions;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +22,15 @@ final class HttpLink extends Link {
     private static final String LEAVING = "the node is closing the connection";
 
     private final HttpClientAgent client;
+    private final @Nullable String authorization;
     private @Nullable HttpClientConnection connection;
     private boolean leaving;
 
-    HttpLink(Context context, Address address, long silenceMostMs, HttpClientAgent client, Greeting greeting) {
+    HttpLink(Context context, Address address, long silenceMostMs, Dialer dialer, Greeting greeting) {
         super(context, address, silenceMostMs, greeting);
-        this.client = client;
+        this.client = dialer.http();
+        Login login = dialer.access().login();
+        this.authorization = login == null ? null : login.overHttp();
     }
 
     @Override
@@ -62,10 +66,13 @@ final class HttpLink extends Link {
         }
     }
 
-    private static Future<Reply> ask(HttpClientConnection connection, Request.Http request) {
+    private Future<Reply> ask(HttpClientConnection connection, Request.Http request) {
         RequestOptions options =
                 new RequestOptions().setMethod(request.method()).setURI(request.uri());
         request.headers().forEach(options::putHeader);
+        if (authorization != null) {
+            options.putHeader(HttpHeaders.AUTHORIZATION, authorization);
+        }
         return connection
                 .request(options)
                 .compose(stream ->

@@ -97,6 +97,13 @@ abstract sealed class Link permits RespLink, HttpLink {
         return next;
     }
 
+    /** Takes the requests that were not sent yet out of the queue. */
+    final List<Exchange> withdrawWaiting() {
+        List<Exchange> withdrawn = List.copyOf(waiting);
+        waiting.clear();
+        return withdrawn;
+    }
+
     private void onGreeted(Reply reply) {
         try {
             greeting.onAnswer(reply);
@@ -126,6 +133,9 @@ abstract sealed class Link permits RespLink, HttpLink {
     }
 
     final void onBroken(Throwable cause) {
+        TlsFailures.explain(cause)
+                .map(why -> KvorumException.notApplied(ErrorCode.TLS_FAILED, address + ": " + why))
+                .ifPresent(failure -> failAll(waiting, failure));
         close(Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
     }
 
@@ -148,7 +158,7 @@ abstract sealed class Link permits RespLink, HttpLink {
         failed.forEach(exchange -> exchange.onReply(new Reply.Failed(failure)));
     }
 
-    private boolean isIdle() {
+    final boolean isIdle() {
         return sent.isEmpty() && waiting.isEmpty();
     }
 }

@@ -2,11 +2,7 @@ package dev.kvorum.client.wire;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpClientAgent;
-import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpVersion;
-import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,29 +18,44 @@ public final class Links implements Network {
     private static final int SCAN_SILENCE_MS = 600_000;
 
     private final Map<Use, Link> links = new HashMap<>();
+    private final List<Former> formers = new ArrayList<>();
     private final ClusterPin pin = new ClusterPin();
     private final Context context;
-    private final NetClient resp;
-    private final HttpClientAgent http;
     private final int httpPort;
     private final int connections;
     private final long silenceMs;
     private final SplittableRandom random = new SplittableRandom();
+    private Dialer dialer;
 
     private record Use(Address node, boolean overHttp, Request.Purpose purpose, int number) {}
+
+    /** The connections of an earlier {@link Access}, which stay open for the answers in flight. */
+    private record Former(Dialer dialer, List<Link> links) {}
 
     public Links(Context context, int httpPort, int connections, long silenceMs) {
         this.context = context;
         this.httpPort = httpPort;
         this.connections = connections;
         this.silenceMs = silenceMs;
-        int connectMs = Math.clamp(silenceMs, 1, Integer.MAX_VALUE);
-        this.resp = context.owner().createNetClient(new NetClientOptions().setConnectTimeout(connectMs));
-        HttpClientOptions http2 = new HttpClientOptions()
-                .setProtocolVersion(HttpVersion.HTTP_2)
-                .setHttp2ClearTextUpgrade(false)
-                .setConnectTimeout(connectMs);
-        this.http = context.owner().createHttpClient(http2);
+        this.dialer = Dialer.of(context.owner(), Access.OPEN, silenceMs);
+    }
+
+    /**
+     * Moves all unsent and later requests to new connections. The present ones must not stay, because a node closes
+     * them when their password ends, which would leave the writes in flight unknown.
+     *
+     * @return false if this access is in use already
+     */
+    public boolean use(Access access) {
+        if (access.equals(dialer.access())) {
+            return false;
+        }
+        Map<Use, Link> replaced = Map.copyOf(links);
+        formers.add(new Former(dialer, List.copyOf(links.values())));
+        links.clear();
+        dialer = Dialer.of(context.owner(), access, silenceMs);
+        replaced.forEach((use, link) -> link.withdrawWaiting().forEach(exchange -> send(use.node(), exchange)));
+        return true;
     }
 
     @Override
@@ -61,10 +72,12 @@ public final class Links implements Network {
 
     private Link open(Use use) {
         long mostMs = use.purpose() == Request.Purpose.SCAN ? SCAN_SILENCE_MS : silenceMs;
-        var greeting = new Greeting(pin, use.purpose(), use.overHttp() ? Greeting.OVER_HTTP : Greeting.OVER_RESP);
+        Greeting greeting = use.overHttp()
+                ? Greeting.overHttp(pin, use.purpose())
+                : Greeting.overResp(pin, use.purpose(), dialer.access());
         Link link = use.overHttp()
-                ? new HttpLink(context, new Address(use.node().host(), httpPort), mostMs, http, greeting)
-                : new RespLink(context, use.node(), mostMs, resp, greeting);
+                ? new HttpLink(context, new Address(use.node().host(), httpPort), mostMs, dialer, greeting)
+                : new RespLink(context, use.node(), mostMs, dialer.resp(), greeting);
         links.put(use, link);
         // Connect only after the caller has queued its request, or an immediate failure would leave it unanswered.
         context.runOnContext(later -> {
@@ -77,12 +90,26 @@ public final class Links implements Network {
 
     /** Closes the connections that have been silent or unused for too long. */
     public void tick(int tickMs) {
-        List.copyOf(links.values()).forEach(link -> link.tick(tickMs));
+        all().forEach(link -> link.tick(tickMs));
         links.values().removeIf(Link::isClosed);
+        for (Former former : List.copyOf(formers)) {
+            if (former.links.stream().allMatch(Link::isIdle)) {
+                formers.remove(former);
+                former.links.forEach(link -> link.close("the connection was replaced"));
+                former.dialer.close();
+            }
+        }
     }
 
     public Future<Void> close() {
-        List.copyOf(links.values()).forEach(link -> link.close("the client was closed"));
-        return Future.join(resp.close(), http.close()).mapEmpty();
+        all().forEach(link -> link.close("the client was closed"));
+        formers.forEach(former -> former.dialer.close());
+        return dialer.close();
+    }
+
+    private List<Link> all() {
+        List<Link> all = new ArrayList<>(links.values());
+        formers.forEach(former -> all.addAll(former.links));
+        return all;
     }
 }
