@@ -38,6 +38,8 @@ public final class Main {
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
         System.setProperty("vertx.disableDnsResolver", "true");
+        // Like BoringSSL, let no client of TLS 1.2 ask for one handshake after the other.
+        System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
         try {
             ServerConfig config = ServerConfig.load(configFile(arguments), System.getenv());
             run(config);

@@ -5,6 +5,7 @@ import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.keyring.DoorKind;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.metrics.MemoryReadings;
 import dev.kvorum.server.metrics.Metrics;
@@ -74,6 +75,7 @@ public final class AdminDoor {
      */
     public Future<Integer> listen(String host, int port) {
         lookTimer = vertx.setPeriodic(Recent.LOOK_MS, timer -> stats.look());
+        server.showCertificateOf(DoorKind.ADMIN);
         return server.listen(host, port);
     }
 

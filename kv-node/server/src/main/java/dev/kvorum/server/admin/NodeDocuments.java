@@ -6,6 +6,7 @@ import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Ring;
+import dev.kvorum.keys.Policy;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.AuthorityView;
@@ -15,7 +16,10 @@ import dev.kvorum.server.door.MemberRow;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.RingJson;
+import dev.kvorum.server.keyring.Keyring;
+import dev.kvorum.server.keyring.LoadedKeys;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON documents of the admin API about this node, the ring and the members. */
@@ -50,7 +54,28 @@ final class NodeDocuments {
             json.name("full").raw("true");
         }
         cluster(json);
+        json.field("featureLevel", authority.authority().state().featureLevel());
+        if (config.doors().keyring().hasDirectory()) {
+            keys(config.doors().keyring(), json);
+        }
         return json.endObject().toBytes();
+    }
+
+    private static void keys(Keyring keyring, JsonText json) {
+        LoadedKeys keys = keyring.now();
+        Policy policy = keys.policy();
+        json.name("keys").beginObject();
+        json.field("hash", keys.hash());
+        json.name("accept").beginArray();
+        policy.accept().forEach(key -> json.value(Policy.word(key)));
+        json.endArray();
+        json.field("use", Policy.word(policy.use()));
+        json.field("tls", policy.tls().word());
+        json.name("anonymous").raw(Boolean.toString(policy.anonymous()));
+        json.field("linksBehind", keyring.linksBehind());
+        keys.certificateEnd().ifPresent(end -> json.field("certificateEndsMs", end.toEpochMilli()));
+        Optional.ofNullable(keyring.problem()).ifPresent(problem -> json.field("problem", problem));
+        json.endObject();
     }
 
     private void cluster(JsonText json) {

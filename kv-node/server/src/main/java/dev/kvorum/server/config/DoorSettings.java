@@ -1,5 +1,7 @@
 package dev.kvorum.server.config;
 
+import dev.kvorum.keys.Policy;
+import dev.kvorum.server.keyring.Keyring;
 import dev.kvorum.server.memory.Budget;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,10 +14,12 @@ import org.jspecify.annotations.Nullable;
 public final class DoorSettings {
 
     private final Budget budget;
+    private final Keyring keyring;
     private volatile Given given;
     private volatile DoorConfig now;
 
-    DoorSettings(Given given, Budget budget) {
+    DoorSettings(Given given, Budget budget, Keyring keyring) {
+        this.keyring = keyring;
         this.budget = budget;
         this.given = given;
         this.now = given.build(DoorConfig.class);
@@ -24,6 +28,15 @@ public final class DoorSettings {
     /** The memory that all doors and links of the node share. */
     public Budget budget() {
         return budget;
+    }
+
+    public Keyring keyring() {
+        return keyring;
+    }
+
+    /** Whether the doors serve plain and anonymous clients at present. */
+    public Policy policy() {
+        return keyring.policy();
     }
 
     public DoorConfig now() {

@@ -1,5 +1,7 @@
 package dev.kvorum.server.config;
 
+import dev.kvorum.keys.InvalidKeys;
+import dev.kvorum.server.keyring.Keyring;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -60,10 +62,18 @@ public record ServerConfig(
                 node,
                 given.build(PortConfig.class),
                 given.build(EndpointConfig.class),
-                new DoorSettings(given, memory.budget(given.number("clientMemoryBytes"), store)),
+                new DoorSettings(given, memory.budget(given.number("clientMemoryBytes"), store), keyring(environment)),
                 given.build(AdminConfig.class),
                 given.build(ProbeConfig.class),
                 store,
                 given.build(RepairConfig.class));
+    }
+
+    private static Keyring keyring(Map<String, String> environment) {
+        try {
+            return Keyring.open(environment);
+        } catch (InvalidKeys invalid) {
+            throw new InvalidConfiguration(String.valueOf(invalid.getMessage()));
+        }
     }
 }

@@ -19,7 +19,9 @@ import dev.kvorum.core.node.link.ControlMessage;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.keyring.Keyring;
 import dev.kvorum.server.net.Endpoints;
+import dev.kvorum.server.net.PeerTls;
 import dev.kvorum.server.peer.Addresses;
 import dev.kvorum.server.peer.ControlLinks;
 import dev.kvorum.server.thread.Clock;
@@ -56,6 +58,7 @@ public final class ControlLoop {
     private final Addresses addresses;
     private final Consumer<ReplicationInput> out;
     private final NetClient client;
+    private final PeerTls tls;
     private final Consumer<Throwable> onBug;
     private final OwnThread thread;
     private final Promise<Void> left = Promise.promise();
@@ -74,9 +77,11 @@ public final class ControlLoop {
      * @param out passes news, such as which nodes are alive, to the lanes on all event loops
      * @param onBug ends the process
      */
-    public ControlLoop(Vertx vertx, Addresses addresses, Consumer<ReplicationInput> out, Consumer<Throwable> onBug) {
+    public ControlLoop(
+            Vertx vertx, Addresses addresses, PeerTls tls, Consumer<ReplicationInput> out, Consumer<Throwable> onBug) {
         this.vertx = vertx;
         this.addresses = addresses;
+        this.tls = tls;
         this.out = out;
         this.onBug = onBug;
         this.thread = new OwnThread(onBug);
@@ -228,14 +233,15 @@ public final class ControlLoop {
     private void sendDatagram(byte[] packet, int port, String address) {
         DatagramSocket open = datagrams;
         if (open != null) {
-            open.send(Buffer.buffer(packet), port, address);
+            open.send(Buffer.buffer(tls.keyring().now().signed(packet)), port, address);
         }
     }
 
     private void sendStream(byte[] packet, int port, String address) {
-        client.connect(port, address).onSuccess(socket -> {
+        tls.dial(client, port, address).onSuccess(socket -> {
             socket.exceptionHandler(broken -> LOG.debug("membership stream: {}", broken.getMessage()));
-            socket.end(Buffer.buffer(LENGTH_BYTES + packet.length)
+            // The receiver closes. Closing here, with TLS's session tickets unread, would reset the connection.
+            socket.write(Buffer.buffer(LENGTH_BYTES + packet.length)
                     .appendInt(packet.length)
                     .appendBytes(packet));
         });
@@ -244,10 +250,16 @@ public final class ControlLoop {
     // ---- packets in
 
     private void onDatagram(DatagramPacket datagram) {
-        receive(Transport.UDP, datagram.sender(), datagram.data().getBytes());
+        Keyring keyring = tls.keyring();
+        keyring.now()
+                .verified(datagram.data().getBytes())
+                .ifPresentOrElse(
+                        packet -> receive(Transport.UDP, datagram.sender(), packet),
+                        () -> keyring.peerFailures().add(datagram.sender(), "no accepted key has signed its datagram"));
     }
 
     private void onStream(NetSocket socket) {
+        tls.guard(socket);
         Buffer received = Buffer.buffer();
         socket.exceptionHandler(broken -> LOG.debug("membership stream: {}", broken.getMessage()));
         socket.handler(piece -> {

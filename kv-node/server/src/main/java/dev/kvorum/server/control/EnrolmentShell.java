@@ -28,6 +28,7 @@ import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.net.PeerTls;
 import dev.kvorum.server.peer.ControlLinks;
 import dev.kvorum.server.scan.ScanShell;
 import dev.kvorum.server.thread.Clock;
@@ -109,7 +110,8 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
                 start.generation());
         this.greetings = new Greetings(
                 start, verdict -> context.runOnContext(here -> step(new EnrolmentInput.WordOfOthers(verdict))));
-        this.links = new ControlLinks(context.owner(), this);
+        this.links = new ControlLinks(
+                context.owner(), new PeerTls(start.config().doors().keyring()), this);
         this.shell = new AuthorityShell(context, parts, links, this);
         this.scan = new ScanShell(context, node, links, start.store());
     }

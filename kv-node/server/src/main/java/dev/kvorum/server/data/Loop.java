@@ -269,7 +269,8 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         }
     }
 
-    private void takeHanded() {
+    @Override
+    public void takeHanded() {
         woken.set(false);
         LaneLoop begun = Objects.requireNonNull(data, "handed something before all loops had begun");
         for (LoopInput input = handed.poll(); input != null; input = handed.poll()) {

@@ -2,6 +2,7 @@ package dev.kvorum.server.net;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -22,15 +23,25 @@ public final class Handover {
         Channel channel = vertx.channel();
         Promise<Channel> released = Promise.promise();
         // A task of its own, because the caller may be in the middle of a read from this channel.
-        channel.eventLoop().execute(() -> {
-            if (!channel.isActive()) {
-                released.fail("the connection was closed");
-                return;
-            }
-            channel.pipeline().remove(IdleStateHandler.class);
-            channel.pipeline().remove(vertx.handler());
-            channel.deregister().addListener(done -> released.complete(channel));
-        });
+        Runnable soon = () -> channel.eventLoop().execute(() -> deregister(vertx, released));
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        if (tls == null) {
+            soon.run();
+        } else {
+            // The handler goes with the channel, but the timer of its handshake would stay on this loop.
+            tls.handshakeFuture().addListener(over -> soon.run());
+        }
         return released.future();
+    }
+
+    private static void deregister(ChannelHandlerContext vertx, Promise<Channel> released) {
+        Channel channel = vertx.channel();
+        if (!channel.isActive()) {
+            released.fail("the connection was closed");
+            return;
+        }
+        channel.pipeline().remove(IdleStateHandler.class);
+        channel.pipeline().remove(vertx.handler());
+        channel.deregister().addListener(done -> released.complete(channel));
     }
 }

@@ -29,6 +29,7 @@ import dev.kvorum.server.data.Outlooks;
 import dev.kvorum.server.data.Repairs;
 import dev.kvorum.server.data.StreamNews;
 import dev.kvorum.server.door.ClusterControl;
+import dev.kvorum.server.door.ClusterControl.Founding;
 import dev.kvorum.server.door.ClusterKeys;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.HomeKeys;
@@ -38,6 +39,7 @@ import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.door.RepairControl;
 import dev.kvorum.server.net.Endpoints;
+import dev.kvorum.server.net.PeerTls;
 import dev.kvorum.server.peer.Addresses;
 import dev.kvorum.server.peer.PeerLinks;
 import dev.kvorum.server.scan.HomeScan;
@@ -113,11 +115,12 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         this.outlooks = new Outlooks(loops, lanes);
         this.machine = new NodeMachine(lanes.count());
         this.standing = machine.shown();
-        this.links = new PeerLinks(new Addresses(vertx), PeerLinks.SILENCE, loops);
+        var tls = new PeerTls(config.doors().keyring());
+        this.links = new PeerLinks(new Addresses(vertx), tls, PeerLinks.SILENCE, loops);
         var news = new StreamNews(loops, lanes);
         this.streams = new Streams(
                 links.streams(), contexts.sockets(), StreamLimits.of(config), () -> store().transfers(), news);
-        this.control = new ControlLoop(vertx, new Addresses(vertx), this::tellLoops, this::onBug);
+        this.control = new ControlLoop(vertx, new Addresses(vertx), tls, this::tellLoops, this::onBug);
         this.contexts = contexts;
         this.processEnd = new ProcessEnd(vertx, this::store, halt);
         this.ownCluster = new OwnCluster(config, contexts.control(), control, this, processEnd);
@@ -462,6 +465,12 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         List<Reading> readings = NodeReadings.of(loops, links, storage, founded, ownCluster);
         readings.addAll(selfWatch.readings());
         readings.addAll(streams.readings());
+        config.doors()
+                .keyring()
+                .now()
+                .certificateEnd()
+                .map(NodeReadings::certificateEnd)
+                .ifPresent(readings::add);
         return readings;
     }
 

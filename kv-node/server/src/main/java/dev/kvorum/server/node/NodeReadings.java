@@ -14,6 +14,7 @@ import dev.kvorum.server.thread.Clock;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.StorageMetrics;
 import dev.kvorum.storage.commit.CommitStats;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -53,6 +54,13 @@ final class NodeReadings {
         }
         all.readings.addAll(ownCluster.readings());
         return all.readings;
+    }
+
+    static Reading certificateEnd(Instant end) {
+        return Reading.of(
+                "certificate_end_timestamp_seconds",
+                "When the doors' certificate ends; absent without one.",
+                end.getEpochSecond());
     }
 
     private void addReplication(List<Loop> loops) {

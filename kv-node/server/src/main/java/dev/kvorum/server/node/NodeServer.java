@@ -14,6 +14,7 @@ import dev.kvorum.server.net.Sockets;
 import dev.kvorum.server.resp.RespDoor;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.Contexts;
+import dev.kvorum.server.thread.Workers;
 import io.netty.channel.epoll.Epoll;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -25,6 +26,7 @@ import io.vertx.micrometer.MicrometerMetricsFactory;
 import io.vertx.micrometer.MicrometerMetricsOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +42,7 @@ public final class NodeServer {
     private static final int WORKERS = 4;
     private static final int SLOW_TURN_S = 2;
     private static final int CLOSE_MS = 500;
+    private static final int REREAD_MS = 1_000;
 
     /**
      * For how long a stopping node answers HTTP requests with {@code Connection: close} before it closes the client
@@ -55,6 +58,7 @@ public final class NodeServer {
     private final AdminDoor adminDoor;
     private final List<HttpDoor> httpDoors = new ArrayList<>();
     private final List<RespDoor> respDoors = new ArrayList<>();
+    private Future<Boolean> rereading = Future.succeededFuture();
     private @Nullable Future<Void> stopping;
     private @Nullable Future<Void> dismissing;
 
@@ -109,6 +113,9 @@ public final class NodeServer {
 
     /** Opens the store and all ports. The future fails if one of them cannot be opened. */
     public Future<Void> start() {
+        if (config.doors().keyring().hasDirectory()) {
+            contexts.control().runOnContext(here -> keepRereadingKeys());
+        }
         String host = config.node().bindHost();
         return Contexts.on(
                         contexts.control(),
@@ -118,6 +125,15 @@ public final class NodeServer {
                 .compose(opened -> openClientDoors())
                 .compose(open -> new EndpointOpening(vertx, process, this::openEndpoint).begin(config.endpoint()))
                 .onSuccess(open -> process.ownCluster().retired().onSuccess(retired -> dismissClients()));
+    }
+
+    private void keepRereadingKeys() {
+        vertx.setPeriodic(REREAD_MS, due -> {
+            if (rereading.isComplete()) {
+                rereading =
+                        Workers.call(vertx, Executors.callable(config.doors().keyring()::reread, true));
+            }
+        });
     }
 
     private Future<Void> openClientDoors() {

@@ -14,7 +14,11 @@ final class ControlLink {
     private static final int MOST_WAITING_BYTES = 8 << 20;
 
     final Greeting greeting;
-    private final NetSocket socket;
+    final NetSocket socket;
+
+    /** Whether this node has opened the connection. Only that side replaces it, so that two never take turns. */
+    final boolean isDialled;
+
     private long waitingBytes;
     private boolean trusted;
 
@@ -23,7 +27,8 @@ final class ControlLink {
      *
      * @param greeting what the other node has sent
      */
-    ControlLink(Greeting greeting, NetSocket socket) {
+    ControlLink(Greeting greeting, NetSocket socket, boolean isDialled) {
+        this.isDialled = isDialled;
         this.greeting = greeting;
         this.socket = socket;
     }

@@ -13,6 +13,7 @@ import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.server.net.Endpoints;
+import dev.kvorum.server.net.PeerTls;
 import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -53,6 +54,9 @@ public final class ControlLinks {
     private static final Logger LOG = LoggerFactory.getLogger(ControlLinks.class);
     private static final int REDIAL_PAUSE_MS = 200;
     private static final int MOST_WAITING = 64;
+
+    /** How long a link on a former key stays open beside its successor, for the messages in flight. */
+    private static final int FAREWELL_MS = 2_000;
 
     /** Supplies greetings and node addresses for the control links, and receives the messages that arrive on them. */
     public interface Listener {
@@ -104,6 +108,8 @@ public final class ControlLinks {
 
     private record Place(String host, int port, @Nullable NodeId expected) {}
 
+    private final Vertx vertx;
+    private final PeerTls tls;
     private final Addresses addresses;
     private final Listener listener;
     private final NetClient client;
@@ -116,7 +122,9 @@ public final class ControlLinks {
     /** The last reason for which a node was rejected, so that the same reason is logged only once. */
     private final Map<NodeId, RefusalCode> refusals = new HashMap<>();
 
-    public ControlLinks(Vertx vertx, Listener listener) {
+    public ControlLinks(Vertx vertx, PeerTls tls, Listener listener) {
+        this.vertx = vertx;
+        this.tls = tls;
         this.addresses = new Addresses(vertx);
         this.listener = listener;
         this.client = Endpoints.controlClient(vertx, SILENCE);
@@ -126,17 +134,17 @@ public final class ControlLinks {
         ControlLink link = links.get(to);
         if (link != null) {
             link.send(message);
-            return;
         }
-        RingNode place = listener.place(to);
+        boolean needsLink = link == null || (link.isDialled && tls.isBehind(link.socket));
+        RingNode place = needsLink ? listener.place(to) : null;
         if (place != null) {
-            dial(new Place(place.host(), place.ports().membership(), to), message);
+            dial(new Place(place.host(), place.ports().membership(), to), link == null ? List.of(message) : List.of());
         }
     }
 
     /** Sends a message to a host and port, without checking which node answers there. */
     public void call(String host, int membershipPort, ControlMessage message) {
-        dial(new Place(host, membershipPort, null), message);
+        dial(new Place(host, membershipPort, null), List.of(message));
     }
 
     /**
@@ -165,19 +173,19 @@ public final class ControlLinks {
 
     // ---- making connections
 
-    private void dial(Place place, ControlMessage message) {
+    private void dial(Place place, List<ControlMessage> messages) {
         Dial dial = dials.computeIfAbsent(place, each -> new Dial());
         if (Clock.nowMs() < dial.notBeforeMs || dial.waiting.size() >= MOST_WAITING) {
             return;
         }
-        dial.waiting.add(message);
+        dial.waiting.addAll(messages);
         if (dial.busy) {
             return;
         }
         dial.busy = true;
         addresses
                 .resolve(place.host())
-                .compose(address -> client.connect(place.port(), address))
+                .compose(address -> tls.dial(client, place.port(), address))
                 .onSuccess(socket -> {
                     socket.write(Buffer.buffer(Integer.BYTES).appendInt(MAGIC));
                     say(socket, new ControlMessage.Hello(listener.greeting(place.expected(), null)));
@@ -304,12 +312,15 @@ public final class ControlLinks {
             if (dialled == null) {
                 say(socket, new ControlMessage.Hello(listener.greeting(greeting.node(), greeting)));
             }
-            ControlLink opened = new ControlLink(greeting, socket);
+            ControlLink opened = new ControlLink(greeting, socket, dialled != null);
             if (!judge(opened, listener.judge(greeting))) {
                 return;
             }
             link = opened;
-            links.put(opened.peer(), opened);
+            ControlLink former = links.put(opened.peer(), opened);
+            if (former != null && tls.isBehind(former.socket)) {
+                vertx.setTimer(FAREWELL_MS, due -> former.close());
+            }
             if (listener.newsFor(greeting) instanceof ControlMessage.Neighbours neighbours) {
                 opened.send(neighbours);
             }

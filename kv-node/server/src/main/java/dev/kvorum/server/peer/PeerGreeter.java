@@ -10,9 +10,12 @@ import dev.kvorum.core.node.link.Handshake;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.wire.MalformedException;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +40,10 @@ final class PeerGreeter {
          */
         void onWelcome(PeerLink link);
 
+        /** The open link with a node; null if there is none. */
+        @Nullable
+        PeerLink linkWith(NodeId node);
+
         /**
          * A connection to another node has closed.
          *
@@ -51,14 +58,16 @@ final class PeerGreeter {
 
     private final Vertx vertx;
     private final Lanes lanes;
+    private final List<PeerLinks.Listener> loops;
     private final PeerLinks.Self self;
     private final Listener listener;
     private final Map<NodeId, String> refusals = new ConcurrentHashMap<>();
     private volatile Ring ring;
 
-    PeerGreeter(Vertx vertx, Lanes lanes, PeerLinks.Self self, Ring founding, Listener listener) {
+    PeerGreeter(Vertx vertx, List<PeerLinks.Listener> loops, PeerLinks.Self self, Ring founding, Listener listener) {
         this.vertx = vertx;
-        this.lanes = lanes;
+        this.lanes = new Lanes(Lanes.OF_CLUSTERS, loops.size());
+        this.loops = loops;
         this.self = self;
         this.ring = founding;
         this.listener = listener;
@@ -86,34 +95,48 @@ final class PeerGreeter {
      * the connection when it has accepted the other's greeting.
      */
     void greet(NetSocket socket, PeerLinks.Listener loop, @Nullable NodeId dialled) {
-        Conversation talk = new Conversation(socket, loop, dialled);
-        socket.exceptionHandler(broken -> LOG.debug("link to {}: {}", socket.remoteAddress(), broken.getMessage()));
-        socket.closeHandler(gone -> talk.onClosed());
-        socket.handler(talk::onBytes);
+        new Conversation(new LinkSocket(socket, loop), dialled, null).listen();
         if (dialled != null) {
             show(socket, dialled, null);
         }
     }
 
+    /** Starts the handshake on a socket that was dialled as a link's successor. Completes when it is over, either way. */
+    Future<Void> greetAsSuccessor(LinkSocket next, PeerLink moving) {
+        var talk = new Conversation(next, moving.peer, moving);
+        talk.listen();
+        show(next.socket(), Handshake.ofSuccessor(greeting(moving.peer, null)));
+        return talk.greeted.future();
+    }
+
     private final class Conversation {
         private final NetSocket socket;
-        private final PeerLinks.Listener loop;
+        private final LinkSocket own;
+        private final @Nullable PeerLink moving;
+        private final Promise<Void> greeted = Promise.promise();
         private final @Nullable NodeId dialled;
         private final FrameReader reader = new FrameReader();
         private final long timer;
         private @Nullable PeerLink link;
 
-        Conversation(NetSocket socket, PeerLinks.Listener loop, @Nullable NodeId dialled) {
-            this.socket = socket;
-            this.loop = loop;
+        Conversation(LinkSocket own, @Nullable NodeId dialled, @Nullable PeerLink moving) {
+            this.socket = own.socket();
+            this.own = own;
+            this.moving = moving;
             this.dialled = dialled;
             this.timer = vertx.setTimer(HANDSHAKE_TIMEOUT_MS, late -> socket.close());
+        }
+
+        void listen() {
+            socket.exceptionHandler(broken -> LOG.debug("link to {}: {}", socket.remoteAddress(), broken.getMessage()));
+            socket.closeHandler(gone -> onClosed());
+            socket.handler(this::onBytes);
         }
 
         void onBytes(Buffer piece) {
             PeerLink open = link;
             if (open != null) {
-                open.onBytes(piece);
+                open.onBytes(own, piece);
                 return;
             }
             try {
@@ -133,8 +156,30 @@ final class PeerGreeter {
             if (dialled == null && other.isOfStream()) {
                 socket.handler(early -> socket.close());
                 listener.onStream(other.greeting(), socket);
+            } else if (moving != null || (dialled == null && other.isOfSuccessor())) {
+                succeed(
+                        other,
+                        moving != null
+                                ? moving
+                                : listener.linkWith(other.greeting().node()));
             } else {
                 judge(other);
+            }
+            greeted.tryComplete();
+        }
+
+        /** The greeting needs no verdict: it must come from the process whose link is open. */
+        private void succeed(Handshake other, @Nullable PeerLink open) {
+            socket.pause();
+            if (open == null || !other.isOfSuccessor() || !open.expect(own, other.greeting())) {
+                socket.close();
+                return;
+            }
+            link = open;
+            if (dialled == null) {
+                show(socket, Handshake.ofSuccessor(greeting(open.peer, other.greeting())));
+            } else {
+                open.writeTo(own);
             }
         }
 
@@ -147,7 +192,7 @@ final class PeerGreeter {
             if (refusal == null) {
                 refusals.remove(greeting.node());
                 socket.pause();
-                PeerLink open = new PeerLink(greeting, socket, reader, loop, self);
+                PeerLink open = new PeerLink(greeting, own, reader, loops, self);
                 link = open;
                 listener.onWelcome(open);
                 return;
@@ -160,12 +205,18 @@ final class PeerGreeter {
 
         void onClosed() {
             vertx.cancelTimer(timer);
-            listener.onGone(link, dialled);
+            greeted.tryComplete();
+            if (link == null ? moving == null : link.onClosed(own)) {
+                listener.onGone(link, dialled);
+            }
         }
     }
 
     private void show(NetSocket socket, @Nullable NodeId other, @Nullable Greeting shown) {
-        Handshake handshake = new Handshake(greeting(other, shown), lanes.count());
+        show(socket, new Handshake(greeting(other, shown), lanes.count()));
+    }
+
+    private static void show(NetSocket socket, Handshake handshake) {
         socket.write(Buffer.buffer(FrameWriter.handshake(handshake)));
     }
 

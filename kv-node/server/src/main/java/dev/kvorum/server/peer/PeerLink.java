@@ -2,19 +2,28 @@ package dev.kvorum.server.peer;
 
 import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.node.link.FrameReader;
+import dev.kvorum.core.node.link.FrameWriter;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.server.memory.Allowance;
 import dev.kvorum.server.thread.Clock;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * A link to another node that carries the lanes' messages. One event loop owns the socket and reads from it; all loops
  * write to it.
+ *
+ * <p>When the peer key changes, the link moves to another connection, its successor. The lanes do not notice, because
+ * no message is lost or overtaken. The dialling node ends its writing on the former connection with an empty frame, and
+ * the other answers that with its own. Each reads from the successor only after that frame. If either connection breaks
+ * in between, the link closes like any other.
  */
 public final class PeerLink {
 
@@ -28,13 +37,17 @@ public final class PeerLink {
 
     final Greeting greeting;
     public final NodeId peer;
-    private final NetSocket socket;
+
     private final FrameReader reader;
-    private final PeerLinks.Listener loop;
+    private final List<PeerLinks.Listener> loops;
     private final PeerLinks.Self self;
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
     private long witnessed;
+    private volatile LinkSocket reading;
+    private volatile LinkSocket writing;
+    private @Nullable LinkSocket successor;
+    private boolean closed;
 
     /**
      * Wraps a socket on which the handshake is complete.
@@ -42,14 +55,20 @@ public final class PeerLink {
      * @param greeting what the other node has sent
      * @param socket must be paused; {@link #begin} resumes it
      * @param reader holds the bytes that arrived after the handshake
-     * @param loop the event loop that owns the socket
+     * @param loops all event loops that use the link
      */
-    PeerLink(Greeting greeting, NetSocket socket, FrameReader reader, PeerLinks.Listener loop, PeerLinks.Self self) {
+    PeerLink(
+            Greeting greeting,
+            LinkSocket socket,
+            FrameReader reader,
+            List<PeerLinks.Listener> loops,
+            PeerLinks.Self self) {
         this.greeting = greeting;
         this.peer = greeting.node();
-        this.socket = socket;
+        this.reading = socket;
+        this.writing = socket;
         this.reader = reader;
-        this.loop = loop;
+        this.loops = loops;
         this.self = self;
         this.witnessed = greeting.volume().syncedCommit();
     }
@@ -61,29 +80,102 @@ public final class PeerLink {
      * thread.
      */
     void begin() {
-        loop.context().runOnContext(here -> {
-            receive();
-            socket.resume();
+        LinkSocket from = reading;
+        from.loop().context().runOnContext(here -> {
+            receive(from);
+            from.socket().resume();
         });
     }
 
-    void onBytes(Buffer piece) {
-        reader.feed(piece.getBytes());
-        receive();
+    void onBytes(LinkSocket from, Buffer piece) {
+        if (from.equals(reading)) {
+            reader.feed(piece.getBytes());
+            receive(from);
+        }
     }
 
-    private void receive() {
+    private void receive(LinkSocket from) {
         try {
-            reader.drain(Clock.nowMs(), message -> loop.onMessage(peer, message));
+            boolean wasLast = reader.drain(Clock.nowMs(), message -> from.loop().onMessage(peer, message));
+            if (reader.syncedCommit() > witnessed) {
+                witnessed = reader.syncedCommit();
+                self.witness(greeting.volume().volume().toString(), witnessed);
+            }
+            if (wasLast) {
+                readFromSuccessor();
+            }
         } catch (MalformedException malformed) {
-            LOG.warn("link from {} closed: {}", socket.remoteAddress(), malformed.getMessage());
-            socket.close();
-            return;
+            LOG.warn("link from {} closed: {}", from.socket().remoteAddress(), malformed.getMessage());
+            close();
         }
-        if (reader.syncedCommit() > witnessed) {
-            witnessed = reader.syncedCommit();
-            self.witness(greeting.volume().volume().toString(), witnessed);
+    }
+
+    // ---- moving to a successor, on any loop
+
+    /** The connection on which messages leave. */
+    LinkSocket socket() {
+        return writing;
+    }
+
+    /** Takes a paused connection as the successor. Returns false if the link cannot move to it. */
+    synchronized boolean expect(LinkSocket next, Greeting other) {
+        if (closed || successor != null || !greeting.volume().isSameProcess(other.volume())) {
+            return false;
         }
+        successor = next;
+        return true;
+    }
+
+    /** Begins the move. The other node must expect this successor already. */
+    synchronized void writeTo(LinkSocket next) {
+        NetSocket former = writing.socket();
+        writing = next;
+        afterAllLoops(() -> former.write(Buffer.buffer(FrameWriter.last())));
+    }
+
+    private synchronized void readFromSuccessor() {
+        LinkSocket next = successor;
+        if (next == null) {
+            throw new MalformedException("a last frame, but no connection to go on with");
+        }
+        NetSocket former = reading.socket();
+        reading = next;
+        successor = null;
+        if (next.equals(writing)) {
+            former.close();
+        } else {
+            writeTo(next);
+        }
+        afterAllLoops(this::begin);
+        LOG.info("link with node {} has changed its key", peer);
+    }
+
+    /**
+     * Runs the task when no loop is still writing to the former connection, and each has taken the messages from it. The
+     * successor may belong to another loop, from which later messages would otherwise reach their lane first.
+     */
+    private void afterAllLoops(Runnable task) {
+        AtomicInteger left = new AtomicInteger(loops.size());
+        for (PeerLinks.Listener loop : loops) {
+            loop.context().runOnContext(here -> {
+                loop.takeHanded();
+                if (left.decrementAndGet() == 0) {
+                    task.run();
+                }
+            });
+        }
+    }
+
+    /** One of the link's connections has closed. Returns whether that ends the link. */
+    synchronized boolean onClosed(LinkSocket gone) {
+        if (gone.equals(reading) || gone.equals(writing)) {
+            close();
+            return true;
+        }
+        if (gone.equals(successor)) {
+            successor = null;
+        }
+        return false;
     }
 
     // ---- writing, on any thread
@@ -111,7 +203,7 @@ public final class PeerLink {
     void write(byte[] frame, Allowance all) {
         all.add(frame.length);
         waitingBytes.addAndGet(frame.length);
-        socket.write(Buffer.buffer(frame)).onComplete(written -> {
+        writing.socket().write(Buffer.buffer(frame)).onComplete(written -> {
             waitingBytes.addAndGet(-frame.length);
             all.add(-frame.length);
         });
@@ -125,7 +217,11 @@ public final class PeerLink {
         return dropped.get();
     }
 
-    void close() {
-        socket.close();
+    synchronized void close() {
+        closed = true;
+        reading.socket().close();
+        if (successor != null) {
+            successor.socket().close();
+        }
     }
 }

@@ -3,12 +3,12 @@ package dev.kvorum.server.peer;
 import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.authority.GreetingVerdict;
 import dev.kvorum.core.lane.ReplicationMessage;
-import dev.kvorum.core.node.data.Lanes;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.net.Endpoints;
+import dev.kvorum.server.net.PeerTls;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.Contexts;
 import io.vertx.core.Context;
@@ -42,6 +42,7 @@ public final class PeerLinks {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
     private static final int LEAST_PAUSE_MS = 50;
     private static final int MOST_PAUSE_MS = 1_000;
+    private static final int KEY_LOOK_MS = 250;
 
     /**
      * How long a link stays open after one of its nodes was retired, so that the requests which that node has forwarded
@@ -64,6 +65,9 @@ public final class PeerLinks {
 
         /** A message from another node has arrived on a link whose socket belongs to this event loop. */
         void onMessage(NodeId from, ReplicationMessage message);
+
+        /** Handles the messages that other loops have received for this loop's lanes so far. */
+        void takeHanded();
     }
 
     /** Builds this node's greetings, and checks those of other nodes. May be used from any thread. */
@@ -103,6 +107,9 @@ public final class PeerLinks {
          */
         boolean busy;
 
+        /** The latest attempt to give the link a successor. */
+        Future<Void> succession = Future.succeededFuture();
+
         Dial(RingNode node) {
             this.node = node;
         }
@@ -114,6 +121,7 @@ public final class PeerLinks {
     private final List<Listener> loops;
     private final Duration silence;
     private final NetClient client;
+    private final PeerTls tls;
     private final StreamSockets streams;
     private final Map<NodeId, PeerLink> links = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> closedAtMs = new ConcurrentHashMap<>();
@@ -128,14 +136,15 @@ public final class PeerLinks {
      * @param addresses resolves host names; used on the first event loop only
      * @param silence how long a link may stay without incoming data before it is closed, in whole milliseconds
      */
-    public PeerLinks(Addresses addresses, Duration silence, List<? extends Listener> loops) {
+    public PeerLinks(Addresses addresses, PeerTls tls, Duration silence, List<? extends Listener> loops) {
         this.loops = List.copyOf(loops);
         this.first = loops.getFirst().context();
         this.vertx = first.owner();
         this.addresses = addresses;
+        this.tls = tls;
         this.silence = silence;
         this.client = Endpoints.peerClient(vertx, silence);
-        this.streams = new StreamSockets(first, addresses, client);
+        this.streams = new StreamSockets(first, addresses, client, tls);
     }
 
     public StreamSockets streams() {
@@ -159,11 +168,11 @@ public final class PeerLinks {
      * their messages.
      */
     public void begin(Ring founding, Self self) {
-        Lanes lanes = new Lanes(Lanes.OF_CLUSTERS, loops.size());
-        PeerGreeter greets = new PeerGreeter(vertx, lanes, self, founding, new Sockets());
+        PeerGreeter greets = new PeerGreeter(vertx, loops, self, founding, new Sockets());
         streams.begin(greets);
         greeter = greets;
         dialAll(founding, self.id());
+        vertx.setPeriodic(KEY_LOOK_MS, due -> dials.values().forEach(this::followKey));
     }
 
     /**
@@ -281,9 +290,30 @@ public final class PeerLinks {
 
     /** Opens a connection to a node. Runs on the event loop that will own the socket. */
     private Future<Void> connect(RingNode node, String address, Listener loop) {
-        return client.connect(node.ports().peer(), address)
+        return tls.dial(client, node.ports().peer(), address)
                 .onSuccess(socket -> Objects.requireNonNull(greeter).greet(socket, loop, node.id()))
                 .mapEmpty();
+    }
+
+    /** Dials a successor if the link is not on the key in use. While that fails, the link stays as it is. */
+    private void followKey(Dial dial) {
+        PeerLink link = links.get(dial.node.id());
+        if (!closed
+                && link != null
+                && dial.succession.isComplete()
+                && tls.isBehind(link.socket().socket())) {
+            Context owner = link.socket().loop().context();
+            dial.succession = addresses
+                    .resolve(dial.node.host())
+                    .compose(address -> Contexts.on(owner, () -> connectSuccessor(dial.node, address, link)));
+        }
+    }
+
+    private Future<Void> connectSuccessor(RingNode node, String address, PeerLink link) {
+        PeerGreeter greets = Objects.requireNonNull(greeter);
+        return tls.dial(client, node.ports().peer(), address)
+                .compose(socket -> greets.greetAsSuccessor(
+                        new LinkSocket(socket, link.socket().loop()), link));
     }
 
     private void onUnreached(Dial dial, Throwable failure) {
@@ -311,6 +341,7 @@ public final class PeerLinks {
         if (greets == null || closed) {
             socket.close();
         } else {
+            tls.guard(socket);
             greets.greet(socket, loop, null);
         }
     }
@@ -355,6 +386,11 @@ public final class PeerLinks {
         @Override
         public void onWelcome(PeerLink link) {
             first.runOnContext(here -> open(link));
+        }
+
+        @Override
+        public @Nullable PeerLink linkWith(NodeId node) {
+            return links.get(node);
         }
 
         @Override

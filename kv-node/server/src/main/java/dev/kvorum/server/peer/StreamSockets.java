@@ -5,6 +5,7 @@ import dev.kvorum.core.node.link.Handshake;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.server.net.Handover;
+import dev.kvorum.server.net.PeerTls;
 import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -24,10 +25,12 @@ public final class StreamSockets {
     private final Context first;
     private final Addresses addresses;
     private final NetClient client;
+    private final PeerTls tls;
     private volatile @Nullable PeerGreeter greeter;
     private volatile @Nullable BiConsumer<Greeting, Channel> taker;
 
-    StreamSockets(Context first, Addresses addresses, NetClient client) {
+    StreamSockets(Context first, Addresses addresses, NetClient client, PeerTls tls) {
+        this.tls = tls;
         this.first = first;
         this.addresses = addresses;
         this.client = client;
@@ -61,7 +64,7 @@ public final class StreamSockets {
         Promise<Channel> connected = Promise.promise();
         first.runOnContext(here -> addresses
                 .resolve(node.host())
-                .compose(address -> client.connect(node.ports().peer(), address))
+                .compose(address -> tls.dial(client, node.ports().peer(), address))
                 .compose(Handover::release)
                 .onComplete(connected));
         return connected.future();

@@ -4,11 +4,13 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.server.config.DoorConfig;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.json.Problem;
+import dev.kvorum.server.keyring.DoorKind;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.net.Acceptance;
 import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.net.NewConnections;
+import dev.kvorum.server.net.Tls;
 import dev.kvorum.server.web.WebPeer.Place;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
@@ -23,7 +25,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP server on one event loop: HTTP/1.1 with keep-alive and pipelining, and HTTP/2 in clear text. It enforces the
+ * An HTTP server on one event loop: HTTP/1.1 with keep-alive and pipelining, and HTTP/2, plain or TLS. It enforces the
  * timeouts and connection limits in {@link DoorSettings}. Runs on the loop's thread; only {@link #leave} and {@link
  * #close} may be called from others.
  */
@@ -38,6 +40,7 @@ public final class WebServer {
     private final Consumer<HttpServerRequest> handler;
     private final WebPeers peers = new WebPeers();
     private @Nullable HttpServer server;
+    private DoorKind kind = DoorKind.HTTP;
     private long sweepTimer;
     private volatile boolean leaving;
 
@@ -54,6 +57,11 @@ public final class WebServer {
         this.budget = budget;
         this.meter = meter;
         this.handler = handler;
+    }
+
+    /** Lets TLS clients see the certificate of this door, in place of the HTTP door's. Call it before listening. */
+    public void showCertificateOf(DoorKind door) {
+        kind = door;
     }
 
     /**
@@ -111,6 +119,7 @@ public final class WebServer {
         ContinueFirst.on(channel);
         boolean fits = peers.size() < config.now().connections() && budget.takesConnections();
         peers.add(WebPeer.on(channel, fits ? Place.HELD : Place.REFUSED, memory));
+        Tls.offer(channel, kind, config, budget);
         meter.connections(peers.size());
         channel.closeFuture().addListener(gone -> meter.connections(peers.size()));
     }

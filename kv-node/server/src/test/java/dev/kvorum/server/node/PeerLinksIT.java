@@ -17,7 +17,9 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.server.keyring.Keyring;
 import dev.kvorum.server.memory.Allowance;
+import dev.kvorum.server.net.PeerTls;
 import dev.kvorum.server.peer.Addresses;
 import dev.kvorum.server.peer.Outbox;
 import dev.kvorum.server.peer.PeerLink;
@@ -30,6 +32,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -55,7 +58,8 @@ class PeerLinksIT {
     private final Context context = vertx.getOrCreateContext();
     private final Allowance allowance = new Allowance(4 << 20);
     private final Outbox outbox = new Outbox(context, () -> 0, allowance);
-    private final PeerLinks links = new PeerLinks(new Addresses(vertx), SILENCE, List.of(new Notes()));
+    private final PeerLinks links =
+            new PeerLinks(new Addresses(vertx), new PeerTls(Keyring.open(Map.of())), SILENCE, List.of(new Notes()));
 
     @BeforeEach
     void linksThatDialThePeer() throws Exception {
@@ -201,6 +205,9 @@ class PeerLinksIT {
         public void onClosed(PeerLink link) {
             told.add(outbox.close(link) ? "closed" : "superseded");
         }
+
+        @Override
+        public void takeHanded() {}
 
         @Override
         public void onMessage(NodeId from, ReplicationMessage message) {

@@ -13,7 +13,9 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.server.keyring.Keyring;
 import dev.kvorum.server.memory.Allowance;
+import dev.kvorum.server.net.PeerTls;
 import dev.kvorum.server.net.Sockets;
 import dev.kvorum.server.peer.Addresses;
 import dev.kvorum.server.peer.PeerLink;
@@ -31,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -56,7 +59,8 @@ final class StreamNode implements Streams.Listener, PeerLinks.Self, PeerLinks.Li
     private final Sockets sockets = Sockets.transport();
     private final Vertx vertx = Vertx.builder().withTransport(sockets).build();
     private final Context context = vertx.getOrCreateContext();
-    private final PeerLinks links = new PeerLinks(new Addresses(vertx), PeerLinks.SILENCE, List.of(this));
+    private final PeerLinks links =
+            new PeerLinks(new Addresses(vertx), new PeerTls(Keyring.open(Map.of())), PeerLinks.SILENCE, List.of(this));
     private volatile boolean othersAreLost;
 
     StreamNode(Ring ring, RingNode place, StorageConfig store, Duration silence) throws Exception {
@@ -173,6 +177,9 @@ final class StreamNode implements Streams.Listener, PeerLinks.Self, PeerLinks.Li
 
     @Override
     public void onClosed(PeerLink link) {}
+
+    @Override
+    public void takeHanded() {}
 
     @Override
     public void onMessage(NodeId from, ReplicationMessage message) {}

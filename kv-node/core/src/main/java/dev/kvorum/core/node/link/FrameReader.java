@@ -34,9 +34,13 @@ public final class FrameReader {
      * or in a queue is subtracted from the timeouts of its messages.
      *
      * @param nowMs the receiver's monotonic clock
+     * @return whether it has stopped at the {@linkplain FrameWriter#last last frame} of a connection
      */
-    public void drain(long nowMs, Consumer<? super ReplicationMessage> out) {
+    public boolean drain(long nowMs, Consumer<? super ReplicationMessage> out) {
         for (WireReader in = frames.next(); in != null; in = frames.next()) {
+            if (in.remaining() == 0) {
+                return true;
+            }
             long ageMs = age.ageMs(in.getLong(), nowMs);
             skipWallClock(in);
             syncedCommit = Math.max(syncedCommit, in.getLong());
@@ -45,6 +49,7 @@ public final class FrameReader {
                 out.accept(ageMs == 0 ? message : message.aged(ageMs));
             }
         }
+        return false;
     }
 
     /** The latest commit number that the other node has reported as synced; 0 if it has not reported any. */

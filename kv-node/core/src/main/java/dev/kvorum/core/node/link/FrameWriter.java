@@ -58,6 +58,11 @@ public final class FrameWriter {
         out.putLong(0).putLong(0).putLong(0).putLong(0);
     }
 
+    /** Makes the empty frame, which says that all further ones come on the connection's successor. */
+    public static byte[] last() {
+        return Frames.frame(nothing -> {});
+    }
+
     /** Makes a frame that contains only a handshake. */
     public static byte[] handshake(Handshake handshake) {
         return Frames.frame(handshake::write);

@@ -26,9 +26,21 @@ public record Handshake(Greeting greeting, int lanes) {
 
     private static final int MAGIC = 0x4B564F52;
 
+    /** More lanes than there are slots. */
+    private static final int SUCCESSOR = 1 << 15;
+
     /** The handshake of a connection that carries one stream, and no messages of lanes. */
     public static Handshake ofStream(Greeting greeting) {
         return new Handshake(greeting, 0);
+    }
+
+    /** The handshake of a connection on which an open link is to go on. A build without TLS refuses it. */
+    public static Handshake ofSuccessor(Greeting greeting) {
+        return new Handshake(greeting, SUCCESSOR);
+    }
+
+    public boolean isOfSuccessor() {
+        return lanes == SUCCESSOR;
     }
 
     public boolean isOfStream() {

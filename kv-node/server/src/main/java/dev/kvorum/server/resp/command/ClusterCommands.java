@@ -77,13 +77,14 @@ final class ClusterCommands {
         }
         Endpoint endpoint = connection.client().endpoint();
         if (endpoint != null) {
-            connection.reply(shown.apply(SlotView.single(founded.clusterId(), endpoint), Map.of()));
+            connection.reply(
+                    shown.apply(SlotView.single(founded.clusterId(), endpoint), HostNames.ownName(connection)));
             return;
         }
         SlotView view = SlotView.of(founded.ring(), node);
         List<String> names = founded.ring().nodes().stream().map(RingNode::host).toList();
         PendingReply.Later slot = connection.replyLater();
-        hosts.addresses(names)
+        hosts.addresses(connection, names)
                 .map(addresses -> shown.apply(view, addresses))
                 .onSuccess(reply -> connection.answered(slot, reply))
                 .onFailure(failure -> connection.answered(slot, Reply.error("ERR host names: " + failure)));

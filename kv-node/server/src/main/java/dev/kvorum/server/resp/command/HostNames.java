@@ -1,8 +1,11 @@
 package dev.kvorum.server.resp.command;
 
+import dev.kvorum.server.net.Tls;
+import dev.kvorum.server.resp.connection.RespConnection;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -28,8 +31,14 @@ final class HostNames {
         this.vertx = vertx;
     }
 
-    /** Maps each host name to its address, or to itself if it cannot be resolved. Completes on the calling loop. */
-    Future<Map<String, String>> addresses(Collection<String> hosts) {
+    /**
+     * Maps each host name to its address, or to itself if it cannot be resolved. A TLS client gets no addresses, because
+     * it checks the certificate against what it is told here. Completes on the calling loop.
+     */
+    Future<Map<String, String>> addresses(RespConnection asking, Collection<String> hosts) {
+        if (Tls.isOn(asking.channel())) {
+            return Future.succeededFuture(Map.of());
+        }
         if (known.keySet().containsAll(hosts) && System.nanoTime() - knownAtNs < FRESH_NS) {
             return Future.succeededFuture(known);
         }
@@ -39,6 +48,14 @@ final class HostNames {
             knownAtNs = System.nanoTime();
             return known;
         });
+    }
+
+    /** Maps the address that a TLS client has reached to the name that it has used for it, if that is known. */
+    static Map<String, String> ownName(RespConnection asking) {
+        var local = (InetSocketAddress) asking.channel().localAddress();
+        return Tls.serverName(asking.channel())
+                .map(name -> Map.of(local.getAddress().getHostAddress(), name))
+                .orElse(Map.of());
     }
 
     private static Map<String, String> lookUp(Collection<String> hosts) {

@@ -101,7 +101,7 @@ public final class Redirects {
     private void answer(RespConnection connection, int slot, RingNode home, Ring ring) {
         connection.client().routing().onRedirected();
         PendingReply.Later pending = connection.replyLater();
-        hosts.addresses(ring.nodes().stream().map(RingNode::host).toList())
+        hosts.addresses(connection, ring.nodes().stream().map(RingNode::host).toList())
                 .map(addresses -> addresses.getOrDefault(home.host(), home.host()))
                 .otherwise(home.host())
                 .onSuccess(host -> connection.answered(

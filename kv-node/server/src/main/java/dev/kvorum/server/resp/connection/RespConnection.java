@@ -11,6 +11,7 @@ import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespClient;
 import dev.kvorum.server.resp.wire.RespParser;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.vertx.core.internal.net.NetSocketInternal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,6 +87,10 @@ public final class RespConnection {
 
     public RespClient client() {
         return client;
+    }
+
+    public Channel channel() {
+        return socket.channelHandlerContext().channel();
     }
 
     public Pipeline pipeline() {

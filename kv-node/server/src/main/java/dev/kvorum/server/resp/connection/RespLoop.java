@@ -3,9 +3,11 @@ package dev.kvorum.server.resp.connection;
 import dev.kvorum.server.config.DoorConfig;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.GatedRequests;
+import dev.kvorum.server.keyring.DoorKind;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.net.Acceptance;
+import dev.kvorum.server.net.Tls;
 import dev.kvorum.server.resp.wire.InputBuffer;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -142,6 +144,7 @@ public final class RespLoop {
             turnAway(socket, "this node has no memory for another connection");
             return;
         }
+        Tls.offer(opened.channelHandlerContext().channel(), DoorKind.RESP, config, budget());
         meter.accepted();
         RespConnection connection = new RespConnection(this, opened);
         prepare.accept(connection, opened);

@@ -1,0 +1,190 @@
+package dev.kvorum.server.keyring;
+
+import dev.kvorum.keys.Credential;
+import dev.kvorum.keys.InvalidKeys;
+import dev.kvorum.keys.KeyFiles;
+import dev.kvorum.keys.Keys;
+import dev.kvorum.keys.Policy;
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.SslProvider;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The keys that are in force on a node, and the connections to other nodes that use them. Files that cannot be used
+ * leave the former keys in force. May be used from any thread.
+ */
+public final class Keyring {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Keyring.class);
+    private static final String DIRECTORY = "KV_NODE_KEYS";
+    private static final String PROVIDER = "KV_NODE_TLS";
+
+    private final @Nullable Path directory;
+    private final TlsContexts contexts;
+    private final Map<Channel, String> keyNames = new ConcurrentHashMap<>();
+    private final FailureLog peerFailures = new FailureLog("authentication with the peer");
+    private final FailureLog clientFailures = new FailureLog("TLS with the client");
+    private volatile LoadedKeys now = LoadedKeys.NONE;
+    private volatile Policy policy = Policy.OPEN;
+    private volatile @Nullable String problem;
+
+    private Keyring(@Nullable Path directory, SslProvider provider) {
+        this.directory = directory;
+        this.contexts = new TlsContexts(provider);
+    }
+
+    /**
+     * Reads the directory that the environment names; without one, everything stays plain. Blocks.
+     *
+     * @throws InvalidKeys if the files cannot be used. An expired certificate can: its renewal may be on its way
+     */
+    public static Keyring open(Map<String, String> environment) {
+        String directory = environment.get(DIRECTORY);
+        if (directory == null) {
+            return new Keyring(null, SslProvider.JDK);
+        }
+        var keyring = new Keyring(Path.of(directory), provider(environment.getOrDefault(PROVIDER, "boringssl")));
+        try {
+            keyring.load(Path.of(directory));
+        } catch (InvalidKeys invalid) {
+            throw new InvalidKeys(DIRECTORY + " is \"" + directory + "\": " + invalid.getMessage());
+        }
+        return keyring;
+    }
+
+    private static SslProvider provider(String wanted) {
+        if (wanted.equals("jdk")) {
+            return SslProvider.JDK;
+        }
+        if (!wanted.equals("boringssl")) {
+            throw new InvalidKeys(PROVIDER + " is \"" + wanted + "\"; use boringssl or jdk");
+        }
+        if (!OpenSsl.isAvailable()) {
+            LOG.warn(
+                    "no BoringSSL on this machine, so TLS is slower: {}",
+                    String.valueOf(OpenSsl.unavailabilityCause()));
+            return SslProvider.JDK;
+        }
+        return SslProvider.OPENSSL;
+    }
+
+    public boolean hasDirectory() {
+        return directory != null;
+    }
+
+    public LoadedKeys now() {
+        return now;
+    }
+
+    /** The policy that the doors go by. */
+    public Policy policy() {
+        return policy;
+    }
+
+    /** Lets the doors go by this policy, until other files are loaded. */
+    public void enforce(Policy next) {
+        policy = next;
+    }
+
+    /** Why the present files are not in force; null if they are. */
+    public @Nullable String problem() {
+        return problem;
+    }
+
+    public FailureLog peerFailures() {
+        return peerFailures;
+    }
+
+    public FailureLog clientFailures() {
+        return clientFailures;
+    }
+
+    /** Loads the files if they have changed, and closes the connections whose key is no longer accepted. Blocks. */
+    public synchronized void reread() {
+        try {
+            load(Objects.requireNonNull(directory));
+            problem = null;
+        } catch (RuntimeException invalid) {
+            String why = invalid instanceof InvalidKeys ? String.valueOf(invalid.getMessage()) : invalid.toString();
+            if (!why.equals(problem)) {
+                LOG.warn("the files in {} are refused, and the former keys stay in force: {}", directory, why);
+            }
+            problem = why;
+        }
+        keyNames.forEach((channel, name) -> {
+            if (!now.accepts(name)) {
+                close(channel);
+            }
+        });
+    }
+
+    private void load(Path from) {
+        Map<String, byte[]> files = KeyFiles.read(from);
+        String hash = KeyFiles.hash(files);
+        if (hash.equals(now.hash())) {
+            return;
+        }
+        Keys keys = Keys.read(files);
+        checkDates(keys.doors());
+        LoadedKeys next = LoadedKeys.of(hash, keys, contexts);
+        // First the policy, because whoever sees the new hash takes the doors to be closed.
+        enforce(keys.policy());
+        now = next;
+        LOG.info("the keys {} are in force: {}", hash, keys.policy().text().strip());
+    }
+
+    private void checkDates(@Nullable Credential next) {
+        Instant time = Instant.now();
+        Credential former = now.keys().doors();
+        String invalid = next == null ? null : whyInvalid(next, time);
+        if (invalid != null && former != null && whyInvalid(former, time) == null) {
+            throw new InvalidKeys(invalid);
+        }
+        if (invalid != null) {
+            LOG.warn("{}, so clients will refuse it", invalid);
+        }
+    }
+
+    private static @Nullable String whyInvalid(Credential doors, Instant time) {
+        try {
+            doors.requireValid(time);
+            return null;
+        } catch (InvalidKeys invalid) {
+            return "tls.crt: " + invalid.getMessage();
+        }
+    }
+
+    /** A stream's channel may be between two event loops. Then it is closed at the next reading. */
+    private static void close(Channel channel) {
+        channel.eventLoop().execute(() -> {
+            if (channel.isRegistered()) {
+                var _ = channel.pipeline().firstContext().close();
+            }
+        });
+    }
+
+    /** Notes which key a connection with another node uses, until it closes. */
+    public void track(Channel channel, String keyName) {
+        keyNames.put(channel, keyName);
+        channel.closeFuture().addListener(gone -> keyNames.remove(channel));
+    }
+
+    /** Whether this connection is open, and not on the key in use. */
+    public boolean isBehind(Channel channel) {
+        String name = keyNames.get(channel);
+        return name != null && !name.equals(now.usedName());
+    }
+
+    /** How many connections with other nodes are not on the key in use. */
+    public long linksBehind() {
+        return keyNames.keySet().stream().filter(this::isBehind).count();
+    }
+}
