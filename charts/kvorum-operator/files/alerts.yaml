@@ -43,6 +43,13 @@ groups:
     annotations:
       summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: nodes hold rings of different epochs'
       runbook_url: RUNBOOKS/KvorumRingsDiffer.md
+  - alert: KvorumCertificateEnds
+    expr: min by (namespace, cluster) (kvorum_certificate_end_timestamp_seconds > 0) - time() < 14 * 86400
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: the certificate of the doors ends within 14 days, or has ended'
+      runbook_url: RUNBOOKS/KvorumCertificateEnds.md
   - alert: KvorumRequestsFail
     expr: |-
       sum by (namespace, cluster) (rate(kvorum_requests_total{outcome=~"not_applied|unknown"}[5m]))

@@ -411,3 +411,25 @@ tests:
   - alertname: KvorumOperatorRestless
     eval_time: 100m
     exp_alerts: []
+- name: KvorumCertificateEnds fires
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_certificate_end_timestamp_seconds{namespace="shop", cluster="demo", pod="demo-zone-a-0"}', values: '1123200x60'}
+  - {series: 'kvorum_certificate_end_timestamp_seconds{namespace="shop", cluster="demo", pod="demo-zone-b-0"}', values: '25920000x60'}
+  alert_rule_test:
+  - alertname: KvorumCertificateEnds
+    eval_time: 30m
+    exp_alerts:
+    - exp_labels: {namespace: 'shop', cluster: 'demo', severity: 'warning'}
+      exp_annotations:
+        summary: 'shop/demo: the certificate of the doors ends within 14 days, or has ended'
+        runbook_url: RUNBOOKS/KvorumCertificateEnds.md
+- name: KvorumCertificateEnds is silent
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_certificate_end_timestamp_seconds{namespace="shop", cluster="demo", pod="demo-zone-a-0"}', values: '1296000x60'}
+  - {series: 'kvorum_certificate_end_timestamp_seconds{namespace="shop", cluster="demo", pod="demo-zone-b-0"}', values: '0x60'}
+  alert_rule_test:
+  - alertname: KvorumCertificateEnds
+    eval_time: 30m
+    exp_alerts: []

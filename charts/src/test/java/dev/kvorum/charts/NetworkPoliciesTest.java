@@ -13,6 +13,7 @@ import dev.kvorum.operator.desired.Blueprint;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.Session;
 import dev.kvorum.operator.observe.Advice;
+import dev.kvorum.operator.observe.KeysSeen;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.plan.Planner;
 import dev.kvorum.operator.plan.Site;
@@ -90,7 +91,8 @@ class NetworkPoliciesTest {
                 Optional.empty(),
                 new Session.None(),
                 new TreeMap<>(),
-                Advice.NONE);
+                Advice.NONE,
+                KeysSeen.NONE);
         var planner = new Planner(new Site("kvorum/kv-node:0.1.0", new Blueprint.Site("kvorum-system", 9600)));
         return planner.draft(seen).objects().stream()
                 .filter(NetworkPolicy.class::isInstance)

@@ -97,6 +97,30 @@ class RestIT {
         }
     }
 
+    /** No periodic pass comes to help, and the API server itself merges the patches of the Secrets. */
+    @Test
+    void annotationOfTheClusterRenewsItsCertificateAtOnce() throws IOException {
+        try (Stand stand = new Stand(directory, recorder);
+                StandOperator operator = stand.operator("first", Duration.ofHours(1))) {
+            operator.start();
+            stand.demo().ask(THREE);
+            await().atMost(PATIENCE).until(() -> isAtRest(stand.demo()));
+            List<String> before = certificates(stand);
+
+            stand.demo().annotate("kvorum.dev/renew-certificate", "now");
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(certificates(stand)).hasSize(2).doesNotContainAnyElementsOf(before));
+        }
+    }
+
+    private static List<String> certificates(Stand stand) {
+        return stand.demo().objects("secrets").stream()
+                .flatMap(secret -> secret.findValuesAsText("tls.crt").stream())
+                .toList();
+    }
+
     /** A new cluster is Ready one pass before it stops Progressing. */
     private static boolean isAtRest(StandCluster cluster) {
         return cluster.holds("Ready") && !cluster.holds("Progressing");

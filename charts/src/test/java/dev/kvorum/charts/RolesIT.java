@@ -192,8 +192,8 @@ class RolesIT {
         until(cluster, () -> cluster.holds("Ready"));
         until(cluster, () -> countClaims(cluster) == 1);
         List<String> pods = cluster.pods().stream().map(Meta::uid).toList();
-        cluster.ask(CHANGED);
         REPAIRED.forEach(resource -> cluster.edit(resource, RolesIT::damage));
+        cluster.ask(CHANGED);
         until(cluster, () -> cluster.pods().stream().map(Meta::uid).noneMatch(pods::contains));
         until(cluster, () -> isRepaired(cluster));
     }

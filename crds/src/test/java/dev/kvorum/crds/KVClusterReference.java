@@ -23,6 +23,19 @@ final class KVClusterReference {
     /** The remedy at the end of a message. One that begins with "use" names the allowed values, and so stays. */
     private static final Pattern REMEDY = Pattern.compile("; (?!use ).*");
 
+    private static final String ANNOTATIONS = """
+
+            ## Annotations for keys
+
+            Each acts once for each new text, such as the date. Removing one does nothing.
+
+            | annotation | effect |
+            |---|---|
+            | `kvorum.dev/replace-peer-key` | Replaces the key between nodes, once all members answer. |
+            | `kvorum.dev/renew-certificate` | Renews the doors' certificate, if it is the operator's. |
+            | `kvorum.dev/replace-ca` | Publishes a new CA beside the former one, and switches after 30 days. |
+            """;
+
     private final StringBuilder page = new StringBuilder();
     private final Map<JsonNode, String> listsByItems = new HashMap<>();
 
@@ -47,6 +60,7 @@ final class KVClusterReference {
         JsonNode schema = version.at("/schema/openAPIV3Schema");
         reference.fields("spec", schema.at("/properties/spec"), KVClusterReference::allowed);
         reference.fields("status", schema.at("/properties/status"), (field, _) -> type(field.getValue()));
+        reference.page.append(ANNOTATIONS);
         reference.rules();
         return reference.page.toString();
     }

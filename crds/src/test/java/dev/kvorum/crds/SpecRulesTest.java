@@ -46,6 +46,20 @@ class SpecRulesTest {
         assertThat(broken("pod: {imagePullSecrets: [{name: Bad_Name}]}")).hasSize(1);
     }
 
+    @Test
+    void securityNeedsBothRulesAndGoodNames() {
+        String closed = "security: {tls: Required, anonymous: false, ";
+        assertThat(broken(closed + "certificateSecret: kv, userNamespaces: [{name: a, buckets: [a]}]}"))
+                .isEmpty();
+        assertThat(broken("security: {tls: Required}"))
+                .singleElement()
+                .asString()
+                .contains("set both");
+        assertThat(broken(closed + "clientCaSecret: other/ca}")).hasSize(1);
+        assertThat(broken(closed + "userNamespaces: [{name: a, buckets: [a]}, {name: a, buckets: [b]}]}"))
+                .hasSize(1);
+    }
+
     private static List<String> broken(String field) {
         return SpecRules.broken(
                 Serialization.unmarshal("replicas: 3\nzones: [{name: zone-a}]\n" + field, KVClusterSpec.class));

@@ -31,6 +31,13 @@ public record StandCluster(Agent user, String namespace, String name) {
         user.create(CLUSTERS, cluster);
     }
 
+    public void annotate(String key, String text) {
+        user.edit(CLUSTERS, live().orElseThrow(), now -> {
+            now.withObject("/metadata/annotations").put(key, text);
+            return now;
+        });
+    }
+
     /** Creates an unrelated pod under a name that the cluster will need for one of its own. */
     public ObjectNode takePodName(String ending) {
         ObjectNode pod = Json.object();

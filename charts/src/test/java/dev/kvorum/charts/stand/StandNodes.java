@@ -57,7 +57,9 @@ final class StandNodes implements NodeAdmin {
                 document == null ? List.of() : ids(document),
                 true,
                 false,
-                Map.of());
+                Map.of(),
+                0,
+                null);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.kvorum.charts.stand;
 
 import dev.kvorum.operator.config.OperatorSettings;
+import dev.kvorum.operator.plan.keys.Lifetimes;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -71,5 +72,15 @@ record StandSettings(String pod, String name, Duration resync) implements Operat
     @Override
     public Duration retryPeriod() {
         return Duration.ofMillis(200);
+    }
+
+    @Override
+    public Duration certificateLife() {
+        return Lifetimes.DEFAULT.certificate();
+    }
+
+    @Override
+    public Duration caOverlap() {
+        return Lifetimes.DEFAULT.caOverlap();
     }
 }

@@ -79,9 +79,9 @@ public class Actor {
         for (Action action : actions) {
             try {
                 perform(action, seen);
-                reason(action)
-                        .ifPresent(reason -> done.computeIfAbsent(reason, first -> new ArrayList<>())
-                                .add(name(action)));
+                news(action)
+                        .forEach((reason, text) -> done.computeIfAbsent(reason, _ -> new ArrayList<>())
+                                .add(text));
             } catch (KubernetesClientException e) {
                 if (action instanceof Action.Evict && IN_ITS_TIME.contains(e.getCode())) {
                     continue;
@@ -113,6 +113,12 @@ public class Actor {
                         && e.isRefusal()
                         && !e.isSuperseded()
                         && !e.isSessionUnknown());
+    }
+
+    private static Map<Reason, String> news(Action action) {
+        return action instanceof Action.ChangeSecret change
+                ? change.changes()
+                : reason(action).map(reason -> Map.of(reason, name(action))).orElse(Map.of());
     }
 
     private static List<Deed> deeds(Map<Reason, List<String>> done) {
@@ -149,7 +155,13 @@ public class Actor {
     private void perform(Action action, Observed seen) {
         switch (action) {
             case Action.Create(HasMetadata object) -> api.applyGently(object);
-            case Action.CreateSecret(Secret secret) -> api.create(withToken(secret));
+            case Action.CreateSecret(Secret secret) ->
+                api.create(
+                        secret.getMetadata().getName().equals(seen.cluster().adminSecret())
+                                ? withToken(secret)
+                                : secret);
+            case Action.ChangeSecret change -> api.overwrite(change.patch());
+            case Action.Touch(Pod patch) -> touch(patch);
             case Action.Repair repair -> putBack(withUid(repair.object(), repair.uid()));
             case Action.Remove remove -> remove(remove.object());
             case Action.Evict(Pod pod) -> api.evict(pod);
@@ -235,6 +247,14 @@ public class Actor {
         }
     }
 
+    private void touch(Pod patch) {
+        try {
+            api.overwrite(patch);
+        } catch (KubernetesClientException e) {
+            LOG.warnf("%s may get its keys up to 90 s late: %s", name(patch), ServerWords.of(e));
+        }
+    }
+
     private void putBack(HasMetadata object) {
         try {
             api.applyFirmly(object);
@@ -275,7 +295,7 @@ public class Actor {
             case Action.MarkClaim _ -> Optional.of(Reason.CLAIMS_MARKED);
             case Action.Found _ -> Optional.of(Reason.FOUNDED);
             case Action.ChangeSettings _ -> Optional.of(Reason.SETTINGS_CHANGED);
-            case Action.OpenSession _ -> Optional.empty();
+            case Action.OpenSession _, Action.ChangeSecret _, Action.Touch _ -> Optional.empty();
             case Action.Join _ -> Optional.of(Reason.NODE_INVITED);
             case Action.Drain _ -> Optional.of(Reason.NODE_DRAINED);
             case Action.Order order -> Optional.of(reason(order.order()));
@@ -308,6 +328,8 @@ public class Actor {
         return switch (action) {
             case Action.Create(HasMetadata object) -> name(object);
             case Action.CreateSecret(Secret secret) -> name(secret);
+            case Action.ChangeSecret change -> name(change.patch());
+            case Action.Touch(Pod patch) -> name(patch);
             case Action.Repair repair ->
                 name(repair.object()) + (isOurChange(repair) ? "" : " (" + repair.because() + ")");
             case Action.Remove remove -> name(remove.object()) + " (" + remove.because() + ")";

@@ -32,7 +32,7 @@ public interface Api {
      *
      * <p>Used where the server refuses an apply. Somebody may have changed the key of a list item, such as the number
      * of a port. An apply would then add our port beside the changed one, and the server refuses two ports of the same
-     * name.
+     * name. Also used for the content of Secrets, where a null value removes a key whoever has set it.
      */
     void overwrite(HasMetadata object);
 

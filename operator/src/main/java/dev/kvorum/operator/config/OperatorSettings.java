@@ -40,6 +40,14 @@ public interface OperatorSettings {
     @WithDefault("PT3S")
     Duration pollAtRest();
 
+    /** How long a certificate that the operator signs for the doors is valid. It is renewed after a third of that. */
+    @WithDefault("P365D")
+    Duration certificateLife();
+
+    /** How long a new CA is published beside the former one before it signs. */
+    @WithDefault("P30D")
+    Duration caOverlap();
+
     /**
      * Whether to elect a leader, so that only the operator that holds the Lease acts. Needed as soon as two operators
      * run.

@@ -1,11 +1,14 @@
 package dev.kvorum.operator.desired;
 
-import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
+import dev.kvorum.keys.Pem;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
- * The Secret with the bearer token of the nodes' admin API. The token is random, made when the Secret is created, and
- * never rewritten.
+ * The Secret with what a caller of the nodes' admin API needs. The token is random, made when the Secret is created,
+ * and never rewritten. Its {@code ca.crt} follows the peer keys.
  */
 public final class AdminSecret {
 
@@ -14,12 +17,11 @@ public final class AdminSecret {
 
     private AdminSecret() {}
 
-    /** The Secret without its token. The token is generated when the Secret is created in Kubernetes. */
-    static Secret of(Blueprint blueprint) {
-        ClusterRef cluster = blueprint.cluster();
-        return Stamp.on(new SecretBuilder()
-                .withMetadata(cluster.metadata(cluster.adminSecret()).build())
-                .withType("Opaque")
-                .build());
+    /** The content of the Secret with these keys, given its present content. Both are in Base64. */
+    public static Map<String, String> content(Map<String, String> present, KeySet keys) {
+        byte[] bundle = Pem.text(keys.peerCertificates()).getBytes(StandardCharsets.US_ASCII);
+        var content = new TreeMap<>(present);
+        content.put(ClusterSecrets.CA_BUNDLE, Base64.getEncoder().encodeToString(bundle));
+        return content;
     }
 }

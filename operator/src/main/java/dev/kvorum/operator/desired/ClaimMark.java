@@ -22,7 +22,8 @@ public record ClaimMark(
         @Nullable String nodeId,
         @Nullable String ranAs,
         boolean isRetired,
-        boolean isGivenUp) {
+        boolean isGivenUp,
+        boolean isSecured) {
 
     public PersistentVolumeClaim of(ClusterRef cluster, Storage.Policy whenDeleted) {
         var annotations = new TreeMap<String, String>();
@@ -31,6 +32,7 @@ public record ClaimMark(
         put(annotations, ClusterRef.RAN_AS, ranAs);
         put(annotations, ClusterRef.RETIRED, isRetired ? "true" : null);
         put(annotations, ClusterRef.REPLACE, isGivenUp ? "true" : null);
+        put(annotations, ClusterRef.SECURED, isSecured ? "true" : null);
         var mark = new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .withNamespace(cluster.namespace())

@@ -15,7 +15,8 @@ public final class ClusterObjects {
     public static List<HasMetadata> of(Blueprint blueprint) {
         var objects = new ArrayList<HasMetadata>();
         objects.add(NodeServiceAccount.of(blueprint));
-        objects.add(AdminSecret.of(blueprint));
+        ClusterSecrets.names(blueprint.cluster())
+                .forEach(name -> objects.add(ClusterSecrets.named(blueprint.cluster(), name)));
         objects.add(NodeConfigMap.of(blueprint));
         objects.add(NodesService.of(blueprint));
         objects.add(ClientService.of(blueprint));

@@ -56,6 +56,15 @@ public record ClusterRef(String namespace, String name, String uid) {
      */
     public static final String APPROVED_PLAN = "kvorum.dev/approved-plan";
 
+    /**
+     * Annotation of a volume claim whose node has used a peer key. It outlives the KVCluster and its Secrets, and keeps
+     * the operator from taking the cluster for one that speaks plain.
+     */
+    public static final String SECURED = "kvorum.dev/secured";
+
+    /** Annotation of a pod. When it changes, the kubelet delivers the changed keys at once, and not up to 90 s later. */
+    public static final String KEYS_HASH = "kvorum.dev/keys-hash";
+
     public static ClusterRef of(KVCluster cluster) {
         return new ClusterRef(
                 cluster.getMetadata().getNamespace(),

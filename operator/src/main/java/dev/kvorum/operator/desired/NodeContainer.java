@@ -31,12 +31,17 @@ final class NodeContainer {
     static final String DATA = "data";
     static final String CONFIG = "config";
     static final String ADMIN = "admin";
+    static final String KEYS = "keys";
     static final String SCRATCH = "tmp";
 
     private static final String DATA_PATH = "/var/lib/kvorum";
     private static final String CONFIG_PATH = "/etc/kvorum";
     private static final String ADMIN_PATH = "/etc/kvorum-admin";
+    private static final String KEYS_PATH = "/etc/kvorum-keys";
     private static final long SECONDS_TO_BE_FORGOTTEN = 5;
+
+    /** It lacks the usual prefix, because older nodes exit on a {@code KVORUM_} variable that they do not know. */
+    private static final String KEYS_VARIABLE = "KV_NODE_KEYS";
 
     private NodeContainer() {}
 
@@ -47,12 +52,14 @@ final class NodeContainer {
                 .withImage(zoneSettings.image())
                 .withImagePullPolicy("IfNotPresent")
                 .withEnv(environment(blueprint.cluster(), zone))
+                .addAllToEnv(zoneSettings.mountsKeys() ? List.of(variable(KEYS_VARIABLE, KEYS_PATH)) : List.of())
                 .withPorts(ports(blueprint, zoneSettings))
                 .withVolumeMounts(
                         mount(CONFIG, CONFIG_PATH),
                         mount(ADMIN, ADMIN_PATH),
                         mount(DATA, DATA_PATH),
                         mount(SCRATCH, "/tmp"))
+                .addAllToVolumeMounts(zoneSettings.mountsKeys() ? List.of(mount(KEYS, KEYS_PATH)) : List.of())
                 .withResources(resources(zoneSettings.resources()))
                 // The admin API answers even before the store is open, so 600 s of silence mean a hung process.
                 .withStartupProbe(probe("/health/started", 1, 600))

@@ -66,6 +66,10 @@ final class NodePod {
                 .withSecurityContext(restricted(zoneSettings))
                 .withContainers(NodeContainer.of(blueprint, zone))
                 .withVolumes(volumes(cluster, NodeConfigMap.settingsOf(zoneSettings)))
+                .addAllToVolumes(
+                        zoneSettings.mountsKeys()
+                                ? List.of(secret(NodeContainer.KEYS, cluster.keysSecret()))
+                                : List.of())
                 .build();
     }
 
@@ -100,17 +104,21 @@ final class NodePod {
                         .endItem()
                         .endConfigMap()
                         .build(),
-                new VolumeBuilder()
-                        .withName(NodeContainer.ADMIN)
-                        .withNewSecret()
-                        .withSecretName(cluster.adminSecret())
-                        .endSecret()
-                        .build(),
+                secret(NodeContainer.ADMIN, cluster.adminSecret()),
                 new VolumeBuilder()
                         .withName(NodeContainer.SCRATCH)
                         .withNewEmptyDir()
                         .endEmptyDir()
                         .build());
+    }
+
+    private static Volume secret(String volume, String secret) {
+        return new VolumeBuilder()
+                .withName(volume)
+                .withNewSecret()
+                .withSecretName(secret)
+                .endSecret()
+                .build();
     }
 
     private static Toleration toleration(PodSettings.Toleration toleration) {

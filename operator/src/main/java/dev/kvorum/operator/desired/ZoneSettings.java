@@ -58,9 +58,10 @@ public record ZoneSettings(
     /**
      * The present version of the operator's rules for building pods. From version 2 on, the ConfigMap key of the nodes'
      * settings file contains a hash of the settings. From version 3 on, pods ask Kubernetes to keep the last log lines
-     * of a failed container. From version 4 on, they declare the port of the single endpoint.
+     * of a failed container. From version 4 on, they declare the port of the single endpoint. From version 5 on, they
+     * mount the keys.
      */
-    private static final int RENDERING = 4;
+    private static final int RENDERING = 5;
 
     private static final Pattern WITHOUT_ENDPOINT = Pattern.compile(".*:0\\.1\\.0(@.*)?");
 
@@ -211,6 +212,11 @@ public record ZoneSettings(
         return rendering >= 3;
     }
 
+    /** Whether pods mount the Secret with the keys. Nodes that are too old for it ignore the mount. */
+    public boolean mountsKeys() {
+        return rendering >= 5;
+    }
+
     /** Whether pods declare the port of the single endpoint. Nodes of release 0.1.0 do not listen there. */
     public boolean hasSingleEndpoint() {
         return rendering >= 4 && !WITHOUT_ENDPOINT.matcher(image).matches();
@@ -239,6 +245,7 @@ public record ZoneSettings(
             case 2 -> "the name of the settings file and the annotation for the Cluster Autoscaler";
             case 3 -> "the terminationMessagePolicy that keeps the last log lines of a failed node";
             case 4 -> "the port of the single endpoint";
+            case 5 -> "the mount of the keys for TLS";
             default -> "version " + rendering + " of the pod template";
         };
     }

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class HttpNodeAdmin implements NodeAdmin, RingAdmin {
 
-    private static final Duration CONNECT = Duration.ofSeconds(1);
     private static final Duration ANSWER = Duration.ofSeconds(3);
     private static final Duration PLANNING = Duration.ofSeconds(15);
     private static final int MAX_DETAIL = 200;
@@ -30,14 +28,15 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin {
     private static final Pattern REGISTERED = Pattern.compile("lives on volume ([0-9a-f]{32})");
 
     private final ObjectMapper json = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT)
-            .build();
+    private final Connections connections = new Connections();
 
     @Override
     public NodeReport node(Door door) {
-        return get(door, "/admin/v1/node", NodeReport.class);
+        NodeReport report = get(door, "/admin/v1/node", NodeReport.class);
+        if (report.keys() != null) {
+            connections.doubtPlain(door);
+        }
+        return report;
     }
 
     @Override
@@ -218,9 +217,12 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin {
 
     private String send(Door door, HttpRequest request) {
         try {
-            HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> answer = connections.send(door, request);
             if (answer.statusCode() == 200) {
                 return answer.body();
+            }
+            if (field(answer.body(), "code").equals("tls_required")) {
+                connections.doubtPlain(door);
             }
             throw new NodeAdminException(
                     door + request.uri().getPath() + " answered " + answer.statusCode() + ": " + detail(answer.body()),

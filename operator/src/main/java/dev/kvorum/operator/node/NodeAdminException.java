@@ -5,6 +5,9 @@ import java.util.List;
 /** A node could not be reached, or it refused a request. The message can be shown in the status of the KVCluster. */
 public final class NodeAdminException extends RuntimeException {
 
+    /** The whole message for a node that speaks no TLS, in a cluster that allows nothing else. */
+    public static final String NO_TLS = "speaks no TLS: its image is too old for this cluster";
+
     private static final long serialVersionUID = 1;
 
     private static final String SUPERSEDED = "session_superseded";

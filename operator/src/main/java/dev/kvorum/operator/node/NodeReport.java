@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param full whether the node stores no writes, because its disk is full; older nodes do not say
  * @param settings the settings that the node can change while it runs, each with its value as text, or null for its
  *     default; empty from an old node, which can change none
+ * @param featureLevel that of the cluster; 0 from an old node
+ * @param keys null from a node that is too old for TLS, or whose pod does not mount the keys
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record NodeReport(
@@ -43,7 +45,9 @@ public record NodeReport(
         List<String> nodes,
         @Nullable Boolean steady,
         boolean full,
-        Map<String, @Nullable String> settings) {
+        Map<String, @Nullable String> settings,
+        int featureLevel,
+        @Nullable KeysReport keys) {
 
     public NodeReport {
         buckets = List.copyOf(Objects.requireNonNullElse(buckets, List.of()));
@@ -73,13 +77,15 @@ public record NodeReport(
     }
 
     /**
-     * Whether both reports show the same state, version, buckets and settings. The epoch and hash of the node's ring
-     * are ignored, because they keep changing while shards move.
+     * Whether both reports show the same state, version, buckets, settings and keys. The epoch and hash of the node's
+     * ring are ignored, because they keep changing while shards move.
      */
     public boolean isLike(NodeReport other) {
         return state == other.state
                 && isSteady() == other.isSteady()
                 && full == other.full
+                && featureLevel == other.featureLevel
+                && Objects.equals(keys, other.keys)
                 && version.equals(other.version)
                 && buckets.equals(other.buckets)
                 && settings.equals(other.settings);

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param ranAs hash of the pod settings with which a node last ran on the volume, see {@link
  *     dev.kvorum.operator.desired.ZoneSettings#mark}
  * @param isGivenUp whether the claim has the annotation {@link ClusterRef#REPLACE}
+ * @param isSecured whether it has the annotation {@link ClusterRef#SECURED}
  * @param owners uids of the objects that own the claim
  * @param sizeBytes what the claim asks for or has got, whichever is more; 0 if it says neither
  */
@@ -35,6 +36,7 @@ public record ClaimSeen(
         @Nullable String ranAs,
         boolean isRetired,
         boolean isGivenUp,
+        boolean isSecured,
         List<String> owners,
         long sizeBytes) {
 
@@ -50,6 +52,7 @@ public record ClaimSeen(
                 annotations.get(ClusterRef.RAN_AS),
                 annotations.containsKey(ClusterRef.RETIRED),
                 "true".equals(annotations.get(ClusterRef.REPLACE)),
+                annotations.containsKey(ClusterRef.SECURED),
                 claim.getMetadata().getOwnerReferences().stream()
                         .map(OwnerReference::getUid)
                         .toList(),

@@ -2,6 +2,7 @@ package dev.kvorum.operator.observe;
 
 import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.node.MemberReport;
+import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.TransitionReport;
@@ -86,5 +87,11 @@ public sealed interface NodeAnswer {
     /** How far the node is with copying its shards; empty if it copies none, or does not say. */
     default Optional<CopyReport> progress() {
         return this instanceof Answered answered ? Optional.ofNullable(answered.copying()) : Optional.empty();
+    }
+
+    /** Whether the node is known to run without keys: it is too old for TLS, or its pod does not mount them. */
+    default boolean lacksKeys() {
+        return equals(new Silent(NodeAdminException.NO_TLS))
+                || heard().filter(report -> report.keys() == null).isPresent();
     }
 }

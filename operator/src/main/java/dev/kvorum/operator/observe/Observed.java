@@ -13,6 +13,7 @@ import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.Session;
 import dev.kvorum.operator.node.TransitionReport;
+import dev.kvorum.operator.node.Trust;
 import dev.kvorum.operator.observe.NodeAnswer.Answered;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -58,7 +59,8 @@ public record Observed(
         Optional<RingReport> ring,
         Session session,
         SortedMap<String, String> refusals,
-        Advice advice) {
+        Advice advice,
+        KeysSeen keys) {
 
     public Observed {
         objects = List.copyOf(objects);
@@ -73,6 +75,15 @@ public record Observed(
                         && object.getMetadata()
                                 .getName()
                                 .equals(like.getMetadata().getName()))
+                .findFirst();
+    }
+
+    /** The Secret that has the name of one of the KVCluster's own, whoever made it. */
+    public Optional<Secret> secret(String name) {
+        return objects.stream()
+                .filter(object -> object instanceof Secret
+                        && object.getMetadata().getName().equals(name))
+                .map(Secret.class::cast)
                 .findFirst();
     }
 
@@ -144,7 +155,8 @@ public record Observed(
     }
 
     Observed advised(Advice given) {
-        return new Observed(cluster, generation, spec, status, objects, pods, claims, ring, session, refusals, given);
+        return new Observed(
+                cluster, generation, spec, status, objects, pods, claims, ring, session, refusals, given, keys);
     }
 
     Observed withObjects(List<HasMetadata> more) {
@@ -159,11 +171,12 @@ public record Observed(
                 ring,
                 session,
                 refusals,
-                advice);
+                advice,
+                keys);
     }
 
     Observed explained(SortedMap<String, String> why) {
-        return new Observed(cluster, generation, spec, status, objects, pods, claims, ring, session, why, advice);
+        return new Observed(cluster, generation, spec, status, objects, pods, claims, ring, session, why, advice, keys);
     }
 
     /** Whether this pod is missing because the API server refuses to create it. */
@@ -182,7 +195,11 @@ public record Observed(
 
     /** The admin door of the node at this address. */
     public NodeAdmin.Door door(String address, int port) {
-        return new NodeAdmin.Door(address, port, token());
+        return new NodeAdmin.Door(address, port, token(), trust());
+    }
+
+    public Trust trust() {
+        return keys.trust(claims);
     }
 
     /** The bearer token of the nodes' admin API; empty while its Secret does not exist. */
@@ -292,7 +309,8 @@ public record Observed(
      * invalid.
      */
     public Observed goingBy(KVClusterSpec other) {
-        return new Observed(cluster, generation, other, status, objects, pods, claims, ring, session, refusals, advice);
+        return new Observed(
+                cluster, generation, other, status, objects, pods, claims, ring, session, refusals, advice, keys);
     }
 
     /**
@@ -348,5 +366,11 @@ public record Observed(
 
     private <T extends HasMetadata> Stream<T> owned(Class<T> type) {
         return objects.stream().filter(type::isInstance).map(type::cast).filter(cluster::owns);
+    }
+
+    /** Leaves out the objects, because Secrets are among them. */
+    @Override
+    public String toString() {
+        return cluster + " at generation " + generation;
     }
 }

@@ -11,6 +11,7 @@ import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.Session;
 import dev.kvorum.operator.node.Sessions;
+import dev.kvorum.operator.node.Trust;
 import dev.kvorum.operator.observe.NodeWatch.Pace;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -24,6 +25,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -50,6 +52,11 @@ public class Observer {
             PodDisruptionBudget.class,
             NetworkPolicy.class);
 
+    /** Those of them that the operator lists and watches. */
+    public static final List<Class<? extends HasMetadata>> WATCHED =
+            OWNED.stream().filter(type -> type != Secret.class).toList();
+
+    private final SecretCache secrets = new SecretCache();
     private final NodeWatch nodes;
     private final OperatorSettings settings;
     private final Sessions sessions;
@@ -63,15 +70,14 @@ public class Observer {
         this.sessions = sessions;
     }
 
-    public Observed observe(KVCluster resource, ClusterView view) {
+    /** Throws Fabric8's {@code KubernetesClientException} if the cluster's own Secrets cannot be read. */
+    public Observed observe(KVCluster resource, ClusterView view, Instant now) {
         ClusterRef cluster = ClusterRef.of(resource);
-        List<HasMetadata> objects = new ArrayList<>();
-        OWNED.forEach(type -> view.labelled(type, cluster).forEach(objects::add));
-        view.labelled(PersistentVolumeClaim.class, cluster)
-                .filter(claim -> claim.getMetadata().getDeletionTimestamp() != null)
-                .forEach(objects::add);
-        List<PodSeen> pods = pods(resource, cluster, view, Observed.token(cluster, objects));
+        SecretCache.Reading reading = secrets.of(resource, view, now);
+        List<HasMetadata> objects = objects(view, cluster, reading.secrets());
         List<ClaimSeen> claims = claims(view, cluster);
+        List<PodSeen> pods = pods(
+                resource, view, Observed.token(cluster, objects), reading.keys().trust(claims));
         var seen = new Observed(
                 cluster,
                 resource.getMetadata().getGeneration(),
@@ -83,8 +89,23 @@ public class Observer {
                 ring(pods),
                 session(resource.getStatus(), pods, claims),
                 new TreeMap<>(),
-                Advice.NONE);
+                Advice.NONE,
+                reading.keys());
         return advisor.advise(resource, seen);
+    }
+
+    /** Makes the next pass read the cluster's Secrets again. Called before one is written, since its answer may be lost. */
+    public void forgetSecrets(ClusterRef cluster) {
+        secrets.forget(cluster);
+    }
+
+    private static List<HasMetadata> objects(ClusterView view, ClusterRef cluster, List<Secret> secrets) {
+        List<HasMetadata> objects = new ArrayList<>(secrets);
+        WATCHED.forEach(type -> view.labelled(type, cluster).forEach(objects::add));
+        view.labelled(PersistentVolumeClaim.class, cluster)
+                .filter(claim -> claim.getMetadata().getDeletionTimestamp() != null)
+                .forEach(objects::add);
+        return objects;
     }
 
     /**
@@ -106,16 +127,18 @@ public class Observer {
      */
     public Observed complete(Observed seen, List<HasMetadata> wanted, ClusterView view) {
         List<HasMetadata> found = wanted.stream()
-                .filter(object -> seen.object(object).isEmpty())
+                .filter(object ->
+                        !(object instanceof Secret) && seen.object(object).isEmpty())
                 .flatMap(object -> view.live(object).stream())
                 .toList();
         Observed whole = found.isEmpty() ? seen : seen.withObjects(found);
         return whole.explained(Refusals.of(whole, view));
     }
 
-    private List<PodSeen> pods(KVCluster resource, ClusterRef cluster, ClusterView view, String token) {
+    private List<PodSeen> pods(KVCluster resource, ClusterView view, String token, Trust trust) {
+        ClusterRef cluster = ClusterRef.of(resource);
         List<Pod> pods = view.labelled(Pod.class, cluster).toList();
-        Map<String, NodeAnswer> answers = nodes.watch(cluster, doors(pods, token), pace(resource.getStatus()));
+        Map<String, NodeAnswer> answers = nodes.watch(cluster, doors(pods, token, trust), pace(resource.getStatus()));
         NodeAnswer noAddress = new NodeAnswer.Silent("has no address");
         return pods.stream()
                 .flatMap(pod -> place(cluster, pod).stream()
@@ -127,12 +150,12 @@ public class Observer {
                 .toList();
     }
 
-    private Map<String, Door> doors(List<Pod> pods, String token) {
+    private Map<String, Door> doors(List<Pod> pods, String token, Trust trust) {
         var doors = new TreeMap<String, Door>();
         for (Pod pod : pods) {
             String address = pod.getStatus() == null ? null : pod.getStatus().getPodIP();
             if (address != null && pod.getMetadata().getDeletionTimestamp() == null) {
-                doors.put(pod.getMetadata().getName(), new Door(address, settings.adminPort(), token));
+                doors.put(pod.getMetadata().getName(), new Door(address, settings.adminPort(), token, trust));
             }
         }
         return doors;

@@ -7,6 +7,7 @@ import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.observe.Situation;
+import dev.kvorum.operator.plan.keys.KeysPlan;
 import dev.kvorum.operator.plan.spec.Adoption;
 import dev.kvorum.operator.plan.spec.FollowedSpec;
 import dev.kvorum.operator.plan.spec.Identity;
@@ -23,6 +24,7 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,25 +34,6 @@ import java.util.stream.Stream;
 
 /** Plans one pass: the steps from the observed state to the desired one. */
 public final class Planner {
-
-    /** The steps of a plan, in order. If a step waits or is blocked, the later ones do not run. */
-    private static final List<BiFunction<Observed, DesiredState, Step>> STEPS = List.of(
-            AuthoritySteps::check,
-            Planner::compareVolumes,
-            Planner::makeObjects,
-            Planner::removeObjects,
-            Restarts::replaceStuckPods,
-            Planner::found,
-            Planner::invite,
-            VolumeClaims::mark,
-            AuthoritySteps::open,
-            AuthoritySteps::declareBuckets,
-            LiveSettings::change,
-            Scaling::step,
-            Leavers::removePods,
-            VolumeClaims::release,
-            Restarts::restartNodes,
-            Planner::awaitNodes);
 
     /**
      * The only step while the KVCluster is paused. It replaces disruption budgets that allow no eviction, which would
@@ -71,6 +54,28 @@ public final class Planner {
 
     public Planner(Site site) {
         this.site = site;
+    }
+
+    /** The steps of a plan, in order. If a step waits or is blocked, the later ones do not run. */
+    private static List<BiFunction<Observed, DesiredState, Step>> steps(KeysPlan keys) {
+        return List.of(
+                AuthoritySteps::check,
+                Planner::compareVolumes,
+                (_, _) -> keys.step(),
+                Planner::makeObjects,
+                Planner::removeObjects,
+                Restarts::replaceStuckPods,
+                Planner::found,
+                Planner::invite,
+                VolumeClaims::mark,
+                AuthoritySteps::open,
+                AuthoritySteps::declareBuckets,
+                LiveSettings::change,
+                Scaling::step,
+                Leavers::removePods,
+                VolumeClaims::release,
+                Restarts::restartNodes,
+                Planner::awaitNodes);
     }
 
     public Draft draft(Observed seen) {
@@ -103,10 +108,11 @@ public final class Planner {
                 .orElseGet(() -> refusal(draft.followed()));
     }
 
-    private static Plan plan(FollowedSpec followed, DesiredState desired, Instant now) {
+    private Plan plan(FollowedSpec followed, DesiredState desired, Instant now) {
         Observed seen = followed.seen();
+        KeysPlan keys = KeysPlan.of(seen, desired.running().pods(seen.cluster()), site.lifetimes(), now);
         var steps = new ArrayList<Step>();
-        for (var step : seen.spec().paused() ? WHILE_PAUSED : STEPS) {
+        for (var step : seen.spec().paused() ? WHILE_PAUSED : steps(keys)) {
             Step next = step.apply(seen, desired);
             steps.add(next);
             if (stops(next)) {
@@ -115,10 +121,12 @@ public final class Planner {
         }
         return new Plan(
                 steps,
-                Findings.of(followed, desired, now),
+                Stream.concat(Findings.of(followed, desired, now).stream(), Stream.of(keys.finding()))
+                        .toList(),
                 desired.running(),
                 accepted(seen),
-                lookAgain(seen, desired));
+                Stream.concat(lookAgain(seen, desired).stream(), keys.lookAgain().stream())
+                        .min(Comparator.naturalOrder()));
     }
 
     /**
@@ -181,8 +189,10 @@ public final class Planner {
             }
             Optional<HasMetadata> live = seen.object(wanted);
             if (live.isEmpty()) {
-                actions.add(
-                        wanted instanceof Secret secret ? new Action.CreateSecret(secret) : new Action.Create(wanted));
+                // The step before creates the Secrets, with their content.
+                if (!(wanted instanceof Secret)) {
+                    actions.add(new Action.Create(wanted));
+                }
             } else if (seen.cluster().owns(live.get())
                     && live.get().getMetadata().getDeletionTimestamp() == null) {
                 Drift.between(wanted, live.get())
@@ -251,10 +261,20 @@ public final class Planner {
 
     private static Step found(Observed seen, DesiredState desired) {
         return switch (desired.identity()) {
-            case Identity.Fresh _ -> foundNew(seen, desired);
+            case Identity.Fresh _ -> refuseOldNodes(seen).orElseGet(() -> foundNew(seen, desired));
             case Identity.Known _ -> completeFounding(seen, desired);
             case Identity.Mixture _ -> throw new IllegalStateException("a mixture is stopped before");
         };
+    }
+
+    private static Optional<Step> refuseOldNodes(Observed seen) {
+        return seen.pods().stream()
+                .filter(pod -> KeysPlan.isTooOld(seen, pod))
+                .findFirst()
+                .map(pod -> Step.blocked(
+                        "found the ring",
+                        Reason.NODES_TOO_OLD,
+                        pod.name() + " is too old for spec.security, and would admit everybody; update spec.image"));
     }
 
     private static Step foundNew(Observed seen, DesiredState desired) {

@@ -5,6 +5,7 @@ import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.health.Links;
 import dev.kvorum.operator.plan.health.Others;
 import dev.kvorum.operator.plan.health.Served;
+import dev.kvorum.operator.plan.keys.KeysPlan;
 import dev.kvorum.operator.plan.spec.Identity;
 import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.Reason;
@@ -32,10 +33,17 @@ final class Restarts {
         return Step.proceed(
                 "replace stuck pods",
                 obsolete(seen)
-                        .filter(pod -> !pod.running() && hasNothingToLose(seen, desired, pod))
+                        .filter(pod -> pod.running()
+                                ? holdsUpFounding(seen, desired, pod)
+                                : hasNothingToLose(seen, desired, pod))
                         .map(pod ->
                                 new Action.Remove(PodRef.of(seen.cluster(), pod), Reason.PODS_REPLACED, pod.trouble()))
                         .toList());
+    }
+
+    /** Running nodes are restarted only after the founding, which such a node prevents. */
+    private static boolean holdsUpFounding(Observed seen, DesiredState desired, PodSeen pod) {
+        return desired.identity() instanceof Identity.Fresh && KeysPlan.isTooOld(seen, pod);
     }
 
     private static boolean hasNothingToLose(Observed seen, DesiredState desired, PodSeen pod) {

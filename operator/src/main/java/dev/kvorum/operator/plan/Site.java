@@ -2,6 +2,7 @@ package dev.kvorum.operator.plan;
 
 import dev.kvorum.operator.desired.Blueprint;
 import dev.kvorum.operator.desired.Users;
+import dev.kvorum.operator.plan.keys.Lifetimes;
 
 /**
  * What a plan needs to know about this installation of the operator.
@@ -10,9 +11,9 @@ import dev.kvorum.operator.desired.Users;
  * @param users whether the operator sets the Unix user id of the nodes' pods, or the platform does, as OpenShift does
  * @param site the operator's own namespace and the nodes' admin port, which network policies need
  */
-public record Site(String nodeImage, Users users, Blueprint.Site site) {
+public record Site(String nodeImage, Users users, Blueprint.Site site, Lifetimes lifetimes) {
 
     public Site(String nodeImage, Blueprint.Site site) {
-        this(nodeImage, Users.OURS, site);
+        this(nodeImage, Users.OURS, site, Lifetimes.DEFAULT);
     }
 }

@@ -40,10 +40,15 @@ final class VolumeClaims {
                 report.map(NodeReport::id).orElse(claim.nodeId()),
                 report.isPresent() ? ranAs(seen, claim).orElse(claim.ranAs()) : claim.ranAs(),
                 isRetired(seen, desired, claim),
-                isGivenUp(seen, desired, claim));
+                isGivenUp(seen, desired, claim),
+                claim.isSecured() || (report.isPresent() && usesPeerKey(seen)));
         return isMarked(seen, claim, mark)
                 ? Optional.empty()
                 : Optional.of(mark.of(seen.cluster(), seen.spec().storage().whenDeleted()));
+    }
+
+    private static boolean usesPeerKey(Observed seen) {
+        return seen.keys().usesPeerKey() && seen.reports().allMatch(node -> node.keys() != null);
     }
 
     private static boolean isMarked(Observed seen, ClaimSeen claim, ClaimMark mark) {
@@ -54,6 +59,7 @@ final class VolumeClaims {
         return Objects.equals(mark.clusterId(), claim.clusterId())
                 && Objects.equals(mark.nodeId(), claim.nodeId())
                 && Objects.equals(mark.ranAs(), claim.ranAs())
+                && mark.isSecured() == claim.isSecured()
                 && mark.isRetired() == claim.isRetired()
                 && (claim.isGivenUp() || !mark.isGivenUp())
                 && claim.owners().contains(seen.cluster().uid()) == mayBeOwned;

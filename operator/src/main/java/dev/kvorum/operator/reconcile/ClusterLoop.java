@@ -28,6 +28,9 @@ import java.util.Optional;
 /** Runs one pass over one KVCluster. Two passes over the same KVCluster never run at the same time. */
 public final class ClusterLoop {
 
+    /** Secrets are not watched, so writing one triggers no pass. */
+    private static final Duration AFTER_SECRETS = Duration.ofSeconds(1);
+
     private final Observer observer;
     private final Planner planner;
     private final Actor actor;
@@ -52,7 +55,7 @@ public final class ClusterLoop {
         if (resource.getMetadata().getDeletionTimestamp() != null) {
             return Optional.empty();
         }
-        Observed seen = observer.observe(resource, view);
+        Observed seen = observe(resource, view);
         if (seen.pods().stream().anyMatch(pod -> pod.answer() instanceof NodeAnswer.NotAsked)) {
             // Some node has not been polled yet, so nothing can be decided. Its first answer usually triggers the next
             // pass before this delay is over.
@@ -65,13 +68,29 @@ public final class ClusterLoop {
             throw unread(resource, seen, draft, e);
         }
         Plan plan = planner.plan(draft.after(estimated(seen)), clock.instant());
-        Outcome outcome = actor.perform(plan.actions(), seen);
+        Outcome outcome = perform(plan, seen);
         tell(resource, seen, plan, outcome);
         observer.sample(seen, planner.situation(seen, plan));
         outcome.failure().ifPresent(failure -> {
             throw new PassFailedException(failure.message());
         });
-        return plan.lookAgain();
+        return plan.writesSecrets() ? Optional.of(AFTER_SECRETS) : plan.lookAgain();
+    }
+
+    /** Without token and keys no node can be asked, so there is nothing true to write into the status. */
+    private Observed observe(KVCluster resource, ClusterView view) {
+        try {
+            return observer.observe(resource, view, clock.instant());
+        } catch (KubernetesClientException e) {
+            throw new PassFailedException("the operator cannot read the cluster's Secrets: " + ServerWords.of(e));
+        }
+    }
+
+    private Outcome perform(Plan plan, Observed seen) {
+        if (plan.writesSecrets()) {
+            observer.forgetSecrets(seen.cluster());
+        }
+        return actor.perform(plan.actions(), seen);
     }
 
     /**

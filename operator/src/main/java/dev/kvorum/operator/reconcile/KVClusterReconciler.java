@@ -10,6 +10,7 @@ import dev.kvorum.operator.observe.Observer;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.javaoperatorsdk.operator.api.config.informer.Informer;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -36,7 +37,9 @@ import org.jboss.logging.Logger;
  */
 @ControllerConfiguration(
         name = KVClusterReconciler.NAME,
-        maxReconciliationInterval = @MaxReconciliationInterval(interval = 2, timeUnit = TimeUnit.MINUTES))
+        generationAwareEventProcessing = false,
+        informer = @Informer(onUpdateFilter = UserEdits.class),
+        maxReconciliationInterval = @MaxReconciliationInterval(interval = 30, timeUnit = TimeUnit.SECONDS))
 public class KVClusterReconciler implements Reconciler<KVCluster> {
 
     public static final String NAME = "kvcluster";
@@ -84,7 +87,7 @@ public class KVClusterReconciler implements Reconciler<KVCluster> {
                 context.getPrimaryCache().list().map(ResourceID::fromResource).forEach(answers::propagateEvent));
         List<EventSource<?, KVCluster>> sources = new ArrayList<>();
         sources.add(answers);
-        Stream.concat(Observer.OWNED.stream(), Stream.of(Pod.class, PersistentVolumeClaim.class))
+        Stream.concat(Observer.WATCHED.stream(), Stream.of(Pod.class, PersistentVolumeClaim.class))
                 .forEach(type -> {
                     InformerEventSource<? extends HasMetadata, KVCluster> source = informer(type, context);
                     caches.add(HasMetadata.getFullResourceName(type), source);

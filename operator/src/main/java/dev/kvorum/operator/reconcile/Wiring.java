@@ -8,6 +8,7 @@ import dev.kvorum.operator.desired.Users;
 import dev.kvorum.operator.observe.Observer;
 import dev.kvorum.operator.plan.Planner;
 import dev.kvorum.operator.plan.Site;
+import dev.kvorum.operator.plan.keys.Lifetimes;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.config.ConfigurationServiceOverrider;
@@ -35,7 +36,8 @@ public class Wiring {
         var site = new Site(
                 settings.nodeImage(),
                 settings.assignedUsers() ? Users.ASSIGNED : Users.OURS,
-                new Blueprint.Site(settings.namespace(), settings.adminPort()));
+                new Blueprint.Site(settings.namespace(), settings.adminPort()),
+                new Lifetimes(settings.certificateLife(), settings.caOverlap()));
         return new ClusterLoop(observer, new Planner(site), actor, announcer, InstantSource.system());
     }
 

@@ -4,6 +4,7 @@ import dev.kvorum.crds.status.Condition;
 import dev.kvorum.crds.status.KVClusterStatus;
 import dev.kvorum.operator.act.News;
 import dev.kvorum.operator.act.Outcome.Deed;
+import dev.kvorum.operator.plan.step.Reason;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -61,6 +62,7 @@ public final class Journal {
         boolean bad = switch (condition.type()) {
             case "Ready", "Available", "RingStable" -> condition.status().equals("False");
             case "Degraded", "ScalingLimited" -> condition.status().equals("True");
+            case "Secure" -> condition.reason().equals(Reason.CERTIFICATE_INVALID.word());
             default -> false;
         };
         return bad ? News.Tone.WARNING : News.Tone.NORMAL;

@@ -1,5 +1,6 @@
 package dev.kvorum.operator.status;
 
+import dev.kvorum.crds.spec.Security;
 import dev.kvorum.crds.status.Endpoints;
 import dev.kvorum.crds.status.KVClusterStatus;
 import dev.kvorum.crds.status.RebuildStatus;
@@ -84,6 +85,18 @@ public final class StatusReport {
         raise(ConditionType.SCALING_LIMITED, Reason.AS_ASKED, "nothing limits the number or the places of the nodes");
         raise(ConditionType.UPDATE_AVAILABLE, Reason.UP_TO_DATE, "the nodes were made from this spec");
         raise(ConditionType.PAUSED, Reason.RUNNING, "the operator acts");
+        judgeSecure();
+    }
+
+    private void judgeSecure() {
+        Finding found = finding(ConditionType.SECURE)
+                .orElse(new Finding(ConditionType.SECURE, Reason.INVALID_SPEC, "the spec is refused"));
+        String status = switch (found.reason()) {
+            case CLOSED -> "True";
+            case NODES_MISSING, INVALID_SPEC, NAME_TAKEN -> "Unknown";
+            default -> "False";
+        };
+        conditions.add(ConditionType.SECURE, status, found.reason(), found.message());
     }
 
     private void raise(ConditionType type, Reason calm, String calmMessage) {
@@ -328,12 +341,13 @@ public final class StatusReport {
     }
 
     private Endpoints endpoints() {
-        String service = seen.cluster().clientService() + "." + seen.cluster().namespace() + ".svc";
+        String service = seen.cluster().clientHost();
+        String scheme = Security.of(seen.spec()).tls() == Security.Tls.REQUIRED ? "https://" : "http://";
         boolean hasSingle = seen.pods().stream()
                 .flatMap(pod -> seen.zoneSettings(pod.place().zone()).stream())
                 .anyMatch(ZoneSettings::hasSingleEndpoint);
         return new Endpoints(
-                "http://" + service + ":" + Doors.HTTP.port(),
+                scheme + service + ":" + Doors.HTTP.port(),
                 service + ":" + Doors.RESP.port(),
                 hasSingle ? service + ":" + Doors.ENDPOINT.port() : null);
     }

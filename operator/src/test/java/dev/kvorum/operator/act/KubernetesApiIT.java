@@ -4,18 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.kvorum.operator.desired.ClusterRef;
+import dev.kvorum.operator.desired.ClusterSecrets;
 import dev.kvorum.operator.fake.SmallServer;
 import dev.kvorum.operator.fake.SmallServer.Reply;
 import dev.kvorum.operator.fake.SmallServer.Request;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Preconditions;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the HTTP requests that the operator sends to the Kubernetes API. */
@@ -75,6 +79,25 @@ class KubernetesApiIT {
             assertThat(server.heard())
                     .extracting(Request::path)
                     .containsExactly("/apis/policy/v1/namespaces/shop/poddisruptionbudgets/demo");
+        }
+    }
+
+    @Test
+    void patchOfASecretNamesItsVersionAndRemovesFormerKeys() throws IOException {
+        Secret live = ClusterSecrets.named(new ClusterRef("shop", "demo", "uid"), "demo-keys");
+        live.getMetadata().setResourceVersion("7");
+        live.setData(Map.of("peer-1.key", "AAAA"));
+
+        try (SmallServer server = SmallServer.answering(_ -> new Reply(200, Serialization.asJson(live)));
+                KubernetesClient client = server.client()) {
+            new KubernetesApi(client, new SimpleMeterRegistry(), Fence.OPEN)
+                    .overwrite(ClusterSecrets.patch(live, Map.of("peer-2.key", "BBBB")));
+
+            assertThat(server.heard())
+                    .extracting(Request::body)
+                    .singleElement()
+                    .asString()
+                    .contains("\"resourceVersion\":\"7\"", "\"peer-1.key\":null", "\"peer-2.key\":\"BBBB\"");
         }
     }
 }

@@ -36,7 +36,7 @@ class ClusterObjectsTest {
 
     @Test
     void everyObjectIsLabelledOwnedAndStamped() {
-        assertThat(objects(THREE)).hasSize(10).allSatisfy(object -> {
+        assertThat(objects(THREE)).hasSize(12).allSatisfy(object -> {
             assertThat(object.getMetadata().getLabels())
                     .containsEntry(ClusterRef.MANAGED_BY, ClusterRef.OPERATOR)
                     .containsEntry(ClusterRef.CLUSTER, "demo");
@@ -157,7 +157,8 @@ class ClusterObjectsTest {
                         "KVORUM_ZONE",
                         "KVORUM_ADVERTISE_HOST",
                         "KVORUM_DATA_DIR",
-                        "KVORUM_ADMIN_TOKEN_FILE");
+                        "KVORUM_ADMIN_TOKEN_FILE",
+                        "KV_NODE_KEYS");
         assertThat(container.getEnv())
                 .filteredOn(variable -> variable.getName().equals("KVORUM_ADVERTISE_HOST"))
                 .extracting(EnvVar::getValue)

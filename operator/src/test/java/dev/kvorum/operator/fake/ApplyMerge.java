@@ -64,7 +64,7 @@ final class ApplyMerge {
                             ? overwritten((ObjectNode) result.get(field.getKey()), field.getValue())
                             : field.getValue().deepCopy());
         });
-        return result;
+        return result.removeNulls();
     }
 
     /** Finds a name that two ports of a Service share, which an API server would refuse. */

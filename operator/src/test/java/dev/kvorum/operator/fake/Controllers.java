@@ -1,5 +1,6 @@
 package dev.kvorum.operator.fake;
 
+import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.fake.Ground.Beside;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
@@ -14,6 +15,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatusBuilder;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Fakes the StatefulSet controller, the scheduler and the kubelets, as far as a KVCluster needs them. */
@@ -212,6 +215,7 @@ final class Controllers {
         if (runs) {
             nodes.links.runs(address, image);
             nodes.start(api.uid(PersistentVolumeClaim.class, "data-" + name), name, address);
+            deliverKeys(pod, address);
         }
         boolean ready = runs
                 && nodes.isServing(address)
@@ -223,6 +227,23 @@ final class Controllers {
         if (!status.equals(pod.getStatus())) {
             api.edit(Pod.class, name, live -> live.setStatus(status));
         }
+    }
+
+    /** Pods get their keys one after the other, so that a skipped step shows as two nodes that cannot talk. */
+    private void deliverKeys(Pod pod, String address) {
+        String cluster = String.valueOf(pod.getMetadata().getLabels().get(ClusterRef.CLUSTER));
+        nodes.keys.deliver(
+                address,
+                pod,
+                api.shared(Secret.class)
+                        .filter(secret -> secret.getMetadata().getName().equals(cluster + "-keys"))
+                        .findFirst());
+        nodes.keys.requireLinked(api.shared(Pod.class)
+                .filter(other -> cluster.equals(other.getMetadata().getLabels().get(ClusterRef.CLUSTER)))
+                .flatMap(other -> Stream.ofNullable(other.getStatus()))
+                .flatMap(status -> Stream.ofNullable(status.getPodIP()))
+                .filter(nodes::isServing)
+                .toList());
     }
 
     /** Builds a pod's status as a kubelet would, with containers sorted by name. A pod without an address never ran. */

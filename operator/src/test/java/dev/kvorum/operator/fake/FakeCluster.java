@@ -37,6 +37,7 @@ public final class FakeCluster implements Api, ClusterView {
     private final Map<String, JsonNode> applied = new TreeMap<>();
     private final List<String> writes = new ArrayList<>();
     private final Map<String, Integer> lives = new TreeMap<>();
+    private int reads;
     private Optional<SortedMap<String, Stored>> cached = Optional.empty();
 
     // --- the API server's side of the operator's requests
@@ -185,6 +186,7 @@ public final class FakeCluster implements Api, ClusterView {
     @Override
     public Optional<HasMetadata> live(HasMetadata like) {
         ROLE.check("get", like.getClass(), "");
+        reads++;
         return Optional.ofNullable(objects.get(key(like))).map(stored -> stored.copy(like.getClass()));
     }
 
@@ -270,6 +272,11 @@ public final class FakeCluster implements Api, ClusterView {
         List<String> taken = List.copyOf(writes);
         writes.clear();
         return taken;
+    }
+
+    /** How many objects the operator has read from the server, and not from a cache. */
+    public int reads() {
+        return reads;
     }
 
     /** The present version of each object. Two results are equal if nothing has changed in between. */

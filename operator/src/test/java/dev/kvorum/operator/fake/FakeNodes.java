@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
 
     public final FakeLinks links = new FakeLinks();
+    public final FakeKeys keys = new FakeKeys();
     private final Map<String, Volume> volumes = new TreeMap<>();
     private final Map<String, String> claimByAddress = new TreeMap<>();
     private final Set<String> down = new HashSet<>();
@@ -146,7 +147,9 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
                 founders.stream().map(Node::id).toList(),
                 links.isFirstRelease(door.host()) ? null : Boolean.valueOf(!links.isIsolated(door.host())),
                 volume.isFull,
-                volume.settings);
+                volume.settings,
+                keys.featureLevel(),
+                keys.report(door.host()));
     }
 
     @Override
@@ -273,7 +276,8 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
                             transitions(door).orElse(null),
                             ring(door));
         } catch (NodeAdminException e) {
-            return new NodeAnswer.Silent("does not answer");
+            return new NodeAnswer.Silent(
+                    NodeAdminException.NO_TLS.equals(e.getMessage()) ? NodeAdminException.NO_TLS : "does not answer");
         }
     }
 
@@ -344,6 +348,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
         if (down.contains(door.host()) || !claimByAddress.containsKey(door.host())) {
             throw new NodeAdminException(door + " does not answer", 0);
         }
+        keys.connect(door);
         if (door.token().isEmpty()) {
             throw new NodeAdminException("unauthenticated", 401);
         }

@@ -1,6 +1,7 @@
 package dev.kvorum.operator.fake;
 
 import dev.kvorum.operator.config.OperatorSettings;
+import dev.kvorum.operator.plan.keys.Lifetimes;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -69,5 +70,15 @@ public record FakeSettings(Duration pause, Duration renewDeadline, String nodeIm
     @Override
     public Duration retryPeriod() {
         return Duration.ofSeconds(2);
+    }
+
+    @Override
+    public Duration certificateLife() {
+        return Lifetimes.DEFAULT.certificate();
+    }
+
+    @Override
+    public Duration caOverlap() {
+        return Lifetimes.DEFAULT.caOverlap();
     }
 }

@@ -12,6 +12,8 @@ import dev.kvorum.operator.act.NotLeadingException;
 import dev.kvorum.operator.config.OperatorSettings;
 import dev.kvorum.operator.desired.Blueprint;
 import dev.kvorum.operator.desired.ClusterRef;
+import dev.kvorum.operator.desired.ClusterSecrets;
+import dev.kvorum.operator.desired.KeySet;
 import dev.kvorum.operator.desired.NodeConfigMap;
 import dev.kvorum.operator.fake.Calls.Crash;
 import dev.kvorum.operator.fake.Calls.Trouble;
@@ -27,6 +29,7 @@ import dev.kvorum.operator.reconcile.ClusterLoop;
 import dev.kvorum.operator.reconcile.PassFailedException;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -131,6 +134,30 @@ public final class Ground {
             spec.setAll((ObjectNode) Serialization.unmarshal(fragment, JsonNode.class));
             cluster.setSpec(Serialization.unmarshal(spec.toString(), KVClusterSpec.class));
         });
+    }
+
+    /** Sets the annotation {@code kvorum.dev/<name>} of the KVCluster. */
+    public void annotate(String name, String text) {
+        api.edit(
+                KVCluster.class,
+                "demo",
+                cluster -> cluster.getMetadata().getAnnotations().put("kvorum.dev/" + name, text));
+    }
+
+    /** The keys that pods mount. */
+    public KeySet keys() {
+        return KeySet.read(ClusterSecrets.files(api.get(Secret.class, "demo-keys")))
+                .orElseThrow();
+    }
+
+    /** Lets this time pass, and then runs until nothing changes. */
+    public Ground runAfter(Duration time) {
+        now = now.plus(time);
+        return runUntilIdle();
+    }
+
+    public Instant now() {
+        return now;
     }
 
     public KVCluster cluster() {

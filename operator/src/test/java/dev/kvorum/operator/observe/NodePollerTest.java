@@ -194,7 +194,9 @@ class NodePollerTest {
                     List.of(),
                     true,
                     false,
-                    Map.of());
+                    Map.of(),
+                    0,
+                    null);
         }
 
         @Override

@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -120,17 +121,48 @@ class CrashPointsTest {
     /** The operator declares a volume lost, retires its node, and removes its StatefulSet, pod and claim. */
     @Test
     void crashAfterAnyCallOfGivingUpLeadsToTheSameEnd() {
-        Ground calm = givenUp();
-        int first = calm.calls().count();
-        Ending left = Ending.of(calm.runUntilIdle());
-        assertThat(left.claims()).hasSize(3);
+        assertThat(Ending.of(crashesEndTheSame(CrashPointsTest::givenUp)).claims())
+                .hasSize(3);
+    }
 
-        IntStream.range(first, calm.calls().count()).parallel().forEach(call -> {
-            Ground ground = givenUp();
-            ground.plan(new Trouble(call, Moment.AFTER, Crash::new));
-
-            assertThat(Ending.of(ground.runUntilIdle())).as("call %d", call).isEqualTo(left);
+    /** The operator takes an inherited cluster from plain to step 3. The fake nodes fail if a step is skipped. */
+    @Test
+    void crashAfterAnyCallOfLeavingPlainLeadsToTheSameEnd() {
+        Ground calm = crashesEndTheSame(() -> {
+            Ground ground = Ground.inherited("first-release.yaml");
+            ground.change("image: kvorum/kv-node:0.2.0");
+            ground.runUntilIdle().nodes.keys.raiseFeatureLevel();
+            return ground;
         });
+
+        assertThat(calm.keys().policy().accept()).containsExactly(1);
+    }
+
+    /** The operator replaces the peer key in three steps, and meanwhile switches to a new CA. */
+    @Test
+    void crashAfterAnyCallOfReplacingKeysLeadsToTheSameEnd() {
+        Ground calm = crashesEndTheSame(() -> {
+            Ground ground = Ground.ofThree().runUntilIdle();
+            ground.annotate("replace-ca", "now");
+            ground.runUntilIdle().letTimePass(now -> now.plus(Duration.ofDays(90)));
+            return ground;
+        });
+
+        assertThat(calm.keys().policy().accept()).containsExactly(2);
+        assertThat(calm.keys().trusted()).hasSize(1);
+    }
+
+    /** Crashes after each call that follows the start, and returns the run without a crash. */
+    private static Ground crashesEndTheSame(Supplier<Ground> start) {
+        Ground calm = start.get();
+        int first = calm.calls().count();
+        Ending end = Ending.of(calm.runUntilIdle());
+        IntStream.range(first, calm.calls().count()).parallel().forEach(call -> {
+            Ground ground = start.get();
+            ground.plan(new Trouble(call, Moment.AFTER, Crash::new));
+            assertThat(Ending.of(ground.runUntilIdle())).as("call %d", call).isEqualTo(end);
+        });
+        return calm;
     }
 
     private static Ground givenUp() {
@@ -241,7 +273,7 @@ class CrashPointsTest {
             object.getMetadata().setUid(null);
             object.getMetadata().setGeneration(null);
             if (object instanceof Secret secret) {
-                secret.setData(Map.of("token", "random"));
+                secret.getData().replaceAll((name, content) -> name.equals("policy.yaml") ? content : "random");
             }
             return Serialization.asJson(object);
         }

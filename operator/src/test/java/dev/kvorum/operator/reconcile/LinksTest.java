@@ -56,7 +56,10 @@ class LinksTest {
         "6," + PRESENT + "," + FIRST_RELEASE
     })
     void anUpdateAcrossTheFirstReleaseFinishesOneNodeAtATime(int nodes, String from, String to) {
-        Ground ground = running(nodes, from);
+        // A cluster that is founded on present nodes uses a peer key from the start, and cannot go back.
+        Ground ground = running(nodes, FIRST_RELEASE);
+        ground.change("image: " + from);
+        ground.runUntilIdle();
 
         ground.change("image: " + to);
         for (int pass = 0; pass < 60; pass++) {

@@ -181,6 +181,7 @@ class RepairTest {
 
         ground.api.edit(
                 Secret.class, "demo-admin", secret -> secret.getMetadata().setAnnotations(null));
+        ground.letTimePass(now -> now.plusSeconds(30));
         ground.runUntilIdle();
 
         assertThat(token(ground)).isEqualTo(token);

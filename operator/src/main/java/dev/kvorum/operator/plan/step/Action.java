@@ -22,8 +22,30 @@ public sealed interface Action {
      */
     record Create(HasMetadata object) implements Action {}
 
-    /** Creates the Secret of the nodes' admin API with a new random token. */
-    record CreateSecret(Secret object) implements Action {}
+    /** Creates a Secret. That of the nodes' admin API also gets a new random token. */
+    record CreateSecret(Secret object) implements Action {
+
+        @Override
+        public String toString() {
+            return "create Secret " + object.getMetadata().getName();
+        }
+    }
+
+    /**
+     * Changes the content of a Secret by a merge patch.
+     *
+     * @param changes the events that say what has changed
+     */
+    record ChangeSecret(Secret patch, Map<Reason, String> changes) implements Action {
+
+        @Override
+        public String toString() {
+            return "change Secret " + patch.getMetadata().getName();
+        }
+    }
+
+    /** Annotates a pod, so that its kubelet delivers changed keys at once. If this fails, they only come later. */
+    record Touch(Pod patch) implements Action {}
 
     /**
      * Gives an object of the KVCluster its desired content again.

@@ -20,7 +20,9 @@ public enum ConditionType {
      */
     UPDATE_AVAILABLE("UpdateAvailable"),
     /** The user has paused the KVCluster: the operator changes nothing. */
-    PAUSED("Paused");
+    PAUSED("Paused"),
+    /** Clients need TLS and credentials, and peers the cluster's key. It has no effect on {@link #READY}. */
+    SECURE("Secure");
 
     private final String word;
 

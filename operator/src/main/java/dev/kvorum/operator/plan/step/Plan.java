@@ -1,6 +1,7 @@
 package dev.kvorum.operator.plan.step;
 
 import dev.kvorum.operator.desired.Topology;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,5 +49,12 @@ public record Plan(
             case Step.Verdict.Done _, Step.Verdict.Proceed _ -> Stream.empty();
         });
         return Stream.concat(stops, remarks.stream()).toList();
+    }
+
+    public boolean writesSecrets() {
+        return actions().stream()
+                .anyMatch(action -> action instanceof Action.CreateSecret
+                        || action instanceof Action.ChangeSecret
+                        || (action instanceof Action.Repair repair && repair.object() instanceof Secret));
     }
 }

@@ -1,0 +1,69 @@
+package dev.kvorum.operator.desired;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Secrets of a KVCluster. Their content is random, so the desired objects have none: it is added when a Secret is
+ * created, and changed by patches of its own.
+ */
+public final class ClusterSecrets {
+
+    /** Key of the certificates by which a client verifies a door. */
+    public static final String CA_BUNDLE = "ca.crt";
+
+    private ClusterSecrets() {}
+
+    public static List<String> names(ClusterRef cluster) {
+        return List.of(cluster.caSecret(), cluster.keysSecret(), cluster.adminSecret());
+    }
+
+    /** The Secret of this name, without content. */
+    public static Secret named(ClusterRef cluster, String name) {
+        return Stamp.on(new SecretBuilder()
+                .withMetadata(cluster.metadata(name).build())
+                .withType("Opaque")
+                .build());
+    }
+
+    public static SortedMap<String, byte[]> files(Secret secret) {
+        var files = new TreeMap<String, byte[]>();
+        secret.getData()
+                .forEach((name, text) ->
+                        files.put(name, Base64.getDecoder().decode(Objects.requireNonNullElse(text, ""))));
+        return files;
+    }
+
+    public static Map<String, String> encoded(Map<String, byte[]> files) {
+        var texts = new TreeMap<String, String>();
+        files.forEach((name, bytes) -> texts.put(name, Base64.getEncoder().encodeToString(bytes)));
+        return texts;
+    }
+
+    /**
+     * The merge patch after which the Secret holds exactly this content. The server refuses it if the Secret has
+     * changed since it was read, so that an outdated copy never brings back former keys.
+     */
+    public static Secret patch(Secret live, Map<String, String> content) {
+        var changes = new TreeMap<String, @Nullable String>();
+        live.getData().keySet().forEach(name -> changes.put(name, null));
+        content.forEach(changes::put);
+        Secret patch = new SecretBuilder()
+                .withNewMetadata()
+                .withNamespace(live.getMetadata().getNamespace())
+                .withName(live.getMetadata().getName())
+                .withUid(live.getMetadata().getUid())
+                .withResourceVersion(live.getMetadata().getResourceVersion())
+                .endMetadata()
+                .build();
+        patch.setData(changes);
+        return patch;
+    }
+}

@@ -1,0 +1,83 @@
+package dev.kvorum.operator.plan.keys;
+
+import dev.kvorum.crds.spec.Security;
+import dev.kvorum.keys.Keys;
+import dev.kvorum.keys.Policy;
+import dev.kvorum.operator.desired.ClusterSecrets;
+import dev.kvorum.operator.desired.KeySet;
+import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.observe.PodSeen;
+import dev.kvorum.operator.plan.step.ConditionType;
+import dev.kvorum.operator.plan.step.Finding;
+import dev.kvorum.operator.plan.step.Reason;
+import dev.kvorum.operator.plan.step.Step;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What one pass does about a cluster's keys. Its step never waits, because the node that it would wait for may need a
+ * later step to come back.
+ *
+ * @param finding the condition {@code Secure}
+ * @param lookAgain the time until a certificate is due, if the periodic pass would be too late for it
+ */
+public record KeysPlan(Step step, Finding finding, Optional<Duration> lookAgain) {
+
+    private static final String NAME = "store keys";
+    private static final Duration SOON = Duration.ofSeconds(30);
+
+    /** Plans for a cluster in which these pods are to run. */
+    public static KeysPlan of(Observed seen, List<String> pods, Lifetimes lifetimes, Instant now) {
+        Optional<String> taken = takenName(seen);
+        if (taken.isPresent()) {
+            String why = "keys are neither made nor renewed while Secret " + taken.get() + " belongs to somebody else";
+            return new KeysPlan(
+                    Step.done(NAME), new Finding(ConditionType.SECURE, Reason.NAME_TAKEN, why), Optional.empty());
+        }
+        var doors = new DoorCertificate(seen, lifetimes, now);
+        var supplied = new UserSecrets(seen, now);
+        Security security = Security.of(seen.spec());
+        KeySet present = seen.keys().stored().orElseGet(() -> PeerKeys.first(seen));
+        KeySet next = doors.withCa(PeerKeys.next(seen, present, now));
+        next = security.certificateSecret() == null
+                ? doors.withOwn(next)
+                : doors.withSupplied(next, supplied.certificate(security.certificateSecret(), pods));
+        next = withRules(next, security, supplied);
+        return new KeysPlan(
+                Step.proceed(NAME, new SecretWrites(seen, next).actions()),
+                Exposure.of(seen, next, supplied.problems()),
+                doors.dueAt(next)
+                        .map(due -> Duration.between(now, due))
+                        .filter(wait -> wait.isPositive() && wait.compareTo(SOON) < 0));
+    }
+
+    /** Whether the node would ignore that the spec closes a door. No cluster is founded on such a node. */
+    public static boolean isTooOld(Observed seen, PodSeen pod) {
+        Security security = Security.of(seen.spec());
+        return pod.answer().lacksKeys() && (security.tls() == Security.Tls.REQUIRED || !security.anonymous());
+    }
+
+    private static Optional<String> takenName(Observed seen) {
+        return ClusterSecrets.names(seen.cluster()).stream()
+                .filter(name -> seen.secret(name)
+                        .filter(secret -> !seen.cluster().owns(secret))
+                        .isPresent())
+                .findFirst();
+    }
+
+    private static KeySet withRules(KeySet set, Security security, UserSecrets supplied) {
+        Policy.Tls tls = switch (security.tls()) {
+            case OPTIONAL -> Policy.Tls.OPTIONAL;
+            case REQUIRED -> Policy.Tls.REQUIRED;
+        };
+        List<X509Certificate> clientCas = security.clientCaSecret() == null
+                ? List.of()
+                : supplied.clientCas(security.clientCaSecret())
+                        .orElse(set.keys().clientCas());
+        var policy = new Policy(set.policy().accept(), set.policy().use(), tls, security.anonymous());
+        return set.with(new Keys(policy, set.keys().peers(), set.keys().doors(), clientCas));
+    }
+}

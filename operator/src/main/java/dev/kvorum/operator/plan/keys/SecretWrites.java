@@ -1,0 +1,116 @@
+package dev.kvorum.operator.plan.keys;
+
+import dev.kvorum.operator.desired.AdminSecret;
+import dev.kvorum.operator.desired.ClusterRef;
+import dev.kvorum.operator.desired.ClusterSecrets;
+import dev.kvorum.operator.desired.KeySet;
+import dev.kvorum.operator.desired.ZoneSettings;
+import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.plan.step.Action;
+import dev.kvorum.operator.plan.step.Reason;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * The writes that store a set of keys. {@code <cluster>-ca} comes first, so that after a crash no node has keys that
+ * the operator does not know. {@code <cluster>-admin} follows, so that its readers know a key before a node shows it.
+ */
+final class SecretWrites {
+
+    private final Observed seen;
+    private final ClusterRef cluster;
+    private final KeySet next;
+
+    SecretWrites(Observed seen, KeySet next) {
+        this.seen = seen;
+        this.cluster = seen.cluster();
+        this.next = next;
+    }
+
+    List<Action> actions() {
+        Map<Reason, String> changes = seen.keys().stored().map(this::changes).orElse(Map.of());
+        Map<String, String> admin =
+                seen.secret(cluster.adminSecret()).map(Secret::getData).orElse(Map.of());
+        var actions = new ArrayList<Action>();
+        write(cluster.caSecret(), ClusterSecrets.encoded(next.all()), changes).ifPresent(actions::add);
+        boolean isRepair = actions.isEmpty();
+        Function<String, Map<Reason, String>> news =
+                name -> isRepair ? Map.of(Reason.REPAIRED, "Secret " + name + " (data)") : Map.of();
+        write(cluster.adminSecret(), AdminSecret.content(admin, next), news.apply(cluster.adminSecret()))
+                .ifPresent(actions::add);
+        write(cluster.keysSecret(), ClusterSecrets.encoded(next.mounted()), news.apply(cluster.keysSecret()))
+                .ifPresent(write -> {
+                    actions.add(write);
+                    actions.addAll(touches());
+                });
+        return actions;
+    }
+
+    private Optional<Action> write(String name, Map<String, String> content, Map<Reason, String> changes) {
+        Optional<Secret> live = seen.secret(name);
+        if (live.isEmpty()) {
+            Secret secret = ClusterSecrets.named(cluster, name);
+            secret.setData(content);
+            return Optional.of(new Action.CreateSecret(secret));
+        }
+        return live.filter(secret -> !secret.getData().equals(content))
+                .map(secret -> new Action.ChangeSecret(ClusterSecrets.patch(secret, content), changes));
+    }
+
+    private List<Action> touches() {
+        String hash = next.hash();
+        return seen.pods().stream()
+                .filter(pod -> !pod.terminating()
+                        && seen.zoneSettings(pod.place().zone())
+                                .filter(ZoneSettings::mountsKeys)
+                                .isPresent())
+                .<Action>map(pod -> new Action.Touch(new PodBuilder()
+                        .withNewMetadata()
+                        .withNamespace(cluster.namespace())
+                        .withName(pod.name())
+                        .withUid(pod.uid())
+                        .addToAnnotations(ClusterRef.KEYS_HASH, hash)
+                        .endMetadata()
+                        .build()))
+                .toList();
+    }
+
+    private Map<Reason, String> changes(KeySet former) {
+        var changes = new EnumMap<Reason, String>(Reason.class);
+        if (!PeerKeys.describe(former).equals(PeerKeys.describe(next))) {
+            changes.put(Reason.PEER_KEY_CHANGED, PeerKeys.describe(next));
+        }
+        X509Certificate shown = Objects.requireNonNull(next.keys().doors()).leaf();
+        if (former.keys().doors() == null || !former.keys().doors().leaf().equals(shown)) {
+            changes.put(
+                    Reason.CERTIFICATE_CHANGED,
+                    "the doors' new certificate ends at " + shown.getNotAfter().toInstant());
+        }
+        if (!Set.copyOf(former.trusted()).equals(Set.copyOf(next.trusted()))) {
+            changes.put(
+                    Reason.CA_CHANGED,
+                    "CAs in ca.crt of Secret " + cluster.keysSecret() + ": "
+                            + next.trusted().size());
+        }
+        if (!doors(former).equals(doors(next))
+                || !former.keys().clientCas().equals(next.keys().clientCas())) {
+            changes.put(Reason.DOORS_CHANGED, doors(next));
+        }
+        return changes;
+    }
+
+    private static String doors(KeySet set) {
+        return "tls: " + set.policy().tls().word() + ", anonymous: "
+                + set.policy().anonymous() + ", CAs for clients: "
+                + set.keys().clientCas().size();
+    }
+}
