@@ -7,6 +7,7 @@ import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.keyring.DoorKind;
 import dev.kvorum.server.memory.Budget;
+import dev.kvorum.server.metrics.AccessReadings;
 import dev.kvorum.server.metrics.MemoryReadings;
 import dev.kvorum.server.metrics.Metrics;
 import dev.kvorum.server.metrics.Recent;
@@ -43,6 +44,7 @@ public final class AdminDoor {
             List<Reading> figures = new ArrayList<>(AuthorityReadings.of(authority.authority()));
             figures.addAll(MemoryReadings.of(budget));
             figures.addAll(view.readings());
+            figures.addAll(AccessReadings.of(view.access()));
             figures.addAll(metrics.overload().readings());
             return figures;
         }

@@ -53,6 +53,7 @@ final class NodeDocuments {
         if (node.isFull()) {
             json.name("full").raw("true");
         }
+        clients(json);
         cluster(json);
         json.field("featureLevel", authority.authority().state().featureLevel());
         if (config.doors().keyring().hasDirectory()) {
@@ -75,6 +76,13 @@ final class NodeDocuments {
         json.field("linksBehind", keyring.linksBehind());
         keys.certificateEnd().ifPresent(end -> json.field("certificateEndsMs", end.toEpochMilli()));
         Optional.ofNullable(keyring.problem()).ifPresent(problem -> json.field("problem", problem));
+        json.endObject();
+    }
+
+    private void clients(JsonText json) {
+        json.name("clients").beginObject();
+        json.field("plain", node.access().plainClients());
+        json.field("anonymous", node.access().anonymousClients());
         json.endObject();
     }
 

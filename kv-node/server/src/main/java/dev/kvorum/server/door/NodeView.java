@@ -3,6 +3,7 @@ package dev.kvorum.server.door;
 import dev.kvorum.core.access.Users;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.access.Doorkeeper;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,9 @@ public interface NodeView {
      */
     @Nullable
     Users users();
+
+    /** Decides who enters, for all doors. */
+    Doorkeeper access();
 
     /**
      * The home of {@code shard}, as this node sees it. The candidates are the shard's replicas, in ring order, that are

@@ -16,6 +16,7 @@ import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.access.Doorkeeper;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.control.ControlLoop;
 import dev.kvorum.server.control.EnrolmentShell;
@@ -88,6 +89,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private final ProcessEnd processEnd;
     private final ControlLoop control;
     private final OwnCluster ownCluster;
+    private final Doorkeeper access;
     private volatile NodeStanding standing;
     private volatile boolean fenced;
 
@@ -107,6 +109,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         this.vertx = vertx;
         this.config = config;
         this.halt = halt;
+        this.access = new Doorkeeper(config.doors()::policy, this::users, this::clusterMs, Clock::nowMs);
         for (var context : contexts.data()) {
             loops.add(
                     new Loop(vertx, context, loops.size(), this, config.doors().budget()));
@@ -431,6 +434,11 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     public @Nullable Users users() {
         CurrentRing ring = founded;
         return ring == null ? null : ring.state().users();
+    }
+
+    @Override
+    public Doorkeeper access() {
+        return access;
     }
 
     @Override

@@ -11,8 +11,12 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.keys.Policy;
+import dev.kvorum.server.access.Doorkeeper;
+import dev.kvorum.server.thread.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +35,10 @@ public final class FakeNode implements NodeView {
     private volatile List<MemberRow> unlinked = List.of();
     private volatile List<NodeId> gone = List.of();
     private final FakeKeys keys = new FakeKeys();
+    private final AtomicLong skippedMs = new AtomicLong();
+    private volatile Policy policy = Policy.OPEN;
+    private final Doorkeeper access =
+            new Doorkeeper(() -> policy, this::users, this::clusterMs, () -> Clock.nowMs() + skippedMs.get());
     private volatile NodeStanding standing = NodeStanding.of(NodeStanding.State.READY);
     private volatile @Nullable CurrentRing founded = new CurrentRing(Rules.found(DOCUMENT), RING);
     private volatile @Nullable Identity identity = new Identity(id(0), "0123456789abcdef0123456789abcdef");
@@ -88,6 +96,20 @@ public final class FakeNode implements NodeView {
 
     public void users(@Nullable Users next) {
         users = next;
+    }
+
+    @Override
+    public Doorkeeper access() {
+        return access;
+    }
+
+    public void policy(Policy next) {
+        policy = next;
+    }
+
+    /** Moves the clock of logins, rate limits and the audit log. */
+    public void skipMs(long ms) {
+        skippedMs.addAndGet(ms);
     }
 
     @Override
