@@ -1137,6 +1137,66 @@ spec:
                     minimum: 1
                     type: "integer"
                 type: "object"
+              security:
+                description: "TLS and logins at the doors. Absent: tls is Optional\
+                  \ and anonymous is true."
+                properties:
+                  anonymous:
+                    description: "Whether clients without credentials may read and\
+                      \ write everything."
+                    type: "boolean"
+                  certificateSecret:
+                    description: "Secret with the doors' tls.crt, tls.key and, if\
+                      \ any, ca.crt. The certificate must name `CLUSTER-kv.NAMESPACE.svc`\
+                      \ and `*.CLUSTER-nodes.NAMESPACE.svc`. Absent: the operator\
+                      \ signs one."
+                    maxLength: 253
+                    minLength: 1
+                    pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                    type: "string"
+                  clientCaSecret:
+                    description: "Secret whose ca.crt verifies client certificates.\
+                      \ Absent: none are accepted."
+                    maxLength: 253
+                    minLength: 1
+                    pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                    type: "string"
+                  tls:
+                    description: "Required refuses plain clients. Optional serves\
+                      \ TLS and plain on one port."
+                    enum:
+                    - "Optional"
+                    - "Required"
+                    type: "string"
+                  userNamespaces:
+                    description: "Other namespaces whose KVUsers may name this cluster."
+                    items:
+                      properties:
+                        buckets:
+                          description: "The buckets on which its users may have rights."
+                          items:
+                            maxLength: 64
+                            minLength: 1
+                            type: "string"
+                          maxItems: 30
+                          minItems: 1
+                          type: "array"
+                        name:
+                          description: "Name of the namespace."
+                          maxLength: 63
+                          minLength: 1
+                          pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                          type: "string"
+                      required:
+                      - "buckets"
+                      - "name"
+                      type: "object"
+                    maxItems: 256
+                    type: "array"
+                required:
+                - "anonymous"
+                - "tls"
+                type: "object"
               service:
                 default:
                   type: "ClusterIP"

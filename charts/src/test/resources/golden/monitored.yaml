@@ -116,7 +116,10 @@ rules:
   resources: [statefulsets]
   verbs: [get, list, watch, create, patch, delete]
 - apiGroups: [""]
-  resources: [services, configmaps, secrets, serviceaccounts]
+  resources: [secrets]
+  verbs: [get, create, patch]
+- apiGroups: [""]
+  resources: [services, configmaps, serviceaccounts]
   verbs: [get, list, watch, create, patch]
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
@@ -126,7 +129,7 @@ rules:
   verbs: [get, list, watch, create, patch]
 - apiGroups: [""]
   resources: [pods]
-  verbs: [list, watch, delete]
+  verbs: [list, watch, patch, delete]
 - apiGroups: [""]
   resources: [pods/eviction]
   verbs: [create]
@@ -431,6 +434,13 @@ spec:
       annotations:
         summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: nodes hold rings of different epochs'
         runbook_url: https://runbooks.example.org/kvorum/KvorumRingsDiffer.md
+    - alert: KvorumCertificateEnds
+      expr: min by (namespace, cluster) (kvorum_certificate_end_timestamp_seconds > 0) - time() < 14 * 86400
+      for: 15m
+      labels: {severity: warning}
+      annotations:
+        summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: the certificate of the doors ends within 14 days, or has ended'
+        runbook_url: https://runbooks.example.org/kvorum/KvorumCertificateEnds.md
     - alert: KvorumRequestsFail
       expr: |-
         sum by (namespace, cluster) (rate(kvorum_requests_total{outcome=~"not_applied|unknown"}[5m]))

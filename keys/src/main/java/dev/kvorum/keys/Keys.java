@@ -33,7 +33,7 @@ public record Keys(
         clientCas = List.copyOf(clientCas);
     }
 
-    /** Reads the files by their names, or throws {@link InvalidKeys}. It ignores dates, and keys that are not accepted. */
+    /** Reads the files, or throws {@link InvalidKeys}. It ignores dates, and keys that are not accepted. */
     public static Keys read(Map<String, byte[]> files) {
         Policy policy = Policy.parse(file(files, POLICY));
         var peers = new TreeMap<Integer, Credential>();

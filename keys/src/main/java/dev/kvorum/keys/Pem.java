@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Reads and writes PEM (RFC 7468). Text around the blocks, a byte order mark and the kind of line end do not matter. */
+/** Reads and writes PEM (RFC 7468). Text around the blocks, a byte order mark and CRLF do not matter. */
 public final class Pem {
 
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]++)-----([^-]*+)(-----END \\1-----)?");

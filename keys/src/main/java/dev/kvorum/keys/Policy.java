@@ -31,7 +31,7 @@ public record Policy(List<Integer> accept, int use, Tls tls, boolean anonymous) 
         }
     }
 
-    /** Reads a YAML mapping whose list is in brackets. Unknown fields are ignored, since a newer writer may add some. */
+    /** Reads a YAML mapping whose list is in brackets. Unknown fields are ignored, for newer writers. */
     public static Policy parse(byte[] file) {
         if (file.length > MOST_BYTES) {
             throw invalid("it is larger than " + MOST_BYTES + " bytes");

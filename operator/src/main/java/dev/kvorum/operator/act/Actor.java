@@ -79,9 +79,7 @@ public class Actor {
         for (Action action : actions) {
             try {
                 perform(action, seen);
-                news(action)
-                        .forEach((reason, text) -> done.computeIfAbsent(reason, _ -> new ArrayList<>())
-                                .add(text));
+                note(action, done);
             } catch (KubernetesClientException e) {
                 if (action instanceof Action.Evict && IN_ITS_TIME.contains(e.getCode())) {
                     continue;
@@ -115,10 +113,12 @@ public class Actor {
                         && !e.isSessionUnknown());
     }
 
-    private static Map<Reason, String> news(Action action) {
-        return action instanceof Action.ChangeSecret change
+    private static void note(Action action, Map<Reason, List<String>> done) {
+        Map<Reason, String> news = action instanceof Action.ChangeSecret change
                 ? change.changes()
                 : reason(action).map(reason -> Map.of(reason, name(action))).orElse(Map.of());
+        news.forEach((reason, text) ->
+                done.computeIfAbsent(reason, _ -> new ArrayList<>()).add(text));
     }
 
     private static List<Deed> deeds(Map<Reason, List<String>> done) {
@@ -155,11 +155,7 @@ public class Actor {
     private void perform(Action action, Observed seen) {
         switch (action) {
             case Action.Create(HasMetadata object) -> api.applyGently(object);
-            case Action.CreateSecret(Secret secret) ->
-                api.create(
-                        secret.getMetadata().getName().equals(seen.cluster().adminSecret())
-                                ? withToken(secret)
-                                : secret);
+            case Action.CreateSecret(Secret secret) -> create(secret, seen.cluster());
             case Action.ChangeSecret change -> api.overwrite(change.patch());
             case Action.Touch(Pod patch) -> touch(patch);
             case Action.Repair repair -> putBack(withUid(repair.object(), repair.uid()));
@@ -245,6 +241,10 @@ public class Actor {
                 throw e;
             }
         }
+    }
+
+    private void create(Secret secret, ClusterRef cluster) {
+        api.create(secret.getMetadata().getName().equals(cluster.adminSecret()) ? withToken(secret) : secret);
     }
 
     private void touch(Pod patch) {

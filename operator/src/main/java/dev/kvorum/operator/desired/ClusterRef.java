@@ -62,7 +62,7 @@ public record ClusterRef(String namespace, String name, String uid) {
      */
     public static final String SECURED = "kvorum.dev/secured";
 
-    /** Annotation of a pod. When it changes, the kubelet delivers the changed keys at once, and not up to 90 s later. */
+    /** Annotation of a pod. When it changes, the kubelet delivers the keys at once, and not up to 90 s later. */
     public static final String KEYS_HASH = "kvorum.dev/keys-hash";
 
     public static ClusterRef of(KVCluster cluster) {

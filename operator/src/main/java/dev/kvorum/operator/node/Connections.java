@@ -23,7 +23,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 
 /**
- * Sends requests to admin doors, over TLS unless the door's {@link Trust} allows plain and the node speaks nothing else.
+ * Sends requests to admin doors, over TLS unless the door's {@link Trust} allows plain and the node has no TLS.
  * That is found out without sending the token. Safe for use by many threads.
  */
 final class Connections {

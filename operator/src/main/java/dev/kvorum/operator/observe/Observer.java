@@ -94,7 +94,7 @@ public class Observer {
         return advisor.advise(resource, seen);
     }
 
-    /** Makes the next pass read the cluster's Secrets again. Called before one is written, since its answer may be lost. */
+    /** Makes the next pass read the Secrets again. Called before one is written, since its answer may be lost. */
     public void forgetSecrets(ClusterRef cluster) {
         secrets.forget(cluster);
     }

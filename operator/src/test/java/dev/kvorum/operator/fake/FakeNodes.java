@@ -127,10 +127,9 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     @Override
     @SuppressWarnings("NullAway") // NodeReport's settings map allows null values, but NullAway cannot see that.
     public NodeReport node(Door door) {
-        reach(door);
-        Volume volume = volume(door.host());
+        Volume volume = reach(door);
         BootstrapDocument document = volume.document;
-        List<Node> founders = document == null ? List.of() : document.nodes();
+
         return new NodeReport(
                 volume.id,
                 volume.pod,
@@ -144,7 +143,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
                 document == null ? 0 : document.shards(),
                 document == null ? 0 : document.factor(),
                 document == null ? List.of() : authority(document).buckets(),
-                founders.stream().map(Node::id).toList(),
+                volume.founders(),
                 links.isFirstRelease(door.host()) ? null : Boolean.valueOf(!links.isIsolated(door.host())),
                 volume.isFull,
                 volume.settings,
@@ -344,7 +343,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
         volumes.values().forEach(volume -> volume.isRetired |= order.equals(new RingOrder.Retire(volume.id)));
     }
 
-    private void reach(Door door) {
+    private Volume reach(Door door) {
         if (down.contains(door.host()) || !claimByAddress.containsKey(door.host())) {
             throw new NodeAdminException(door + " does not answer", 0);
         }
@@ -352,6 +351,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
         if (door.token().isEmpty()) {
             throw new NodeAdminException("unauthenticated", 401);
         }
+        return volume(door.host());
     }
 
     private Volume volume(String address) {
@@ -376,6 +376,12 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
         private Volume(String id, String pod) {
             this.id = id;
             this.pod = pod;
+        }
+
+        private List<String> founders() {
+            return document == null
+                    ? List.of()
+                    : document.nodes().stream().map(Node::id).toList();
         }
 
         private State state() {

@@ -52,7 +52,8 @@ final class Exposure {
             say(
                     Reason.NODES_TOO_OLD,
                     "nodes without keys admit everybody: " + String.join(", ", keyless)
-                            + ". Update spec.image; if it is new already, restart them by a change of spec.pod.annotations");
+                            + ". Update spec.image; if it is new already,"
+                            + " restart them by a change of spec.pod.annotations");
         }
     }
 
