@@ -1726,3 +1726,242 @@ spec:
         specReplicasPath: ".spec.replicas"
         statusReplicasPath: ".status.replicas"
       status: {}
+---
+# Made from the Java types of crds; change those, then run dev.kvorum.crds.CrdYaml.
+apiVersion: "apiextensions.k8s.io/v1"
+kind: "CustomResourceDefinition"
+metadata:
+  labels:
+    app.kubernetes.io/name: kvorum-operator
+    app.kubernetes.io/instance: kvorum-operator
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/part-of: kvorum
+  name: "kvusers.kvorum.dev"
+spec:
+  group: "kvorum.dev"
+  names:
+    kind: "KVUser"
+    plural: "kvusers"
+    shortNames:
+    - "kvu"
+    singular: "kvuser"
+  scope: "Namespaced"
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].status"
+      name: "Ready"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
+      name: "Reason"
+      priority: 0
+      type: "string"
+    - jsonPath: ".spec.cluster.name"
+      name: "Cluster"
+      priority: 0
+      type: "string"
+    - jsonPath: ".spec.defaultBucket"
+      name: "Bucket"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.binding.name"
+      name: "Secret"
+      priority: 0
+      type: "string"
+    - jsonPath: ".metadata.creationTimestamp"
+      name: "Age"
+      priority: 0
+      type: "date"
+    name: "v1alpha1"
+    schema:
+      openAPIV3Schema:
+        properties:
+          spec:
+            description: "What is asked for. Only people and their tools write it."
+            properties:
+              admin:
+                default: "None"
+                description: "Role on the admin API. Always None for a user from another\
+                  \ namespace."
+                enum:
+                - "Full"
+                - "None"
+                - "View"
+                type: "string"
+              certificateName:
+                description: "A URI or DNS name. A client certificate with this name\
+                  \ logs in as the user, if the cluster's clientCaSecret verifies\
+                  \ it."
+                maxLength: 253
+                minLength: 1
+                pattern: "^[!-~]+$"
+                type: "string"
+              cluster:
+                description: "The user's KVCluster."
+                properties:
+                  name:
+                    description: "Its name."
+                    maxLength: 63
+                    minLength: 1
+                    pattern: "^[a-z0-9-]+$"
+                    type: "string"
+                  namespace:
+                    description: "Its namespace. Absent: that of the KVUser."
+                    maxLength: 63
+                    minLength: 1
+                    pattern: "^[a-z0-9-]+$"
+                    type: "string"
+                required:
+                - "name"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "spec.cluster cannot change; make another KVUser"
+                  rule: "self == oldSelf"
+              defaultBucket:
+                description: "The bucket of requests that name none: RESP and /api/v1."
+                maxLength: 63
+                minLength: 1
+                pattern: "^[a-z0-9-]+$"
+                type: "string"
+              password:
+                default:
+                  overlap: "24h"
+                description: "Where the password comes from, and how it is replaced."
+                properties:
+                  overlap:
+                    default: "24h"
+                    description: "How long the former password counts once the binding\
+                      \ shows a new one."
+                    maxLength: 16
+                    minLength: 2
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "spec.password.overlap must be a time such as 24h,\
+                        \ 1h30m or 0s, with at most 999h"
+                      rule: "self.matches('^([0-9]{1,3}h)?([0-9]{1,4}m)?([0-9]{1,5}s)?$')"
+                  secretName:
+                    description: "Secret in the KVUser's namespace with the key password.\
+                      \ Absent: it is generated."
+                    maxLength: 253
+                    minLength: 1
+                    pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                    type: "string"
+                type: "object"
+              requestsPerSecondPerNode:
+                description: "Requests that each node takes from the user in a second.\
+                  \ Absent: no limit."
+                maximum: 10000000
+                minimum: 1
+                type: "integer"
+              rights:
+                description: "All that the user may do with keys. Absent: read and\
+                  \ write on defaultBucket."
+                items:
+                  properties:
+                    allow:
+                      description: "read, write or both. A write that reveals a value,\
+                        \ such as INCR, needs both."
+                      items:
+                        enum:
+                        - "read"
+                        - "write"
+                        type: "string"
+                      maxItems: 2
+                      minItems: 1
+                      type: "array"
+                    bucket:
+                      description: "A bucket of the cluster."
+                      maxLength: 63
+                      minLength: 1
+                      pattern: "^[a-z0-9-]+$"
+                      type: "string"
+                    prefix:
+                      description: "Only keys that begin with this text. Absent: all\
+                        \ keys."
+                      maxLength: 256
+                      type: "string"
+                  required:
+                  - "allow"
+                  - "bucket"
+                  type: "object"
+                maxItems: 32
+                type: "array"
+            required:
+            - "cluster"
+            - "defaultBucket"
+            type: "object"
+          status:
+            description: "What is there. Only the operator writes it."
+            properties:
+              binding:
+                description: "The Secret with all that a client needs; absent until\
+                  \ it is written."
+                properties:
+                  name:
+                    description: "Its name."
+                    maxLength: 253
+                    type: "string"
+                required:
+                - "name"
+                type: "object"
+              conditions:
+                description: "The condition Ready."
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: "When the status last changed."
+                      maxLength: 40
+                      type: "string"
+                    message:
+                      description: "Why, for people, with what to do next."
+                      maxLength: 1024
+                      type: "string"
+                    observedGeneration:
+                      description: "Generation of the spec that was judged."
+                      type: "integer"
+                    reason:
+                      description: "Why, as one word from a closed list."
+                      maxLength: 64
+                      minLength: 1
+                      type: "string"
+                    status:
+                      description: "True, False or Unknown."
+                      maxLength: 8
+                      type: "string"
+                    type:
+                      description: "What the statement is about."
+                      maxLength: 64
+                      minLength: 1
+                      type: "string"
+                  required:
+                  - "lastTransitionTime"
+                  - "message"
+                  - "reason"
+                  - "status"
+                  - "type"
+                  type: "object"
+                maxItems: 4
+                type: "array"
+                x-kubernetes-list-type: "map"
+                x-kubernetes-list-map-keys:
+                - "type"
+              observedGeneration:
+                description: "Generation of the spec that this status answers."
+                type: "integer"
+            type: "object"
+        required:
+        - "spec"
+        type: "object"
+        x-kubernetes-validations:
+        - message: "metadata.name must have at most 63 characters and no dot"
+          rule: "self.metadata.name.matches('^[a-z0-9-]{1,63}$')"
+        - message: "metadata.name must not be default, which Redis clients send for\
+            \ any user"
+          rule: "self.metadata.name != 'default'"
+        description: "A user of a KVCluster, for which the operator writes a Secret\
+          \ with credentials."
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -13,7 +13,7 @@ nodeImage: ""
 # How many operators run. One leads, the others stand by and take over.
 replicas: 2
 
-# Namespaces whose KVClusters are run. Empty: all, with a ClusterRole. Otherwise a Role in each of them, nothing more.
+# Namespaces whose KVClusters and KVUsers are run. Empty: all, with a ClusterRole. Otherwise only a Role in each.
 watchNamespaces: []
 
 # In place of names made from the release and the chart.
@@ -21,7 +21,7 @@ nameOverride: ""
 fullnameOverride: ""
 
 crds:
-  # The CRD stays when the release is uninstalled, and so do all clusters.
+  # The CRDs stay when the release is uninstalled, and so do all clusters.
   install: true
 
 serviceAccount:
@@ -33,6 +33,9 @@ serviceAccount:
 rbac:
   # With false somebody else grants what templates/rbac.yaml lists.
   create: true
+  # The only Secrets that the operator may read and change. Empty: any whose name it knows; it can never list them.
+  # It needs CLUSTER-admin, CLUSTER-ca, CLUSTER-keys, USER-kvuser, and those that KVClusters and KVUsers name.
+  secretNames: []
 
 leaderElection:
   # Only with one replica may it be switched off; an update then stops the old operator before it starts the new one.

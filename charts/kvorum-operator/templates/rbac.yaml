@@ -4,17 +4,23 @@ An apply that makes an object needs create beside patch.
 */}}
 {{- define "kvorum.rules" -}}
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters]
+  resources: [kvclusters, kvusers]
   verbs: [list, watch]
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters/status]
+  resources: [kvclusters/status, kvusers/status]
   verbs: [patch]
 - apiGroups: [apps]
   resources: [statefulsets]
   verbs: [get, list, watch, create, patch, delete]
 - apiGroups: [""]
   resources: [secrets]
-  verbs: [get, create, patch]
+  verbs: [create]
+- apiGroups: [""]
+  resources: [secrets]
+  {{- with .Values.rbac.secretNames }}
+  resourceNames: {{ toJson . }}
+  {{- end }}
+  verbs: [get, patch]
 - apiGroups: [""]
   resources: [services, configmaps, serviceaccounts]
   verbs: [get, list, watch, create, patch]

@@ -21,9 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the operator's Helm chart by rendering it with {@code helm template}. */
 class ChartTest {
 
-    private static final String DEFINITION = "kvclusters.kvorum.dev.yaml";
-    private static final Path COMMITTED = Path.of("../crds/src/main/resources/crds", DEFINITION);
-    private static final Path IN_CHART = Manifests.CHART.resolve("files/crds").resolve(DEFINITION);
+    private static final Path GENERATED = Path.of("../crds/src/main/resources/crds");
     private static final String SOURCE = "# Source: kvorum-operator/templates/";
 
     @BeforeEach
@@ -59,25 +57,33 @@ class ChartTest {
                 .doesNotContain("[WARNING]", "[ERROR]");
     }
 
-    @Test
-    void definitionIsTheGeneratedOne() {
-        assertThat(IN_CHART)
-                .as("the definition drifted: copy %s to it", COMMITTED)
-                .hasSameTextualContentAs(COMMITTED);
-    }
+    @ParameterizedTest @ValueSource(strings = {"kvclusters.kvorum.dev", "kvusers.kvorum.dev"})
+void definitionIsTheGeneratedOne(String name) {
+assertThat(Manifests.CHART.resolve("files/crds/" + name + ".yaml")).as("the definition drifted: copy it from %s", GENERATED).hasSameTextualContentAs(GENERATED.resolve(name + ".yaml"));
+}
 
-    @Test
-    void definitionIsRenderedAsItIsAndStaysWhenTheReleaseGoes() {
-        ObjectNode rendered = Manifests.ofChart("default").only(Kind.DEFINITION);
+@ParameterizedTest @ValueSource(strings = {"kvclusters.kvorum.dev", "kvusers.kvorum.dev"})
+void definitionIsRenderedAsItIsAndStaysWhenTheReleaseGoes(String name) {
+ObjectNode rendered = Manifests.ofChart("default").of(Kind.DEFINITION).filter(definition -> definition.at("/metadata/name").asText().equals(name)).findFirst().orElseThrow();
 
-        assertThat(rendered.at("/metadata/annotations/helm.sh~1resource-policy").asText())
-                .isEqualTo("keep");
-        assertThat(rendered.get("spec")).isEqualTo(Manifests.read(COMMITTED).get("spec"));
-        assertThat(rendered.at("/metadata/name"))
-                .isEqualTo(Manifests.read(COMMITTED).at("/metadata/name"));
-    }
+assertThat(rendered.at("/metadata/annotations/helm.sh~1resource-policy").asText()).isEqualTo("keep");
+assertThat(rendered.get("spec")).isEqualTo(Manifests.read(GENERATED.resolve(name + ".yaml")).get("spec"));
+}
 
-    @Test
+@Test
+void operatorMayNeitherListNorWatchSecrets() {
+assertThat(Grant.of(Manifests.ofChart("default").only(Kind.CLUSTER_ROLE))).filteredOn(grant -> grant.resource().equals("secrets")).extracting(Grant::verb).containsExactly("create", "get", "patch");
+}
+
+/** The answer to a patch holds the whole Secret, so that verb must be narrowed too. */
+@Test
+void withSecretNamesOtherSecretsCanOnlyBeCreated() {
+Stream<JsonNode> rules = Manifests.ofChart("one-namespace").of(Kind.ROLE).flatMap(role -> role.path("rules").valueStream());
+
+assertThat(rules).filteredOn(rule -> rule.path("resources").toString().contains("secrets") && !rule.has("resourceNames")).extracting(rule -> rule.path("verbs").toString()).containsOnly("[\"create\"]");
+}
+
+@Test
     void operatorsPodsMeetTheRestrictedProfile() {
         JsonNode pod = Manifests.ofChart("default").only(Kind.DEPLOYMENT).at("/spec/template/spec");
         JsonNode container = pod.at("/containers/0/securityContext");

@@ -1,5 +1,6 @@
 package dev.kvorum.charts;
 
+import dev.kvorum.charts.stand.StandUser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -180,7 +181,7 @@ class RolesIT {
     /**
      * Runs a scenario in which the operator needs all its permissions. First an unrelated pod has the name of one of
      * the cluster's pods, and the spec names a broken image. Then the spec is corrected, objects are edited by hand,
-     * and a changed setting causes a rolling restart.
+     * and a changed setting causes a rolling restart. At last a user is added.
      */
     private static void live(StandCluster cluster) {
         ObjectNode other = cluster.takePodName("-zone-a-0");
@@ -195,7 +196,7 @@ class RolesIT {
         REPAIRED.forEach(resource -> cluster.edit(resource, RolesIT::damage));
         cluster.ask(CHANGED);
         until(cluster, () -> cluster.pods().stream().map(Meta::uid).noneMatch(pods::contains));
-        until(cluster, () -> isRepaired(cluster));
+        until(cluster, () -> isRepaired(cluster)); StandUser app = new StandUser(cluster, "app").create(""); until(cluster, () -> app.reason().equals("Active"));
     }
 
     /**

@@ -1,7 +1,7 @@
 /**
- * The custom resource KVCluster: what a user asks for ({@code spec}) and what the operator reports ({@code status}).
+ * The custom resources KVCluster and KVUser: what is asked for ({@code spec}) and what is there ({@code status}).
  *
- * <p>The CustomResourceDefinition {@code crds/kvclusters.kvorum.dev.yaml} is generated from these Java types and
+ * <p>Each CustomResourceDefinition in the resource directory {@code crds} is generated from these Java types and
  * committed. A test fails if the two differ. Rules that a schema cannot express are written in CEL. The message of each
  * rule names the field, its value and what to do. Source: the Kubernetes CRD reference (structural schemas, validation
  * rules). May import its sub-packages, Fabric8 and nothing else.

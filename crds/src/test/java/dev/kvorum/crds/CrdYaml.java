@@ -1,5 +1,6 @@
 package dev.kvorum.crds;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.LongNode;
@@ -22,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Generates the CustomResourceDefinition from the Java types; {@link #main} writes it to the committed YAML file.
+ * Generates the CustomResourceDefinitions from the Java types; {@link #main} writes the committed YAML files.
  *
  * <p>It then adds what Fabric8's annotations cannot express, such as lists whose items are merged by a key, and limits
  * as integers.
@@ -30,6 +31,7 @@ import java.util.Map;
 final class CrdYaml {
 
     static final Path COMMITTED = Path.of("src/main/resources" + KVCluster.CRD_RESOURCE);
+static final Path USERS = Path.of("src/main/resources" + KVUser.CRD_RESOURCE);
     private static final Map<String, String> KEYED_LISTS =
             Map.of("/spec/zones", "name", "/spec/buckets", "name", "/status/conditions", "type");
 
@@ -41,32 +43,52 @@ final class CrdYaml {
     private CrdYaml() {}
 
     static void main() throws IOException {
-        Files.writeString(COMMITTED, generated());
+        Files.writeString(COMMITTED, generated()); Files.writeString(USERS, generatedForUsers());
     }
 
     static String generated() {
-        var bytes = new ByteArrayOutputStream();
+        JsonNode crd = definition(KVCluster.class);
+        JsonNode spec = crd.at("/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties");
+        spec.get("resources").findValues("cpu").forEach(cpu -> takeFractions((ObjectNode) cpu));
+        takeNamesAndReferences((ObjectNode) spec.at("/pod/properties/imagePullSecrets"));
+        
+        var schema = (ObjectNode) crd.at("/spec/versions/0/schema/openAPIV3Schema");
+        schema.put("description", "A sharded, replicated key-value store that the operator of Kvorum runs.");
+        KEYED_LISTS.forEach((path, key) -> keyList((ObjectNode) schema.at(path.replace("/", "/properties/")), key));
+        return yaml(crd, COLUMNS);
+}
+
+static String generatedForUsers() {
+JsonNode crd = definition(KVUser.class);
+var schema = (ObjectNode) crd.at("/spec/versions/0/schema/openAPIV3Schema");
+schema.put("description", "A user of a KVCluster, for which the operator writes a Secret with credentials.");
+keyList((ObjectNode) schema.at("/properties/status/properties/conditions"), "type");
+return yaml(crd, List.of("Ready", "Reason", "Cluster", "Bucket", "Secret", "Age"));
+}
+
+private static JsonNode definition(Class<? extends HasMetadata> kind) {
+var bytes = new ByteArrayOutputStream();
         new CRDGenerator()
-                .customResourceClasses(KVCluster.class)
+                .customResourceClasses(kind)
                 .withOutput(new InMemory(bytes))
                 .generate();
         JsonNode crd = Serialization.unmarshal(bytes.toString(StandardCharsets.UTF_8), JsonNode.class);
         useWholeNumbers(crd);
         sayRulesOnce(crd);
         spellOutNumbers(crd);
-        JsonNode spec = crd.at("/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties");
-        spec.get("resources").findValues("cpu").forEach(cpu -> takeFractions((ObjectNode) cpu));
-        takeNamesAndReferences((ObjectNode) spec.at("/pod/properties/imagePullSecrets"));
-        orderColumns((ObjectNode) crd.at("/spec/versions/0"));
-        var schema = (ObjectNode) crd.at("/spec/versions/0/schema/openAPIV3Schema");
-        schema.put("description", "A sharded, replicated key-value store that the operator of Kvorum runs.");
-        KEYED_LISTS.forEach((path, key) -> keyList((ObjectNode) schema.at(path.replace("/", "/properties/")), key));
-        return "# Made from the Java types of crds; change those, then run dev.kvorum.crds.CrdYaml.\n"
+        return crd;
+}
+
+private static String yaml(JsonNode crd, List<String> columns) {
+orderColumns((ObjectNode) crd.at("/spec/versions/0"), columns);
+return "# Made from the Java types of crds; change those, then run dev.kvorum.crds.CrdYaml.\n"
                 + Serialization.asYaml(crd).substring("---\n".length());
     }
 
-    static JsonNode committed() {
-        try (InputStream yaml = KVCluster.class.getResourceAsStream(KVCluster.CRD_RESOURCE)) {
+    static JsonNode committed() { return committed(KVCluster.CRD_RESOURCE); }
+
+static JsonNode committed(String resource) {
+        try (InputStream yaml = KVCluster.class.getResourceAsStream(resource)) {
             return Serialization.unmarshal(yaml, JsonNode.class);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -117,11 +139,11 @@ final class CrdYaml {
         list.putObject("items").put("x-kubernetes-preserve-unknown-fields", true);
     }
 
-    private static void orderColumns(ObjectNode version) {
+    private static void orderColumns(ObjectNode version, List<String> order) {
         var columns = new ArrayList<JsonNode>();
         version.withArray("additionalPrinterColumns").forEach(columns::add);
         columns.sort(Comparator.comparingInt(
-                column -> COLUMNS.indexOf(column.path("name").asText())));
+                column -> order.indexOf(column.path("name").asText())));
         version.putArray("additionalPrinterColumns").addAll(columns);
     }
 

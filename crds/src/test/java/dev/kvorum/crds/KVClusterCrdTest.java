@@ -25,9 +25,9 @@ class KVClusterCrdTest {
 
     @Test
     void referencePageIsWhatTheDefinitionSays() throws IOException {
-        assertThat(Files.readString(KVClusterReference.COMMITTED))
-                .as("the page is old; run dev.kvorum.crds.KVClusterReference in crds/ and commit what it writes")
-                .isEqualTo(KVClusterReference.generated());
+        assertThat(Files.readString(ReferencePages.COMMITTED))
+                .as("the page is old; run dev.kvorum.crds.ReferencePages in crds/ and commit what it writes")
+                .isEqualTo(ReferencePages.generated());
     }
 
     /**

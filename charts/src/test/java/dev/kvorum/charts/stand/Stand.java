@@ -1,5 +1,6 @@
 package dev.kvorum.charts.stand;
 
+import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.local.api.ApiServer;
 import dev.kvorum.local.api.Guard;
@@ -95,7 +96,10 @@ public final class Stand implements AutoCloseable {
         return new StandCluster(user, name, name);
     }
 
-    /** The name of the operator that holds the leader election's Lease; empty if none does. */
+    /** The names of the users that the fake nodes of all clusters know. */
+public List<String> usersOnNodes() { return nodes.userNames(); }
+
+/** The name of the operator that holds the leader election's Lease; empty if none does. */
     public String leader() {
         return user.find("leases.coordination.k8s.io", NAMESPACE, LEASE)
                 .map(lease -> lease.at("/spec/holderIdentity").asText())

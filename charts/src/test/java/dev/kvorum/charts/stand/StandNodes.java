@@ -1,5 +1,9 @@
 package dev.kvorum.charts.stand;
 
+import dev.kvorum.operator.node.NodeAdmin.Door;
+import dev.kvorum.operator.node.UserAdmin;
+import dev.kvorum.operator.node.UserDocument;
+import dev.kvorum.operator.node.UserReport;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.BootstrapDocument.Node;
 import dev.kvorum.operator.node.CopyReport;
@@ -22,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Fakes one healthy store node per address. A node is empty until the operator sends it the bootstrap document, and
  * ready from then on. Nodes of one cluster see each other alive, and name the first voter as the leader.
  */
-final class StandNodes implements NodeAdmin {
+final class StandNodes implements NodeAdmin, UserAdmin {
 
     private final Map<String, String> podByAddress = new ConcurrentHashMap<>();
     private final Map<String, BootstrapDocument> documents = new ConcurrentHashMap<>();
@@ -139,7 +143,18 @@ final class StandNodes implements NodeAdmin {
         documents.put(pod(door), document);
     }
 
-    private BootstrapDocument document(Door door) {
+    @Override
+public Optional<List<UserReport>> users(Door door) { return Optional.of(authority(document(door)).users()); }
+
+@Override
+public UserReport putUser(Door door, long session, String name, UserDocument user) { return authority(document(door)).put(name, user); }
+
+@Override
+public void deleteUser(Door door, long session, String name) { authority(document(door)).delete(name); }
+
+List<String> userNames() { return authorities.values().stream().flatMap(authority -> authority.users().stream()).map(UserReport::name).toList(); }
+
+private BootstrapDocument document(Door door) {
         BootstrapDocument document = documents.get(pod(door));
         if (document == null) {
             throw new NodeAdminException(door + " was not founded", 404);

@@ -1,5 +1,7 @@
 package dev.kvorum.charts.stand;
 
+import dev.kvorum.operator.users.UserActor;
+import dev.kvorum.operator.users.UserReconciler;
 import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.act.Actor;
 import dev.kvorum.operator.act.Announcer;
@@ -47,14 +49,14 @@ public final class StandOperator implements AutoCloseable {
     private final Leadership leadership;
     private final Operator operator;
     private final NodePoller poller;
-    private final LoadPoller load;
+    private final LoadPoller load; private final UserReconciler users; private final Sessions sessions = new Sessions();
 
     /**
      * Wires an operator to the API server at {@code url}, without starting it.
      *
      * @param namespace the only namespace to watch; empty for all
      */
-    StandOperator(StandSettings settings, String namespace, String url, NodeAdmin nodes) {
+    StandOperator(StandSettings settings, String namespace, String url, StandNodes nodes) {
         clusters = new ClusterMeter(meters);
         client = new KubernetesClientBuilder()
                 .withConfig(config(settings.pod(), url))
@@ -62,17 +64,17 @@ public final class StandOperator implements AutoCloseable {
         leadership = new Leadership(settings, meters, client, exits::incrementAndGet);
         poller = new NodePoller(nodes, settings);
         load = new LoadPoller(nodes);
-        var loop = loop(settings, nodes);
+        var api = new KubernetesApi(client, meters, leadership); users = new UserReconciler(client, new UserActor(api, nodes, sessions, leadership), settings);
         operator = new Operator(overrider -> {
             overrider
                     .withKubernetesClient(client)
                     .withCloseClientOnStop(false)
-                    .withMetrics(new OperatorMetrics(meters, clusters))
+                    .withMetrics(new OperatorMetrics(meters, clusters, users))
                     .withCacheSyncTimeout(Duration.ofSeconds(1));
             Wiring.configure(overrider);
         });
         operator.register(
-                new KVClusterReconciler(loop, poller, load, leadership),
+                new KVClusterReconciler(loop(settings, nodes, api), poller, load, leadership, users),
                 controller -> configure(controller, settings.resync(), namespace));
     }
 
@@ -90,9 +92,7 @@ public final class StandOperator implements AutoCloseable {
         }
     }
 
-    private ClusterLoop loop(StandSettings settings, NodeAdmin nodes) {
-        Api api = new KubernetesApi(client, meters, leadership);
-        var sessions = new Sessions();
+    private ClusterLoop loop(StandSettings settings, NodeAdmin nodes, Api api) {
         var site = new Site(settings.nodeImage(), new Blueprint.Site(settings.namespace(), settings.adminPort()));
         return new ClusterLoop(
                 new Observer(poller, settings, sessions, new Advisor(nodes, settings, load)),
@@ -154,7 +154,7 @@ public final class StandOperator implements AutoCloseable {
     @Override
     public void close() {
         leadership.onStop(new ShutdownEvent());
-        operator.stop();
+        users.stop();operator.stop();
         poller.stop();
         load.stop();
         leadership.onStopped(new ShutdownEvent());

@@ -7,10 +7,10 @@ import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One status condition of the cluster, in the usual form of Kubernetes.
+ * One status condition of a cluster or a user, in the usual form of Kubernetes.
  *
  * @param status {@code True}, {@code False} or {@code Unknown}
- * @param reason a CamelCase word from the fixed list in {@code docs/reference/conditions.md}
+ * @param reason a CamelCase word from a fixed list in {@code docs/reference}
  * @param lastTransitionTime when {@code status} last changed, in RFC 3339 format
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -1,5 +1,8 @@
 package dev.kvorum.operator.act;
 
+import dev.kvorum.crds.KVUser;
+import java.util.Optional;
+import io.fabric8.kubernetes.api.model.Secret;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.crds.KVCluster;
@@ -26,7 +29,7 @@ import jakarta.inject.Singleton;
  * counted in {@code kvorum_operator_writes_total}.
  */
 @Singleton
-public class KubernetesApi implements Api {
+public class KubernetesApi implements Api, UserApi {
 
     private final KubernetesClient client;
 
@@ -127,7 +130,13 @@ public class KubernetesApi implements Api {
         write(() -> client.resource(cluster).subresource("status").patch(applying(true)));
     }
 
-    private void write(Runnable request) {
+    @Override
+public void applyUserStatus(KVUser user) { write(() -> client.resource(user).subresource("status").patch(applying(true))); }
+
+@Override
+public Optional<Secret> secret(String namespace, String name) { return Optional.ofNullable(client.secrets().inNamespace(namespace).withName(name).get()); }
+
+private void write(Runnable request) {
         fence.during(() -> {
             writes.increment();
             request.run();

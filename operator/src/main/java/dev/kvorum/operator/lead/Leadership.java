@@ -109,7 +109,7 @@ public final class Leadership implements Fence {
         if (settings.leaderElection()) {
             tries.start();
             guard.start();
-        }
+        } else { listener.run(); }
     }
 
     /**

@@ -28,7 +28,10 @@ public final class NodeAdminException extends RuntimeException {
         this.code = code;
     }
 
-    /** Whether the cluster refused the request because another operator has opened a later session. */
+    /** The code in the node's error answer; empty if it has none. */
+public String code() { return code; }
+
+/** Whether the cluster refused the request because another operator has opened a later session. */
     public boolean isSuperseded() {
         return code.equals(SUPERSEDED);
     }

@@ -1,5 +1,6 @@
 package dev.kvorum.operator.reconcile;
 
+import java.util.function.Consumer;
 import dev.kvorum.crds.KVCluster;
 import dev.kvorum.crds.status.KVClusterStatus;
 import dev.kvorum.operator.act.Actor;
@@ -35,7 +36,7 @@ public final class ClusterLoop {
     private final Planner planner;
     private final Actor actor;
     private final Announcer announcer;
-    private final InstantSource clock;
+    private final InstantSource clock; private volatile Consumer<Observed> listener = _ -> {};
 
     public ClusterLoop(Observer observer, Planner planner, Actor actor, Announcer announcer, InstantSource clock) {
         this.observer = observer;
@@ -44,6 +45,9 @@ public final class ClusterLoop {
         this.announcer = announcer;
         this.clock = clock;
     }
+
+/** Sets the listener that gets what each pass has observed, once the pass has acted. It must not block. */
+public void onObserved(Consumer<Observed> told) { this.listener = told; }
 
     /**
      * Reconciles the KVCluster once: observes it, plans, carries out the plan, and writes status and events.
@@ -69,7 +73,7 @@ public final class ClusterLoop {
         }
         Plan plan = planner.plan(draft.after(estimated(seen)), clock.instant());
         Outcome outcome = perform(plan, seen);
-        tell(resource, seen, plan, outcome);
+        listener.accept(seen);tell(resource, seen, plan, outcome);
         observer.sample(seen, planner.situation(seen, plan));
         outcome.failure().ifPresent(failure -> {
             throw new PassFailedException(failure.message());

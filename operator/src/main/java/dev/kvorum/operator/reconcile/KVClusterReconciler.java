@@ -1,5 +1,6 @@
 package dev.kvorum.operator.reconcile;
 
+import dev.kvorum.operator.users.UserReconciler;
 import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.act.NotLeadingException;
 import dev.kvorum.operator.desired.ClusterRef;
@@ -50,11 +51,11 @@ public class KVClusterReconciler implements Reconciler<KVCluster> {
     private final ClusterLoop loop;
     private final NodePoller poller;
     private final LoadPoller load;
-    private final Leadership leadership;
+    private final Leadership leadership; private final UserReconciler users;
     private final Caches caches = new Caches();
 
     @Inject
-    public KVClusterReconciler(ClusterLoop loop, NodePoller poller, LoadPoller load, Leadership leadership) {
+    public KVClusterReconciler(ClusterLoop loop, NodePoller poller, LoadPoller load, Leadership leadership, UserReconciler users) { this.users = users;
         this.load = load;
         this.loop = loop;
         this.poller = poller;
@@ -83,8 +84,11 @@ public class KVClusterReconciler implements Reconciler<KVCluster> {
                 cluster -> answers.propagateEvent(new ResourceID(cluster.name(), cluster.namespace()));
         poller.onNews(wake);
         load.start(wake);
-        leadership.onLead(() ->
-                context.getPrimaryCache().list().map(ResourceID::fromResource).forEach(answers::propagateEvent));
+        loop.onObserved(users::onObserved);
+leadership.onLead(() -> {
+context.getPrimaryCache().list().map(ResourceID::fromResource).forEach(answers::propagateEvent);
+users.start(context.getControllerConfiguration().getEffectiveNamespaces(), context.getPrimaryCache()::get);
+});
         List<EventSource<?, KVCluster>> sources = new ArrayList<>();
         sources.add(answers);
         Stream.concat(Observer.WATCHED.stream(), Stream.of(Pod.class, PersistentVolumeClaim.class))

@@ -1,5 +1,6 @@
 package dev.kvorum.operator.reconcile;
 
+import dev.kvorum.operator.users.UserReconciler;
 import dev.kvorum.operator.act.ClusterMeter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
@@ -25,10 +26,10 @@ public class OperatorMetrics implements Metrics {
     private final Counter succeeded;
     private final Counter failed;
     private final Timer duration;
-    private final ClusterMeter clusters;
+    private final ClusterMeter clusters; private final UserReconciler users;
 
     @Inject
-    public OperatorMetrics(MeterRegistry meters, ClusterMeter clusters) {
+    public OperatorMetrics(MeterRegistry meters, ClusterMeter clusters, UserReconciler users) { this.users = users;
         this.clusters = clusters;
         this.succeeded = passes(meters, "succeeded");
         this.failed = passes(meters, "failed");
@@ -58,6 +59,8 @@ public class OperatorMetrics implements Metrics {
     @Override
     public void cleanupDone(ResourceID gone, Map<String, Object> metadata) {
         clusters.forget(gone.getNamespace().orElse(""), gone.getName());
+// Without a finalizer, the Java Operator SDK tells of a deletion only here.
+users.onDeleted(gone);
     }
 
     @Override

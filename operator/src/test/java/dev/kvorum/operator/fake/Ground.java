@@ -1,5 +1,7 @@
 package dev.kvorum.operator.fake;
 
+import java.util.function.Consumer;
+import dev.kvorum.operator.observe.Observed;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.crds.KVCluster;
@@ -144,7 +146,9 @@ public final class Ground {
                 cluster -> cluster.getMetadata().getAnnotations().put("kvorum.dev/" + name, text));
     }
 
-    /** The keys that pods mount. */
+    public void onObserved(Consumer<Observed> listener) { loop.onObserved(listener); }
+
+/** The keys that pods mount. */
     public KeySet keys() {
         return KeySet.read(ClusterSecrets.files(api.get(Secret.class, "demo-keys")))
                 .orElseThrow();

@@ -16,11 +16,11 @@ import java.util.List;
 
 /**
  * Creates the Kubernetes objects that every local cluster needs: namespaces, service accounts, the storage class, and
- * the CustomResourceDefinition of KVCluster.
+ * the CustomResourceDefinitions of KVCluster and KVUser.
  */
 public final class Groundwork {
 
-    private static final String DEFINITION = "/crds/kvclusters.kvorum.dev.yaml";
+    private static final List<String> DEFINITIONS = List.of("/crds/kvclusters.kvorum.dev.yaml", "/crds/kvusers.kvorum.dev.yaml");
 
     private Groundwork() {}
 
@@ -39,7 +39,7 @@ public final class Groundwork {
         if (agent.find("storageclasses.storage.k8s.io", "", "standard").isEmpty()) {
             agent.create("storageclasses.storage.k8s.io", storageClass());
         }
-        Json.parseDocuments(read(DEFINITION)).forEach(definition -> define(objects, definition));
+        DEFINITIONS.forEach(file -> define(objects, Json.parseDocuments(read(file)).getFirst()));
     }
 
     /**

@@ -13,12 +13,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Generates the reference page of the KVCluster resource from its CRD; {@link #main} writes the page into {@code
+ * Generates the reference pages of KVCluster and KVUser from their CRDs; {@link #main} writes them into {@code
  * docs/reference}.
  */
-final class KVClusterReference {
+final class ReferencePages {
 
     static final Path COMMITTED = Path.of("../docs/reference/kvcluster.md");
+static final Path USERS = Path.of("../docs/reference/kvuser.md");
 
     /** The remedy at the end of a message. One that begins with "use" names the allowed values, and so stays. */
     private static final Pattern REMEDY = Pattern.compile("; (?!use ).*");
@@ -39,14 +40,14 @@ final class KVClusterReference {
     private final StringBuilder page = new StringBuilder();
     private final Map<JsonNode, String> listsByItems = new HashMap<>();
 
-    private KVClusterReference() {}
+    private ReferencePages() {}
 
     static void main() throws IOException {
-        Files.writeString(COMMITTED, generated());
+        Files.writeString(COMMITTED, generated()); Files.writeString(USERS, generatedForUsers());
     }
 
     static String generated() {
-        var reference = new KVClusterReference();
+        var reference = new ReferencePages();
         JsonNode version = CrdYaml.committed().at("/spec/versions/0");
         reference.page.append("""
                 # KVCluster
@@ -56,17 +57,37 @@ final class KVClusterReference {
                 never `spec`.
 
                 """);
-        reference.columns(version);
-        JsonNode schema = version.at("/schema/openAPIV3Schema");
-        reference.fields("spec", schema.at("/properties/spec"), KVClusterReference::allowed);
-        reference.fields("status", schema.at("/properties/status"), (field, _) -> type(field.getValue()));
-        reference.page.append(ANNOTATIONS);
+        reference.describe("kvc", version);
+reference.page.append(ANNOTATIONS);
         reference.rules();
         return reference.page.toString();
     }
 
-    private void columns(JsonNode version) {
-        page.append("`kubectl get kvc` shows: ")
+    static String generatedForUsers() {
+var reference = new ReferencePages();
+JsonNode version = CrdYaml.committed(KVUser.CRD_RESOURCE).at("/spec/versions/0");
+        reference.page.append("""
+                # KVUser
+
+                Group `kvorum.dev`, version `v1alpha1`, short name `kvu`. Generated from the definition.
+                [Bindings](bindings.md) describes the user's Secret, its password and the condition `Ready`.
+                """);
+reference.describe("kvu", version);
+reference.page.append("\n## Rules\n\n");
+version.findValues("x-kubernetes-validations").stream().flatMap(JsonNode::valueStream)
+.forEach(rule -> reference.page.append("- ").append(rule.path("message").asText()).append('\n'));
+return reference.page.toString();
+}
+
+private void describe(String shortName, JsonNode version) {
+columns(shortName, version);
+        JsonNode schema = version.at("/schema/openAPIV3Schema");
+        fields("spec", schema.at("/properties/spec"), ReferencePages::allowed);
+        fields("status", schema.at("/properties/status"), (field, _) -> type(field.getValue()));
+        }
+
+private void columns(String shortName, JsonNode version) {
+        page.append("`kubectl get %s` shows: ".formatted(shortName))
                 .append(version.get("additionalPrinterColumns")
                         .valueStream()
                         .map(column -> column.get("name").asText())
