@@ -38,7 +38,12 @@ final class AuditLog {
      * @param outcome {@code ok}, or the code of an error
      */
     record Event(
-            @Nullable String user, String address, String door, String action, @Nullable String bucket, String outcome) {
+            @Nullable String user,
+            String address,
+            String door,
+            String action,
+            @Nullable String bucket,
+            String outcome) {
 
         static final String LOGIN = "login";
 

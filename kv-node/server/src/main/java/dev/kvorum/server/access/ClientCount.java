@@ -19,7 +19,8 @@ final class ClientCount {
 
     void publish(int open, long nowMs) {
         closedBySecond.headMap(Math.floorDiv(nowMs - RECENT_MS, 1_000)).clear();
-        count = open + closedBySecond.values().stream().mapToInt(Integer::intValue).sum();
+        count = open
+                + closedBySecond.values().stream().mapToInt(Integer::intValue).sum();
     }
 
     int count() {

@@ -40,7 +40,8 @@ public final class Doorkeeper {
      * @param clusterMs the cluster's clock, by which passwords end
      * @param nowMs a clock that never goes back
      */
-    public Doorkeeper(Supplier<Policy> policy, Supplier<@Nullable Users> users, LongSupplier clusterMs, LongSupplier nowMs) {
+    public Doorkeeper(
+            Supplier<Policy> policy, Supplier<@Nullable Users> users, LongSupplier clusterMs, LongSupplier nowMs) {
         this.policy = policy;
         this.users = users;
         this.clusterMs = clusterMs;
@@ -110,7 +111,8 @@ public final class Doorkeeper {
             return null;
         }
         return tokensByUser.compute(
-                user.name(), (name, known) -> known != null && known.perSecond() == rate ? known : new TokenBucket(rate));
+                user.name(),
+                (name, known) -> known != null && known.perSecond() == rate ? known : new TokenBucket(rate));
     }
 
     void onRateLimited() {

@@ -98,10 +98,15 @@ public final class Visitor {
     }
 
     /** Forgets any password. The principal is then the user of the client's certificate, or else anonymous. */
-    public Verdict withoutPassword() {
+    public void logOut() {
         if (shown != Shown.NOTHING && !(login instanceof Login.ByCertificate)) {
             become(Shown.NOTHING, null);
         }
+    }
+
+    /** The verdict on a request without a password, at a door where each request brings its own. */
+    public Verdict withoutPassword() {
+        logOut();
         Verdict now = verdict();
         askedAnonymously |= isAnonymous();
         return now;
@@ -228,7 +233,8 @@ public final class Visitor {
         failures++;
         become(Shown.INVALID, null);
         verdict();
-        keeper.audit(new AuditLog.Event(claimed, address, visitors.door(), AuditLog.Event.LOGIN, null, "unauthenticated"));
+        keeper.audit(
+                new AuditLog.Event(claimed, address, visitors.door(), AuditLog.Event.LOGIN, null, "unauthenticated"));
     }
 
     private Verdict judge() {

@@ -54,7 +54,11 @@ public final class Visitors {
             expel(beforeLogin.firstEntry().getKey(), "login_timeout");
         }
         plain.publish((int) open.stream().filter(Visitor::isPlainClient).count(), nowMs);
-        anonymous.publish((int) open.stream().filter(each -> each.isAnonymousClient(nowMs)).count(), nowMs);
+        anonymous.publish(
+                (int) open.stream()
+                        .filter(each -> each.isAnonymousClient(nowMs))
+                        .count(),
+                nowMs);
         keeper.sweep();
     }
 

@@ -4,6 +4,7 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.version.Sibling;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Lists and counts the keys of the slots whose home this node is, for {@code DBSIZE}, {@code INFO} and the Java
@@ -32,14 +33,14 @@ public interface HomeKeys {
      */
     Future<Answer> page(int bucket, long cursor, int most, Wanted wanted);
 
-    /** Counts the keys of the slots {@code first} to {@code last}. */
-    Future<Answer> count(int bucket, int first, int last);
+    /** Counts the keys of the slots {@code first} to {@code last} that pass a test, on another thread. */
+    Future<Answer> count(int bucket, int first, int last, Predicate<byte[]> counted);
 
     /** Like {@link #count} for all slots, but reads only a bounded sample: exact for few keys, else an estimate. */
-    Future<Answer> estimate(int bucket);
+    Future<Answer> estimate(int bucket, Predicate<byte[]> counted);
 
     /** Estimates the keys of the whole cluster from a bounded sample of the slots that this node holds. */
-    Future<Answer> estimateCluster(int bucket);
+    Future<Answer> estimateCluster(int bucket, Predicate<byte[]> counted);
 
     /**
      * A filter that selects the keys which a scan returns, such as those that match a pattern. Called on the thread

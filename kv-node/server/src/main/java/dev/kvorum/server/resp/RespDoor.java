@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp;
 
+import dev.kvorum.server.access.Visitors;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.GatedRequests;
@@ -39,6 +40,7 @@ public final class RespDoor {
     private final Vertx vertx;
     private final Commands commands;
     private final RespLoop loop;
+    private final Visitors visitors;
     private final List<NetServer> servers = new CopyOnWriteArrayList<>();
 
     /**
@@ -49,6 +51,7 @@ public final class RespDoor {
      */
     public RespDoor(Vertx vertx, DoorSettings config, GatedRequests requests, NodeView node, RequestMeter meter) {
         this.vertx = vertx;
+        this.visitors = node.access().visitors("resp");
         this.commands = new Commands(node, vertx);
         this.loop = new RespLoop(vertx, config, requests, commands, meter);
     }
@@ -60,7 +63,7 @@ public final class RespDoor {
      * @return the port, or the failure to listen, such as an address in use
      */
     public Future<Integer> listen(String host, int port) {
-        loop.start();
+        loop.start(visitors);
         return open(host, port, this::onNodeClient);
     }
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -88,24 +89,26 @@ public final class HomeScan implements HomeKeys {
     }
 
     @Override
-    public Future<Answer> count(int bucket, int first, int last) {
-        return onWorker(() -> count(new HomeEntries(storage, isHome, first, last + 1), bucket, Long.MAX_VALUE));
+    public Future<Answer> count(int bucket, int first, int last, Predicate<byte[]> counted) {
+        return onWorker(
+                () -> count(new HomeEntries(storage, isHome, first, last + 1), bucket, counted, Long.MAX_VALUE));
     }
 
     @Override
-    public Future<Answer> estimate(int bucket) {
-        return onWorker(() -> estimate(bucket, isHome, slots(isHome, Slots.COUNT)));
+    public Future<Answer> estimate(int bucket, Predicate<byte[]> counted) {
+        return onWorker(() -> estimate(bucket, counted, isHome, slots(isHome, Slots.COUNT)));
     }
 
     @Override
-    public Future<Answer> estimateCluster(int bucket) {
-        return onWorker(() -> estimate(bucket, isHeld, Slots.COUNT));
+    public Future<Answer> estimateCluster(int bucket, Predicate<byte[]> counted) {
+        return onWorker(() -> estimate(bucket, counted, isHeld, Slots.COUNT));
     }
 
     /** Counts the first objects of the sampled slots, and scales the result to so many slots. */
-    private Counted estimate(int bucket, IntPredicate isSampled, long slots) throws IOException {
+    private Counted estimate(int bucket, Predicate<byte[]> counted, IntPredicate isSampled, long slots)
+            throws IOException {
         HomeEntries entries = new HomeEntries(storage, isSampled, 0, Slots.COUNT);
-        Counted sample = count(entries, bucket, SAMPLE_MOST);
+        Counted sample = count(entries, bucket, counted, SAMPLE_MOST);
         Scan.Entry unread = entries.peek();
         long read = Math.max(1, slots(isSampled, unread == null ? Slots.COUNT : unread.slot() + 1));
         return new Counted(sample.keys() * slots / read, sample.expiring() * slots / read);
@@ -115,7 +118,8 @@ public final class HomeScan implements HomeKeys {
         return IntStream.range(0, end).filter(chosen).count();
     }
 
-    private Counted count(HomeEntries entries, int bucket, long objectsMost) throws IOException {
+    private Counted count(HomeEntries entries, int bucket, Predicate<byte[]> counted, long objectsMost)
+            throws IOException {
         long nowMs = node.clusterMs();
         long keys = 0;
         long[] expiring = new long[1];
@@ -125,7 +129,7 @@ public final class HomeScan implements HomeKeys {
         };
         long objects = 0;
         for (Scan.Entry entry = entries.peek(); entry != null && objects++ < objectsMost; entry = entries.peek()) {
-            keys += isWanted(entry, bucket, nowMs, all) ? 1 : 0;
+            keys += counted.test(entry.key()) && isWanted(entry, bucket, nowMs, all) ? 1 : 0;
             entries.skip();
         }
         return new Counted(keys, expiring[0]);

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,19 +75,22 @@ public final class FakeKeys implements HomeKeys {
     }
 
     @Override
-    public Future<Answer> count(int bucket, int first, int last) {
+    public Future<Answer> count(int bucket, int first, int last, Predicate<byte[]> counted) {
         fullCounts.incrementAndGet();
-        return estimate(bucket);
+        return estimate(bucket, counted);
     }
 
     @Override
-    public Future<Answer> estimateCluster(int bucket) {
-        return estimate(bucket);
+    public Future<Answer> estimateCluster(int bucket, Predicate<byte[]> counted) {
+        return estimate(bucket, counted);
     }
 
     @Override
-    public Future<Answer> estimate(int bucket) {
+    public Future<Answer> estimate(int bucket, Predicate<byte[]> counted) {
         Failed failed = failure;
-        return Future.succeededFuture(failed == null ? new Answer.Counted(keys.size(), 0) : new Answer.Refused(failed));
+        long count = keys.stream()
+                .filter(key -> counted.test(key.getBytes(StandardCharsets.UTF_8)))
+                .count();
+        return Future.succeededFuture(failed == null ? new Answer.Counted(count, 0) : new Answer.Refused(failed));
     }
 }

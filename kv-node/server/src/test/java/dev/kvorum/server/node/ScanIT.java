@@ -89,8 +89,9 @@ class ScanIT {
                 1,
                 Objects.requireNonNull(node.founded()).rowOf(slot).epoch(),
                 new ScanMessage.Wanted(0, key, ScanPosition.before(slot), 10));
-        var counted =
-                new HomeScan(vertx, node.store(), view).count(0, slot, slot).await();
+        var counted = new HomeScan(vertx, node.store(), view)
+                .count(0, slot, slot, any -> true)
+                .await();
         var listed = new ReplicaKeys(view, node.store())
                 .read(new StoreRead(node.store().identity().nodeId(), ask, slot + 1, ScanConfig.STANDARD));
         return List.of(

@@ -257,7 +257,7 @@ class RespDoorIT {
         says("FLY away", "-ERR unknown command 'FLY'; COMMAND LIST names those that are there\r\n");
         says("GET", "-ERR wrong number of arguments for 'get' command\r\n");
         says("SELECT 1", "-ERR DB index is out of range; there is only database 0\r\n");
-        says("AUTH secret", "-ERR AUTH is not available: this release has no users and accepts every connection\r\n");
+        says("AUTH secret", "-ERR AUTH is not available: this cluster has no users\r\n");
         says("CONFIG SET save x", "-ERR only CONFIG GET is available: a node is set by its kv-node.yaml\r\n");
         says(
                 "CLUSTER FORGET x",
@@ -369,7 +369,7 @@ class RespDoorIT {
 
     @Test
     void theTableDescribesItself() {
-        says("COMMAND COUNT", ":44\r\n");
+        says("COMMAND COUNT", ":45\r\n");
         String unused = "*0\r\n".repeat(4);
         says(
                 "COMMAND INFO get nope",

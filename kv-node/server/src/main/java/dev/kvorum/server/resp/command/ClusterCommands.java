@@ -10,6 +10,8 @@ import dev.kvorum.server.door.Identity;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.resp.command.SlotView.Master;
 import dev.kvorum.server.resp.connection.Arguments;
+import dev.kvorum.server.resp.connection.Need;
+import dev.kvorum.server.resp.connection.Needs;
 import dev.kvorum.server.resp.connection.PendingReply;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.scan.HomeWalkers;
@@ -29,8 +31,10 @@ import java.util.function.BiFunction;
  */
 final class ClusterCommands {
 
-    private static final List<String> SUBCOMMANDS =
-            List.of("slots", "shards", "nodes", "info", "myid", "keyslot", "countkeysinslot");
+    static final Needs CLUSTER = Needs.of(Need.LOGIN)
+            .with(Need.LOGIN, "slots", "shards", "nodes", "info", "myid", "keyslot")
+            .with(Need.LIST, "countkeysinslot");
+
     private static final Reply NOTHING = out -> out.array(0);
 
     private final NodeView node;
@@ -53,13 +57,13 @@ final class ClusterCommands {
                 withView(connection, Reply.bulk(""), ClusterCommands::nodes);
             }
             case "info 0" -> {
-                String text = info(connection.client());
+                String text = info(connection);
                 connection.reply(Reply.verbatim(text));
             }
             case "myid 0" -> connection.reply(Reply.bulk(id(connection.client()).toString()));
             case "keyslot 1" -> connection.reply(Reply.number(Slots.slotOf(arguments.bytes(2))));
             case "countkeysinslot 1" -> keyspace.countKeysInSlot(connection, arguments);
-            default -> throw Refusal.subcommand("cluster", subcommand, SUBCOMMANDS);
+            default -> throw CLUSTER.refusal(arguments);
         }
     }
 
@@ -165,10 +169,11 @@ final class ClusterCommands {
         return Reply.verbatim(text);
     }
 
-    private String info(RespClient client) {
+    private String info(RespConnection connection) {
+        RespClient client = connection.client();
         CurrentRing founded = node.founded();
         int assigned = founded == null ? 0 : Slots.COUNT;
-        int served = founded == null ? 0 : servedSlots(founded);
+        int served = founded == null ? 0 : servedSlots(founded, connection);
         Ring ring = founded == null ? null : founded.ring();
         int nodes = ring == null ? 0 : client.endpoint() == null ? ring.nodes().size() : 1;
         long epoch = ring == null ? 0 : client.endpoint() == null ? ring.epoch() : 1;
@@ -187,14 +192,15 @@ final class ClusterCommands {
 
     /**
      * Counts the slots that can serve requests: those with enough live replicas for the consistency levels of the
-     * default bucket.
+     * principal's default bucket.
      */
-    private int servedSlots(CurrentRing founded) {
+    private int servedSlots(CurrentRing founded, RespConnection connection) {
         if (node.standing().state() != NodeStanding.State.READY) {
             return 0;
         }
         Ring ring = founded.ring();
-        int needed = founded.defaultBucket().levels().replicas();
+        CurrentRing.Bucket own = KeyCommands.bucketOf(connection, founded);
+        int needed = (own == null ? founded.defaultBucket() : own).levels().replicas();
         int served = 0;
         for (int shard = 0; shard < ring.shards(); shard++) {
             if (node.liveReplicas(shard) >= needed) {

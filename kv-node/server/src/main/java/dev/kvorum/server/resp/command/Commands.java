@@ -1,12 +1,15 @@
 package dev.kvorum.server.resp.command;
 
 import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.resp.connection.Admission;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.Command.Handler;
 import dev.kvorum.server.resp.connection.Command.Keys;
 import dev.kvorum.server.resp.connection.CommandTable;
 import dev.kvorum.server.resp.connection.Interpreter;
+import dev.kvorum.server.resp.connection.Need;
+import dev.kvorum.server.resp.connection.Needs;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.Refusal;
 import io.vertx.core.Vertx;
@@ -59,16 +62,17 @@ public final class Commands implements Interpreter {
 
     private static List<Command> ofConnection(ConnectionCommands connection) {
         return List.of(
-                of("hello", -1, "Chooses the protocol version.", connection::hello),
-                of("auth", -2, "Is refused: this release knows no users.", connection::auth),
+                open("hello", -1, "Chooses the protocol version, and may log in.", connection::hello),
+                open("auth", -2, "Logs in.", connection::auth),
+                keyless("acl", -2, ConnectionCommands.ACL, "Names the user of the connection.", connection::acl),
                 of("ping", -1, "Answers PONG, or its argument.", connection::ping),
                 of("echo", 2, "Answers its argument.", connection::echo),
                 of("select", 2, "Accepts database 0, the only one.", connection::select),
-                of("quit", -1, "Closes the connection.", connection::quit),
-                of("reset", 1, "Takes the connection back to its first state.", connection::reset),
+                open("quit", -1, "Closes the connection.", connection::quit),
+                open("reset", 1, "Logs out, and takes the connection back to its first state.", connection::reset),
                 of("readonly", 1, "Changes nothing: every node answers every key.", connection::accept),
                 of("readwrite", 1, "Changes nothing: every node answers every key.", connection::accept),
-                of("client", -2, "Shows and names connections.", connection::client));
+                keyless("client", -2, ConnectionCommands.CLIENT, "Shows and names connections.", connection::client));
     }
 
     private static List<Command> ofTransactions(Transactions transactions, Scripts scripts) {
@@ -84,11 +88,16 @@ public final class Commands implements Interpreter {
 
     private static List<Command> ofServer(ServerCommands server, ClusterCommands cluster) {
         return List.of(
-                of("command", -1, "Describes the commands of this server.", server::command),
+                keyless(
+                        "command",
+                        -1,
+                        ServerCommands.COMMAND,
+                        "Describes the commands of this server.",
+                        server::command),
                 of("info", -1, "Shows figures of this node.", server::info),
                 of("config", -2, "Shows the settings that Redis clients ask for.", server::config),
                 of("time", 1, "Shows this node's clock.", server::time),
-                of("cluster", -2, "Shows who is home of which slots.", cluster::cluster));
+                keyless("cluster", -2, ClusterCommands.CLUSTER, "Shows who is home of which slots.", cluster::cluster));
     }
 
     private static List<Command> ofKeyspace(KeyspaceCommands keyspace) {
@@ -114,8 +123,8 @@ public final class Commands implements Interpreter {
                 write("setnx", 3, Keys.ONE, "Writes a value where there is none.", keys::setnx),
                 write("setex", 4, Keys.ONE, "Writes a value that expires after seconds.", keys::setex),
                 write("psetex", 4, Keys.ONE, "Writes a value that expires after milliseconds.", keys::psetex),
-                write("getset", 3, Keys.ONE, "Writes a value and answers the one before.", keys::getset),
-                write("getdel", 2, Keys.ONE, "Deletes a value and answers it.", keys::getdel),
+                revealing("getset", 3, "Writes a value and answers the one before.", keys::getset),
+                revealing("getdel", 2, "Deletes a value and answers it.", keys::getdel),
                 write("mset", -3, Keys.PAIRS, "Writes several values, each on its own.", keys::mset),
                 write("del", -2, Keys.ALL, "Deletes keys.", keys::del),
                 write("unlink", -2, Keys.ALL, "Deletes keys.", keys::del));
@@ -123,16 +132,16 @@ public final class Commands implements Interpreter {
 
     private static List<Command> changes(CounterCommands counters) {
         return List.of(
-                write("append", 3, Keys.ONE, "Appends to a value.", counters::append),
-                write("incr", 2, Keys.ONE, "Adds one to a number.", counters::incr),
-                write("incrby", 3, Keys.ONE, "Adds to a number.", counters::incrby),
-                write("decr", 2, Keys.ONE, "Takes one from a number.", counters::decr),
-                write("decrby", 3, Keys.ONE, "Takes from a number.", counters::decrby));
+                revealing("append", 3, "Appends to a value.", counters::append),
+                revealing("incr", 2, "Adds one to a number.", counters::incr),
+                revealing("incrby", 3, "Adds to a number.", counters::incrby),
+                revealing("decr", 2, "Takes one from a number.", counters::decr),
+                revealing("decrby", 3, "Takes from a number.", counters::decrby));
     }
 
     private static List<Command> expiries(ExpiryCommands expiry) {
         return List.of(
-                write("getex", -2, Keys.ONE, "Reads a value and sets its expiry.", expiry::getex),
+                revealing("getex", -2, "Reads a value and sets its expiry.", expiry::getex),
                 write("expire", -3, Keys.ONE, "Lets a value expire after seconds.", expiry::expire),
                 write("pexpire", -3, Keys.ONE, "Lets a value expire after milliseconds.", expiry::pexpire),
                 write("expireat", -3, Keys.ONE, "Lets a value expire at a second.", expiry::expireAt),
@@ -148,22 +157,43 @@ public final class Commands implements Interpreter {
         return table;
     }
 
+    CommandTable refused() {
+        return refused;
+    }
+
     @Override
     public void run(RespConnection connection, Arguments arguments) {
         Command command = arguments.find(table);
         command = command == null ? arguments.find(refused) : command;
         if (command == null) {
             unknown(connection, arguments);
-        } else if (!command.accepts(arguments.count())) {
+            return;
+        }
+        requirePrincipal(command, connection, arguments);
+        if (!command.accepts(arguments.count())) {
             throw new Refusal("ERR wrong number of arguments for '" + command.name() + "' command");
         } else if (isKeylessAndLarge(command, arguments)) {
             throw new Refusal(
                     "ERR value_too_large a command without keys has at most " + KEYLESS_MOST_BYTES + " bytes");
         } else if (connection.client().isInTransaction() && !mayRunInTransaction(command)) {
             throw Transactions.refusal();
-        } else if (command.keys().first() == 0 || !redirects.redirect(connection, arguments)) {
+        }
+        Permissions.require(command.needs().given(arguments), command.keys(), connection, arguments);
+        if (command.keys().first() == 0 || !redirects.redirect(connection, arguments)) {
             connection.client().onCommand(command.name());
             command.handler().run(connection, arguments);
+        }
+    }
+
+    private static void requirePrincipal(Command command, RespConnection connection, Arguments arguments) {
+        boolean isOpen = command.needs().alone() == Need.NOTHING;
+        if (!connection.admission().isAdmitted()
+                && (!isOpen || connection.visitor().lacksTls())) {
+            throw new Refusal(connection.admission().refusal(command.name()));
+        }
+        if (isOpen && ConnectionCommands.isLogin(command, arguments)) {
+            // If the login is malformed, the commands behind it must not run as the former principal.
+            connection.visitor().awaitPassword();
         }
     }
 
@@ -193,7 +223,8 @@ public final class Commands implements Interpreter {
             connection.refuseAndEnd("ERR Protocol error: this port speaks RESP, not HTTP");
             return;
         }
-        throw new Refusal(unknown(name));
+        Admission admission = connection.admission();
+        throw new Refusal(admission.isAdmitted() ? unknown(name) : admission.refusal("unknown command"));
     }
 
     private static String unknown(String name) {
@@ -202,18 +233,30 @@ public final class Commands implements Interpreter {
     }
 
     private static Command of(String name, int arity, String summary, Handler handler) {
-        return new Command(name, arity, ANYTIME, Keys.NONE, "connection", summary, handler);
+        return keyless(name, arity, Needs.of(Need.LOGIN), summary, handler);
+    }
+
+    private static Command open(String name, int arity, String summary, Handler handler) {
+        return keyless(name, arity, Needs.of(Need.NOTHING), summary, handler);
+    }
+
+    private static Command keyless(String name, int arity, Needs needs, String summary, Handler handler) {
+        return new Command(name, arity, ANYTIME, Keys.NONE, needs, "connection", summary, handler);
     }
 
     private static Command walk(String name, int arity, String summary, Handler handler) {
-        return new Command(name, arity, WALK, Keys.NONE, "generic", summary, handler);
+        return new Command(name, arity, WALK, Keys.NONE, Needs.of(Need.LIST), "generic", summary, handler);
     }
 
     private static Command read(String name, int arity, Keys keys, String summary, Handler handler) {
-        return new Command(name, arity, READ, keys, "string", summary, handler);
+        return new Command(name, arity, READ, keys, Needs.of(Need.READ), "string", summary, handler);
     }
 
     private static Command write(String name, int arity, Keys keys, String summary, Handler handler) {
-        return new Command(name, arity, WRITE, keys, "string", summary, handler);
+        return new Command(name, arity, WRITE, keys, Needs.of(Need.WRITE), "string", summary, handler);
+    }
+
+    private static Command revealing(String name, int arity, String summary, Handler handler) {
+        return new Command(name, arity, WRITE, Keys.ONE, Needs.of(Need.READ_AND_WRITE), "string", summary, handler);
     }
 }

@@ -1,13 +1,17 @@
 package dev.kvorum.server.resp.command;
 
+import dev.kvorum.server.resp.connection.Admission;
 import dev.kvorum.server.resp.connection.Arguments;
+import dev.kvorum.server.resp.connection.Command;
+import dev.kvorum.server.resp.connection.Need;
+import dev.kvorum.server.resp.connection.Needs;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespClient;
 import dev.kvorum.server.resp.wire.RespWriter;
-import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Commands about the connection itself. */
 final class ConnectionCommands {
@@ -15,45 +19,72 @@ final class ConnectionCommands {
     /** The Redis release that is shown to clients. Some of them choose by it which commands they use. */
     static final String REDIS_VERSION = "7.2.0";
 
-    private static final List<String> SUBCOMMANDS = List.of("id", "getname", "setname", "setinfo", "info", "list");
-    private static final String NO_USERS =
-            "ERR AUTH is not available: this release has no users and accepts every connection";
+    static final Needs CLIENT =
+            Needs.of(Need.LOGIN).with(Need.LOGIN, "id", "getname", "setname", "setinfo", "info", "list");
+    static final Needs ACL = Needs.of(Need.LOGIN).with(Need.LOGIN, "whoami");
+
+    /** Where the values of the options {@code AUTH} and {@code SETNAME} begin; 0 for one that is absent. */
+    private record HelloOptions(int userAt, int nameAt) {
+
+        static HelloOptions of(Arguments arguments) {
+            int userAt = 0;
+            int nameAt = 0;
+            int at = 2;
+            while (at < arguments.count()) {
+                if (arguments.word(at).equals("auth") && at + 2 < arguments.count()) {
+                    userAt = at + 1;
+                    at += 3;
+                } else if (arguments.word(at).equals("setname") && at + 1 < arguments.count()) {
+                    nameAt = at + 1;
+                    at += 2;
+                } else {
+                    // The word is not quoted, because it may be a misplaced password.
+                    throw Refusal.syntax(
+                            "an option of HELLO is unknown or not complete; use AUTH user password or SETNAME name");
+                }
+            }
+            return new HelloOptions(userAt, nameAt);
+        }
+    }
+
+    /** Whether the client means to log in with this command, even if it is malformed. */
+    static boolean isLogin(Command command, Arguments arguments) {
+        return command.name().equals("auth")
+                || (command.name().equals("hello")
+                        && IntStream.range(1, arguments.count())
+                                .anyMatch(at -> arguments.word(at).equals("auth")
+                                        && !arguments.word(at - 1).equals("setname")));
+    }
 
     void hello(RespConnection connection, Arguments arguments) {
         RespClient client = connection.client();
-        int version = client.version();
-        int next = 1;
-        if (arguments.count() > 1) {
-            String wanted = arguments.text(1);
-            if (!wanted.equals("2") && !wanted.equals("3")) {
-                throw new Refusal("NOPROTO unsupported protocol version " + arguments.shown(1) + "; use 2 or 3");
-            }
-            version = Integer.parseInt(wanted);
-            next = 2;
+        int version = arguments.count() == 1 ? client.version() : version(arguments);
+        HelloOptions options = HelloOptions.of(arguments);
+        Admission admission = connection.admission();
+        int userAt = options.userAt();
+        if (userAt > 0 && !admission.logIn(arguments.text(userAt), arguments.bytes(userAt + 1))) {
+            return;
         }
-        while (next < arguments.count()) {
-            next = helloOption(connection, arguments, next);
+        if (!admission.isAdmitted()) {
+            throw new Refusal(admission.refusal("hello"));
         }
-        int chosen = version;
+        if (options.nameAt() > 0) {
+            client.setName(arguments.text(options.nameAt()));
+        }
         connection.reply(out -> {
             // Switch the RESP version only when this reply is written. Replies to earlier commands may still be
             // pending, and must use the old version.
-            client.chooseVersion(chosen);
+            client.chooseVersion(version);
             greeting(client, out);
         });
     }
 
-    private static int helloOption(RespConnection connection, Arguments arguments, int at) {
-        String option = arguments.word(at);
-        if (option.equals("auth") && at + 2 < arguments.count()) {
-            throw new Refusal(NO_USERS);
+    private static int version(Arguments arguments) {
+        String wanted = arguments.text(1);
+        if (!wanted.equals("2") && !wanted.equals("3")) {
+            throw new Refusal("NOPROTO unsupported protocol version " + arguments.shown(1) + "; use 2 or 3");
         }
-        if (option.equals("setname") && at + 1 < arguments.count()) {
-            connection.client().setName(arguments.text(at + 1));
-            return at + 2;
-        }
-        throw Refusal.syntax(
-                "option " + arguments.shown(at) + " of HELLO is unknown or not complete; use SETNAME name");
+        return Integer.parseInt(wanted);
     }
 
     private static void greeting(RespClient client, RespWriter out) {
@@ -75,7 +106,20 @@ final class ConnectionCommands {
     }
 
     void auth(RespConnection connection, Arguments arguments) {
-        connection.reply(Reply.error(NO_USERS));
+        if (arguments.count() > 3) {
+            throw Refusal.syntax("use AUTH [user] password");
+        }
+        String name = arguments.count() == 3 ? arguments.text(1) : null;
+        if (connection.admission().logIn(name, arguments.bytes(arguments.count() - 1))) {
+            connection.reply(Reply.OK);
+        }
+    }
+
+    void acl(RespConnection connection, Arguments arguments) {
+        if (arguments.count() > 2) {
+            throw ACL.refusal(arguments);
+        }
+        connection.reply(Reply.bulk(connection.userName()));
     }
 
     void ping(RespConnection connection, Arguments arguments) {
@@ -107,6 +151,7 @@ final class ConnectionCommands {
 
     void reset(RespConnection connection, Arguments arguments) {
         connection.client().leaveTransaction();
+        connection.visitor().logOut();
         connection.reply(out -> {
             connection.client().reset();
             out.simple("RESET");
@@ -129,14 +174,15 @@ final class ConnectionCommands {
                 connection.reply(Reply.OK);
             }
             case "info 0" -> connection.reply(Reply.verbatim(connection.clientLine() + '\n'));
-            case "list 0" ->
-                connection.reply(
-                        Reply.verbatim(lines(List.copyOf(connection.loop().connections()))));
-            default -> throw Refusal.subcommand("client", subcommand, SUBCOMMANDS);
+            case "list 0" -> connection.reply(Reply.verbatim(linesOfUser(connection)));
+            default -> throw CLIENT.refusal(arguments);
         }
     }
 
-    private static String lines(List<RespConnection> connections) {
-        return connections.stream().map(RespConnection::clientLine).collect(Collectors.joining("\n", "", "\n"));
+    private static String linesOfUser(RespConnection asking) {
+        return asking.loop().connections().stream()
+                .filter(other -> other.userName().equals(asking.userName()))
+                .map(RespConnection::clientLine)
+                .collect(Collectors.joining("\n", "", "\n"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.command;
 
+import dev.kvorum.core.access.User;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
@@ -7,11 +8,14 @@ import dev.kvorum.core.version.Kind;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.resp.connection.Arguments;
+import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.KeyShape;
 import dev.kvorum.server.resp.connection.ManyKeysReply;
+import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.Refusal;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Commands that read and write values. Each key of a command is read or written by a request of its own. So, unlike in
@@ -31,15 +35,28 @@ final class KeyCommands {
         this.node = node;
     }
 
-    /** The cluster's default bucket, which holds the keys of all Redis clients. */
-    CurrentRing.Bucket bucket() {
+    /** The principal's default bucket, which holds the keys of all its commands. */
+    CurrentRing.Bucket bucket(RespConnection connection) {
         CurrentRing founded = node.founded();
         if (founded == null) {
             String reason = node.standing().reason();
             throw new Refusal(
                     "LOADING starting " + (reason == null ? "this node is not part of a cluster yet" : reason));
         }
-        return founded.defaultBucket();
+        CurrentRing.Bucket bucket = bucketOf(connection, founded);
+        if (bucket == null) {
+            throw new Refusal("ERR bucket_unknown the default bucket of user " + connection.userName()
+                    + " does not exist; create it");
+        }
+        return bucket;
+    }
+
+    /** Like {@link #bucket}, but null if the bucket does not exist. */
+    static CurrentRing.@Nullable Bucket bucketOf(RespConnection connection, CurrentRing founded) {
+        User user = connection.visitor().user();
+        return user == null
+                ? founded.defaultBucket()
+                : founded.bucket(user.rights().defaultBucket());
     }
 
     void get(RespConnection connection, Arguments arguments) {
@@ -72,6 +89,9 @@ final class KeyCommands {
 
     void set(RespConnection connection, Arguments arguments) {
         SetOptions options = SetOptions.of(arguments, 3);
+        if (options.answersOld()) {
+            Permissions.require(Need.READ_AND_WRITE, Command.Keys.ONE, connection, arguments);
+        }
         KeyShape shape = options.answersOld() ? KeyShape.VALUE : KeyShape.OK_OR_NULL;
         put(connection, arguments, 2, options.expiry(), options.condition(), shape);
     }
@@ -98,7 +118,7 @@ final class KeyCommands {
         if (arguments.count() % 2 == 0) {
             throw new Refusal("ERR wrong number of arguments for 'mset' command");
         }
-        CurrentRing.Bucket bucket = bucket();
+        CurrentRing.Bucket bucket = bucket(connection);
         for (int key = 1; key < arguments.count(); key += 2) {
             arguments.checkPair(key);
         }
@@ -111,6 +131,7 @@ final class KeyCommands {
         Operation[] writes = new Operation[keys.length];
         Arrays.setAll(keys, i -> arguments.bytes(2 * i + 1));
         Arrays.setAll(writes, i -> i == 0 ? first : plainPut(arguments.bytes(2 * i + 2)));
+        connection.visitor().chargeTokens(keys.length - 1);
         connection.submitAll(new ManyKeysReply(connection, bucket, ManyKeysReply.Total.OK, keys, writes));
     }
 
@@ -119,7 +140,7 @@ final class KeyCommands {
     }
 
     void one(RespConnection connection, Arguments arguments, Operation operation, KeyShape shape) {
-        CurrentRing.Bucket bucket = bucket();
+        CurrentRing.Bucket bucket = bucket(connection);
         connection.submit(bucket, arguments.key(1), operation, shape);
     }
 
@@ -130,7 +151,7 @@ final class KeyCommands {
             Expiry expiry,
             Condition condition,
             KeyShape shape) {
-        CurrentRing.Bucket bucket = bucket();
+        CurrentRing.Bucket bucket = bucket(connection);
         byte[] key = arguments.key(1);
         byte[] value = arguments.value(valueAt, key.length);
         Operation put = new Operation.Put(Kind.BYTES, CONTENT_TYPE, value, expiry, condition);
@@ -138,7 +159,7 @@ final class KeyCommands {
     }
 
     private void many(RespConnection connection, Arguments arguments, Operation operation, ManyKeysReply.Total total) {
-        CurrentRing.Bucket bucket = bucket();
+        CurrentRing.Bucket bucket = bucket(connection);
         for (int key = 1; key < arguments.count(); key++) {
             arguments.checkKey(key);
         }
@@ -149,6 +170,7 @@ final class KeyCommands {
         Operation[] operations = new Operation[keys.length];
         Arrays.setAll(keys, i -> arguments.bytes(i + 1));
         Arrays.fill(operations, operation);
+        connection.visitor().chargeTokens(keys.length - 1);
         connection.submitAll(new ManyKeysReply(connection, bucket, total, keys, operations));
     }
 }

@@ -3,18 +3,19 @@ package dev.kvorum.server.resp.command;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Slots;
-import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.HomeKeys;
 import dev.kvorum.server.door.HomeKeys.Answer;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.PendingReply;
 import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.scan.ByVisibleKeys;
 import dev.kvorum.server.resp.scan.ClusterWalk;
 import dev.kvorum.server.resp.scan.HomeWalkers;
 import dev.kvorum.server.resp.scan.ScanCursor;
 import dev.kvorum.server.resp.scan.ScanOptions;
 import dev.kvorum.server.resp.scan.ScanPages;
+import dev.kvorum.server.resp.scan.VisibleKeys;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
@@ -29,9 +30,11 @@ import java.util.List;
  */
 final class KeyspaceCommands {
 
+    private static final int SCANNING_PRINCIPALS = 16;
+
     private final NodeView node;
     private final KeyCommands keys;
-    private final ScanPages pages = new ScanPages();
+    private final ByVisibleKeys<ScanPages> pages = new ByVisibleKeys<>(SCANNING_PRINCIPALS, any -> new ScanPages());
 
     KeyspaceCommands(NodeView node, KeyCommands keys) {
         this.node = node;
@@ -51,11 +54,13 @@ final class KeyspaceCommands {
     }
 
     private void count(RespConnection connection, int first, int last) {
-        CurrentRing.Bucket bucket = keys.bucket();
+        VisibleKeys visible = visible(connection);
         answer(
                 connection,
                 connection.client().endpoint() == null
-                        ? node.homeKeys().count(bucket.number(), first, last).map(KeyspaceCommands::reply)
+                        ? node.homeKeys()
+                                .count(visible.bucket().number(), first, last, visible::contains)
+                                .map(KeyspaceCommands::reply)
                         : walk(connection).count(first, last).map(Reply::number));
     }
 
@@ -96,8 +101,10 @@ final class KeyspaceCommands {
     }
 
     private void scanHome(RespConnection connection, long cursor, ScanOptions options) {
-        int bucket = keys.bucket().number();
-        HomeKeys.Wanted wanted = (key, newest) -> options.wantsKey(key) && options.wantsValue(newest);
+        VisibleKeys visible = visible(connection);
+        int bucket = visible.bucket().number();
+        HomeKeys.Wanted wanted =
+                (key, newest) -> visible.contains(key) && options.wantsKey(key) && options.wantsValue(newest);
         answer(
                 connection,
                 node.homeKeys().page(bucket, cursor, options.count(), wanted).map(KeyspaceCommands::reply));
@@ -105,12 +112,20 @@ final class KeyspaceCommands {
 
     private void scanCluster(RespConnection connection, ScanCursor cursor, ScanOptions options) {
         ClusterWalk walk = walk(connection);
-        answer(connection, pages.page(walk, cursor, options.listed()).compose(page -> chosen(page, options, walk)));
+        answer(
+                connection,
+                pages.of(walk.visible())
+                        .page(walk, cursor, options.listed())
+                        .compose(page -> chosen(page, options, walk)));
     }
 
     private ClusterWalk walk(RespConnection connection) {
-        CurrentRing.Bucket bucket = keys.bucket();
-        return new ClusterWalk(connection, node.clusterKeys(), bucket);
+        VisibleKeys visible = visible(connection);
+        return new ClusterWalk(connection, node.clusterKeys(), visible);
+    }
+
+    private VisibleKeys visible(RespConnection connection) {
+        return VisibleKeys.of(keys.bucket(connection), connection.visitor().user());
     }
 
     private static Future<Reply> chosen(ScanPages.Page page, ScanOptions options, ClusterWalk walk) {

@@ -1,13 +1,10 @@
 package dev.kvorum.server.resp.command;
 
-import dev.kvorum.server.door.CurrentRing;
-import dev.kvorum.server.door.HomeKeys;
 import dev.kvorum.server.door.HomeKeys.Answer;
-import dev.kvorum.server.door.NodeView;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /**
  * Caches an estimate of the number of keys, for {@code INFO}. Monitors and connecting clients send that command often,
@@ -21,28 +18,22 @@ final class KeyspaceSize {
     private static final int SHOWN_TIMES = 20;
 
     private final Vertx vertx;
-    private final NodeView node;
-    private final BiFunction<HomeKeys, Integer, Future<Answer>> estimate;
+    private final Supplier<Future<Answer>> estimate;
     private final Promise<String> counted = Promise.promise();
     private String line = "";
     private boolean counting;
     private boolean known;
     private long nextNs;
 
-    KeyspaceSize(Vertx vertx, NodeView node, BiFunction<HomeKeys, Integer, Future<Answer>> estimate) {
+    KeyspaceSize(Vertx vertx, Supplier<Future<Answer>> estimate) {
         this.estimate = estimate;
         this.vertx = vertx;
-        this.node = node;
     }
 
     /** The line of {@code INFO} for database 0; empty if there are no keys, or if they have not been counted yet. */
     Future<String> line() {
-        CurrentRing founded = node.founded();
-        if (founded == null) {
-            return Future.succeededFuture("");
-        }
         if (!counting && (!known || System.nanoTime() - nextNs > 0)) {
-            count(founded.defaultBucket().number());
+            count();
         }
         if (known) {
             return Future.succeededFuture(line);
@@ -53,10 +44,10 @@ final class KeyspaceSize {
         return answer.future();
     }
 
-    private void count(int bucket) {
+    private void count() {
         counting = true;
         long startNs = System.nanoTime();
-        estimate.apply(node.homeKeys(), bucket).onComplete(done -> {
+        estimate.get().onComplete(done -> {
             counting = false;
             if (done.succeeded() && done.result() instanceof Answer.Counted(long keys, long expiring)) {
                 long endNs = System.nanoTime();

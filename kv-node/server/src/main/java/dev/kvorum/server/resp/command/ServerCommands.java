@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.command;
 
+import dev.kvorum.core.access.Users;
 import dev.kvorum.core.version.Limits;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.HomeKeys;
@@ -8,13 +9,18 @@ import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.CommandTable;
+import dev.kvorum.server.resp.connection.Need;
+import dev.kvorum.server.resp.connection.Needs;
 import dev.kvorum.server.resp.connection.PendingReply;
 import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.scan.ByVisibleKeys;
 import dev.kvorum.server.resp.scan.Glob;
+import dev.kvorum.server.resp.scan.VisibleKeys;
 import dev.kvorum.server.resp.wire.Endpoint;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespClient;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,25 +29,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Commands about the server: its commands, its state and its settings. */
 final class ServerCommands {
 
+    static final Needs COMMAND = Needs.of(Need.LOGIN).with(Need.LOGIN, "count", "docs", "info", "list");
+
     private static final List<String> SECTIONS =
             List.of("server", "clients", "memory", "persistence", "stats", "replication", "cpu", "cluster", "keyspace");
 
     private final NodeView node;
-    private final KeyspaceSize ofNode;
-    private final KeyspaceSize ofCluster;
+    private final ByVisibleKeys<KeyspaceSize> ofNode;
+    private final ByVisibleKeys<KeyspaceSize> ofCluster;
     private final Supplier<CommandTable> table;
     private final long startedNs = System.nanoTime();
 
     ServerCommands(NodeView node, Vertx vertx, Supplier<CommandTable> table) {
         this.node = node;
-        this.ofNode = new KeyspaceSize(vertx, node, HomeKeys::estimate);
-        this.ofCluster = new KeyspaceSize(vertx, node, HomeKeys::estimateCluster);
+        this.ofNode =
+                sizes(vertx, keys -> node.homeKeys().estimate(keys.bucket().number(), keys::contains));
+        this.ofCluster = sizes(
+                vertx, keys -> node.homeKeys().estimateCluster(keys.bucket().number(), keys::contains));
         this.table = table;
+    }
+
+    private static ByVisibleKeys<KeyspaceSize> sizes(
+            Vertx vertx, Function<VisibleKeys, Future<HomeKeys.Answer>> estimate) {
+        return new ByVisibleKeys<>(Users.MOST, keys -> new KeyspaceSize(vertx, () -> estimate.apply(keys)));
     }
 
     void command(RespConnection connection, Arguments arguments) {
@@ -57,7 +73,7 @@ final class ServerCommands {
             case "docs" -> connection.reply(CommandReplies.docs(all, names));
             case "list" -> connection.reply(CommandReplies.names(all));
             case "count" -> connection.reply(Reply.number(all.all().size()));
-            default -> throw Refusal.subcommand("command", subcommand, List.of("count", "docs", "info", "list"));
+            default -> throw COMMAND.refusal(arguments);
         }
     }
 
@@ -130,11 +146,20 @@ final class ServerCommands {
         }
         if (all || wanted.contains("keyspace")) {
             PendingReply.Later pending = connection.replyLater();
-            KeyspaceSize size = connection.client().endpoint() == null ? ofNode : ofCluster;
-            size.line().onSuccess(line -> connection.answered(pending, Reply.verbatim(text + line)));
+            keyspaceLine(connection).onSuccess(line -> connection.answered(pending, Reply.verbatim(text + line)));
         } else {
             connection.reply(Reply.verbatim(text.toString()));
         }
+    }
+
+    private Future<String> keyspaceLine(RespConnection connection) {
+        CurrentRing founded = node.founded();
+        CurrentRing.Bucket bucket = founded == null ? null : KeyCommands.bucketOf(connection, founded);
+        if (bucket == null) {
+            return Future.succeededFuture("");
+        }
+        ByVisibleKeys<KeyspaceSize> sizes = connection.client().endpoint() == null ? ofNode : ofCluster;
+        return sizes.of(VisibleKeys.of(bucket, connection.visitor().user())).line();
     }
 
     private void section(String section, RespConnection connection, StringBuilder text) {

@@ -1,5 +1,7 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.core.access.Access;
+import dev.kvorum.core.access.Rights;
 import dev.kvorum.core.version.Limits;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.RespParser;
@@ -44,6 +46,11 @@ public final class Arguments {
     /** The argument in an array that stays valid when the input buffer is reused. */
     public byte[] bytes(int argument) {
         return parser.owned(argument);
+    }
+
+    /** Whether the rights allow this access to a key in their default bucket. Copies nothing. */
+    public boolean isAllowed(int key, Access access, Rights rights) {
+        return rights.allows(access, rights.defaultBucket(), parser.bytes(key), parser.offset(key), length(key));
     }
 
     public String text(int argument) {

@@ -13,7 +13,14 @@ import java.util.List;
  * @param group under which {@code COMMAND DOCS} lists the command
  */
 public record Command(
-        String name, int arity, List<String> flags, Keys keys, String group, String summary, Handler handler) {
+        String name,
+        int arity,
+        List<String> flags,
+        Keys keys,
+        Needs needs,
+        String group,
+        String summary,
+        Handler handler) {
 
     /**
      * Which arguments are keys, as Redis describes it: the positions of the first and the last key, and the step

@@ -1,7 +1,9 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.core.access.User;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.server.access.Visitor;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.DoorBugs;
 import dev.kvorum.server.resp.wire.EarlyArguments;
@@ -44,6 +46,7 @@ public final class RespConnection {
     private final Intake intake;
     private final ReplyQueue owed = new ReplyQueue();
     private final Pipeline pipeline;
+    private final Admission admission;
 
     private long lastReadMs;
     private long halfSinceMs;
@@ -73,6 +76,7 @@ public final class RespConnection {
         this.output = new RespOutput(socket, client, loop, loop.onLoop(this::onDrained));
         this.intake = new Intake(socket, loop, output);
         this.pipeline = new Pipeline(loop, this);
+        this.admission = new Admission(this, loop.enter(socket, this::abort));
         socket.messageHandler(this::onMessage);
         socket.closeHandler(gone -> onClosed());
         socket.exceptionHandler(broken -> socket.close());
@@ -97,6 +101,20 @@ public final class RespConnection {
         return pipeline;
     }
 
+    public Admission admission() {
+        return admission;
+    }
+
+    public Visitor visitor() {
+        return admission.visitor();
+    }
+
+    /** The name of the connection's user; {@code default} if it has none, as in Redis. */
+    public String userName() {
+        User user = visitor().user();
+        return user == null ? User.ANY_NAME : user.name();
+    }
+
     RespOutput output() {
         return output;
     }
@@ -108,7 +126,7 @@ public final class RespConnection {
 
     public String clientLine() {
         long nowMs = loop.nowMs();
-        return client.line(nowMs, nowMs - lastReadMs);
+        return client.line(userName(), nowMs, nowMs - lastReadMs);
     }
 
     /** Replies to the command that is being carried out. */
@@ -279,6 +297,9 @@ public final class RespConnection {
         if (!ending && !input.keepRest()) {
             endForLackOfMemory();
         }
+        if (!ending && !admission.mayKeep(input.keptBytes())) {
+            endWhenAnswered();
+        }
         if (ending) {
             input.release();
             parser.forget();
@@ -298,7 +319,7 @@ public final class RespConnection {
     private boolean work() {
         try {
             while (!ending && !input.isEmpty()) {
-                if (mustHold()) {
+                if (mustHold() || !admission.mayParse()) {
                     return true;
                 }
                 if (step()) {
@@ -318,6 +339,7 @@ public final class RespConnection {
 
     /** Carries out the next command. Returns false if it has not arrived completely. */
     private boolean step() {
+        parser.limitTo(admission.isAdmitted() ? RespParser.Stage.ADMITTED : RespParser.Stage.BEFORE_LOGIN);
         RespParser.Step step = parser.next(input.bytes(), input.from(), input.to());
         input.consume(parser.consumed());
         switch (step) {
@@ -325,13 +347,24 @@ public final class RespConnection {
                 return false;
             }
             case COMMAND -> command();
-            case REFUSED -> refuse(loop.commands().skipped(parser.skippedName(), parser.problem()));
+            case REFUSED -> refuseSkipped(loop.commands().skipped(parser.skippedName(), parser.problem()));
             case SKIPPED -> {}
-            case NO_ROOM -> refuse(NO_ROOM);
+            case NO_ROOM -> refuseSkipped(NO_ROOM);
+            case NEEDS_LOGIN -> refuseAndEnd(admission.refusal("large command") + "; " + parser.problem());
             case MALFORMED -> refuseAndEnd("ERR " + parser.problem());
         }
+        admission.afterCommand();
         parser.forget();
         return true;
+    }
+
+    /** A login that was too large to be read has failed like any other. */
+    private void refuseSkipped(String line) {
+        if (parser.skippedName().equalsIgnoreCase("auth")
+                || parser.skippedName().equalsIgnoreCase("hello")) {
+            visitor().awaitPassword();
+        }
+        refuse(line);
     }
 
     private void command() {
@@ -471,7 +504,7 @@ public final class RespConnection {
     private boolean mustHold() {
         int most = loop.config().respPipelineDepth();
         // Pausing a socket costs two system calls, so under load pause only a client that has more input waiting.
-        boolean heldBack = !input.isEmpty() && pipeline.isHeldBack();
+        boolean heldBack = admission.isWaiting() || (!input.isEmpty() && pipeline.isHeldBack());
         return heldBack || turnReads >= TURN_READS || pipeline.isFull() || owed.size() >= most || !output.hasRoom();
     }
 

@@ -1,5 +1,7 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.server.access.Visitor;
+import dev.kvorum.server.access.Visitors;
 import dev.kvorum.server.config.DoorConfig;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.GatedRequests;
@@ -16,6 +18,7 @@ import io.vertx.core.net.NetSocket;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +41,7 @@ public final class RespLoop {
     private List<RespConnection> toFlush = new ArrayList<>();
     private List<RespConnection> flushing = new ArrayList<>();
     private @Nullable Context context;
+    private @Nullable Visitors visitors;
     private long sweepTimer;
     private long sweptRefusals;
 
@@ -51,7 +55,8 @@ public final class RespLoop {
     }
 
     /** Must be called on the event loop, before its first connection. */
-    public void start() {
+    public void start(Visitors ofDoor) {
+        visitors = ofDoor;
         context = vertx.getOrCreateContext();
         sweepTimer = vertx.setPeriodic(Math.min(SWEEP_MS, config.now().halfRequestTimeoutMs()), timer -> sweep());
     }
@@ -120,6 +125,11 @@ public final class RespLoop {
         };
     }
 
+    Visitor enter(NetSocketInternal socket, Runnable close) {
+        return Objects.requireNonNull(visitors)
+                .enter(socket.channelHandlerContext().channel(), close);
+    }
+
     void forget(RespConnection connection) {
         if (connections.remove(connection)) {
             budget().clients().add(-Budget.CONNECTION_BYTES);
@@ -165,6 +175,7 @@ public final class RespLoop {
     }
 
     private void sweep() {
+        Objects.requireNonNull(visitors).sweep();
         long nowMs = nowMs();
         List.copyOf(connections).forEach(connection -> connection.sweep(nowMs));
         sweptRefusals = budget().clients().refusals();

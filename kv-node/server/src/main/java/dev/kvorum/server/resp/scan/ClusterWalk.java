@@ -8,7 +8,6 @@ import dev.kvorum.core.node.scan.Recheck;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.ClusterKeys;
-import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.RecheckShell;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.ErrorLines;
@@ -24,9 +23,10 @@ import java.util.function.Predicate;
 
 /**
  * Lists and counts the keys of the whole cluster for one command. Its futures complete on the connection's loop, and
- * fail with a {@link Refusal} if some keys cannot be listed.
+ * fail with a {@link Refusal} if some keys cannot be listed. Unreadable keys are dropped before pages are cut, so that
+ * no cursor holds the hash of one.
  */
-public record ClusterWalk(RespConnection connection, ClusterKeys cluster, CurrentRing.Bucket bucket)
+public record ClusterWalk(RespConnection connection, ClusterKeys cluster, VisibleKeys visible)
         implements ScanPages.Lister {
 
     @Override
@@ -36,11 +36,13 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Curren
         }
         Context loop = Objects.requireNonNull(Vertx.currentContext());
         Promise<Found> listed = Promise.promise();
-        cluster.page(new ScanMessage.Wanted(bucket.number(), new byte[0], position, limit))
+        cluster.page(new ScanMessage.Wanted(visible.bucket().number(), visible.commonPrefix(), position, limit))
                 .onFailure(failure -> loop.runOnContext(here -> listed.fail(failure)))
                 .onSuccess(listing -> loop.runOnContext(here -> {
                     switch (listing) {
-                        case Found found -> listed.complete(found);
+                        case Found found ->
+                            listed.complete(new Found(
+                                    visible.among(found.keys()), visible.among(found.disputed()), found.reached()));
                         case Listing.Unavailable(var failed) -> listed.fail(new Refusal(ErrorLines.of(failed)));
                     }
                 }));
@@ -72,7 +74,7 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Curren
     /** Reads the keys, and gives those that have no value, or one that is not wanted. */
     public Future<Set<Key>> without(List<Key> keys, Predicate<Sibling> wanted) {
         int timeoutMs = connection.loop().config().requestTimeoutMs();
-        Recheck recheck = Recheck.byNewest(keys, bucket.levels(), timeoutMs, wanted);
+        Recheck recheck = Recheck.byNewest(keys, visible.bucket().levels(), timeoutMs, wanted);
         return RecheckShell.run(recheck, connection.loop().requests(), failed -> new Refusal(ErrorLines.of(failed)));
     }
 }

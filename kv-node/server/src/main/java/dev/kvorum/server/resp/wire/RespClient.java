@@ -55,10 +55,14 @@ public final class RespClient {
     }
 
     public void onCommand(String command) {
-        onlyScanned = onlyScanned && (command.equals("scan") || command.equals("cluster"));
+        onlyScanned = onlyScanned
+                && (command.equals("scan")
+                        || command.equals("cluster")
+                        || command.equals("auth")
+                        || command.equals("acl"));
     }
 
-    /** Whether the connection has carried nothing but {@code SCAN} and {@code CLUSTER}. */
+    /** Whether the connection has carried nothing but a login, {@code SCAN} and {@code CLUSTER}. */
     public boolean hasOnlyScanned() {
         return onlyScanned;
     }
@@ -115,10 +119,10 @@ public final class RespClient {
     }
 
     /** The line of {@code CLIENT INFO} and {@code CLIENT LIST}. */
-    public String line(long nowMs, long idleMs) {
+    public String line(String user, long nowMs, long idleMs) {
         return "id=" + id + " addr=" + address + " laddr=" + localAddress + " name=" + name + " age="
                 + (nowMs - sinceMs) / 1_000 + " idle=" + idleMs / 1_000 + " flags=N db=0 sub=0 psub=0 ssub=0 multi=-1"
-                + " user=default lib-name=" + library + " lib-ver=" + libraryVersion + " resp=" + version;
+                + " user=" + user + " lib-name=" + library + " lib-ver=" + libraryVersion + " resp=" + version;
     }
 
     private static String plain(String what, String text) {

@@ -24,8 +24,16 @@ public final class RespParser {
         SKIPPED,
         /** A command within the limits was skipped, because other clients had taken the memory for it. */
         NO_ROOM,
+        /** A command exceeds the limits before a login. It is not skipped, so the connection must end. */
+        NEEDS_LOGIN,
         /** The bytes do not follow the protocol; {@link #problem} says why. */
         MALFORMED
+    }
+
+    /** Chooses the limits of a command. */
+    public enum Stage {
+        BEFORE_LOGIN,
+        ADMITTED
     }
 
     /** Whether the bytes of the present command are being discarded, and why. */
@@ -42,6 +50,8 @@ public final class RespParser {
     /** The longest inline command, with room for escaped characters. */
     static final int INLINE_MOST_BYTES = 16_384;
 
+    private static final int ELEMENTS_BEFORE_LOGIN = 10;
+    private static final int BYTES_BEFORE_LOGIN = 4_096;
     private static final int SKIPPED_MOST_ELEMENTS = 1_048_576;
     private static final long SKIPPED_MOST_BYTES = 512L * 1_024 * 1_024;
     private static final int LENGTH_MOST_DIGITS = 9;
@@ -59,6 +69,7 @@ public final class RespParser {
     private int consumed;
     private long argumentBytes;
     private Skip skipping = Skip.NONE;
+    private Stage stage = Stage.ADMITTED;
     private long skipBytes;
     private String problem = "";
     private String skippedName = "";
@@ -68,6 +79,10 @@ public final class RespParser {
     public RespParser(int elementsMost, EarlyArguments early) {
         this.elementsMost = elementsMost;
         this.early = early;
+    }
+
+    public void limitTo(Stage now) {
+        stage = now;
     }
 
     /**
@@ -174,6 +189,9 @@ public final class RespParser {
     }
 
     private Step elements(int to) {
+        if (needsLogin(expected, 0)) {
+            return Step.NEEDS_LOGIN;
+        }
         while (count < expected) {
             if (count == 1 && expected > elementsMost) {
                 problem = "bad_request array of " + expected + " elements; a command has at most " + elementsMost;
@@ -214,6 +232,9 @@ public final class RespParser {
         if (length < 0) {
             return length == INCOMPLETE ? Step.NEED_MORE : Step.MALFORMED;
         }
+        if (needsLogin(expected, argumentBytes + length)) {
+            return Step.NEEDS_LOGIN;
+        }
         if (exceedsLimit(length)) {
             return refuse(at);
         }
@@ -228,6 +249,16 @@ public final class RespParser {
         argumentBytes += length;
         cursor = end + 2 - start;
         return Step.COMMAND;
+    }
+
+    /** Whether a command of this size must not be sent yet; if so, sets {@link #problem}. */
+    private boolean needsLogin(int elements, long sizeBytes) {
+        if (stage == Stage.ADMITTED || (elements <= ELEMENTS_BEFORE_LOGIN && sizeBytes <= BYTES_BEFORE_LOGIN)) {
+            return false;
+        }
+        problem = "until then a command has at most " + ELEMENTS_BEFORE_LOGIN + " elements and " + BYTES_BEFORE_LOGIN
+                + " bytes";
+        return true;
     }
 
     /** Whether a next argument of this length makes the command too large; if so, sets {@link #problem}. */
@@ -347,6 +378,9 @@ public final class RespParser {
         while (newline < to && bytes[newline] != '\n') {
             newline++;
         }
+        if (needsLogin(0, newline - start)) {
+            return Step.NEEDS_LOGIN;
+        }
         if (newline - start > INLINE_MOST_BYTES) {
             return malformed("too big inline request");
         }
@@ -367,6 +401,9 @@ public final class RespParser {
                 return malformed("an inline command has at most " + elementsMost + " words");
             }
             add(words.offset() - start, words.length());
+        }
+        if (needsLogin(count, 0)) {
+            return Step.NEEDS_LOGIN;
         }
         return words.isUnbalanced() ? malformed("unbalanced quotes in request") : Step.COMMAND;
     }

@@ -86,7 +86,7 @@ public final class ParserFeed {
             case COMMAND -> seen.add(words());
             case REFUSED -> seen.add("? " + parser.problem());
             case NO_ROOM -> seen.add("no room");
-            case MALFORMED -> seen.add("! " + parser.problem());
+            case MALFORMED, NEEDS_LOGIN -> seen.add("! " + parser.problem());
         }
         ended = step == RespParser.Step.MALFORMED;
         parser.forget();

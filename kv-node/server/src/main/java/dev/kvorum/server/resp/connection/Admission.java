@@ -1,0 +1,127 @@
+package dev.kvorum.server.resp.connection;
+
+import dev.kvorum.server.access.Verdict;
+import dev.kvorum.server.access.Visitor;
+import dev.kvorum.server.resp.wire.Reply;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the verdicts of a {@link Visitor} to a RESP connection. It words the refusals, bounds what a client can do
+ * before its login, and holds the connection's commands after a failed login and at the user's rate limit.
+ */
+public final class Admission {
+
+    /** Bounds the replies that a client without a login can leave unread. */
+    private static final int COMMANDS_BEFORE_LOGIN = 1_024;
+
+    /** Bounds the input that waits behind a failed login. */
+    private static final int KEPT_BYTES_BEFORE_LOGIN = 8_192;
+
+    /** Connections reserve their next token this far ahead, so that they take turns and need one timer each. */
+    private static final long PATIENCE_MS = 1_000;
+
+    private static final String NO_USERS = "ERR AUTH is not available: this cluster has no users";
+    private static final String STARTING = "LOADING starting this node does not know the cluster's users yet";
+    private static final String TLS_REQUIRED = "ERR tls_required this cluster serves only TLS; use it on the same port";
+    private static final String NO_LOGIN = "NOAUTH unauthenticated Authentication required; send AUTH [user] password";
+    private static final String REVOKED = "NOAUTH unauthenticated the user was deleted, or its credentials have ended";
+    private static final Reply WRONG = Reply.error("WRONGPASS unauthenticated invalid username-password pair");
+
+    private final RespConnection connection;
+    private final Visitor visitor;
+    private Verdict verdict = Verdict.LOGIN_NEEDED;
+    private int commandsBeforeLogin;
+    private boolean hasToken;
+    private boolean waiting;
+
+    Admission(RespConnection connection, Visitor visitor) {
+        this.connection = connection;
+        this.visitor = visitor;
+    }
+
+    /** Whether the present command has a principal. */
+    public boolean isAdmitted() {
+        return verdict == Verdict.ADMITTED;
+    }
+
+    /** Audits that a command was refused for want of a login or of TLS, and returns the error line. */
+    public String refusal(String action) {
+        if (visitor.lacksTls()) {
+            visitor.audit(action, null, "tls_required");
+            return TLS_REQUIRED;
+        }
+        if (verdict == Verdict.STARTING) {
+            return STARTING;
+        }
+        visitor.audit(action, null, "unauthenticated");
+        if (visitor.isRevoked()) {
+            connection.endWhenAnswered();
+            return REVOKED;
+        }
+        return NO_LOGIN;
+    }
+
+    /** Logs in. If this returns false, the present command has got its error, or will get it. */
+    public boolean logIn(@Nullable String name, byte[] password) {
+        Verdict result = visitor.logIn(name, password);
+        verdict = visitor.verdict();
+        switch (result) {
+            case ADMITTED -> commandsBeforeLogin = 0;
+            case NO_USERS -> connection.refuse(NO_USERS);
+            case STARTING -> connection.refuse(STARTING);
+            case LOGIN_NEEDED -> connection.refuse(refusal("auth"));
+            case WRONG -> refuseSlowly();
+        }
+        return result == Verdict.ADMITTED;
+    }
+
+    Visitor visitor() {
+        return visitor;
+    }
+
+    /** Whether the connection must neither read nor carry out commands. A timer ends that. */
+    boolean isWaiting() {
+        return waiting;
+    }
+
+    boolean mayKeep(long inputBytes) {
+        return isAdmitted() || inputBytes <= KEPT_BYTES_BEFORE_LOGIN;
+    }
+
+    /** Gets the verdict and a token for the next command. Returns false if the command has to wait. */
+    boolean mayParse() {
+        verdict = visitor.verdict();
+        if (!hasToken) {
+            long waitMs = visitor.reserveToken(PATIENCE_MS);
+            hasToken = waitMs <= PATIENCE_MS;
+            if (waitMs > 0) {
+                waitFor(Math.min(waitMs, PATIENCE_MS), connection::advance);
+            }
+        }
+        return !waiting;
+    }
+
+    void afterCommand() {
+        hasToken = false;
+        if (!isAdmitted() && ++commandsBeforeLogin >= COMMANDS_BEFORE_LOGIN) {
+            connection.endWhenAnswered();
+        }
+    }
+
+    private void refuseSlowly() {
+        PendingReply.Later pending = connection.replyLater();
+        connection.loop().meter().refused();
+        waitFor(Visitor.FAILURE_DELAY_MS, () -> connection.answered(pending, WRONG));
+        if (visitor.hasFailedTooOften()) {
+            connection.endWhenAnswered();
+        }
+    }
+
+    private void waitFor(long delayMs, Runnable then) {
+        waiting = true;
+        connection.loop().after(delayMs, () -> {
+            waiting = false;
+            then.run();
+        });
+    }
+}
