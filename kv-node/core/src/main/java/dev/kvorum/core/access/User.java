@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
  * A user as an administrator declares it. It has a password, a certificate name, or both.
  *
  * @param certificateName a URI or DNS name, by which a verified client certificate logs in as this user
+ * @param owner any text by which a program recognises the users that it has made; may be empty
  */
-public record User(String name, Rights rights, @Nullable PasswordHash password, @Nullable String certificateName) {
+public record User(String name, Rights rights, @Nullable PasswordHash password, @Nullable String certificateName, String owner) {
 
     /** The name that many clients send when they have only a password. It stands for any user, so none has it. */
     public static final String ANY_NAME = "default";
@@ -21,7 +22,15 @@ public record User(String name, Rights rights, @Nullable PasswordHash password, 
 
     private static final Pattern CERTIFICATE_NAME = Pattern.compile("[!-~]{1,1024}");
 
+    private static final int MOST_OWNER_CHARACTERS = 128;
+
+    /** A user without an owner. */
+    public User(String name, Rights rights, @Nullable PasswordHash password, @Nullable String certificateName) {
+        this(name, rights, password, certificateName, "");
+    }
+
     public User {
+        Checks.requireRange("the length of owner", owner.length(), 0, MOST_OWNER_CHARACTERS);
         Checks.require(
                 NAME.matcher(name).matches(),
                 "name of user",
@@ -44,7 +53,7 @@ public record User(String name, Rights rights, @Nullable PasswordHash password, 
         Rights rights = Rights.read(in);
         PasswordHash password = in.getByte() == 0 ? null : PasswordHash.read(in);
         String certificateName = in.getText();
-        return new User(name, rights, password, certificateName.isEmpty() ? null : certificateName);
+        return new User(name, rights, password, certificateName.isEmpty() ? null : certificateName, in.getText());
     }
 
     public void write(WireWriter out) {
@@ -54,6 +63,6 @@ public record User(String name, Rights rights, @Nullable PasswordHash password, 
         } else {
             password.write(out.putByte(1));
         }
-        out.putText(certificateName == null ? "" : certificateName);
+        out.putText(certificateName == null ? "" : certificateName).putText(owner);
     }
 }

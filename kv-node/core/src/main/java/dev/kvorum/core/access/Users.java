@@ -16,7 +16,7 @@ public final class Users {
 
     public static final int MOST = 1_024;
 
-    /** The limit of the binary form, which every node rewrites at each change. */
+    /** The most that all {@link User}s take in binary form. Every node rewrites them at each change. */
     public static final int MOST_BYTES = 1 << 20;
 
     /** The users of a cluster that never had one. */

@@ -95,7 +95,7 @@ final class Registration {
             }
             case Answer.Done ignored -> pause(nowMs);
             case Answer.SessionOpened ignored -> pause(nowMs);
-            case Answer.LossAccepted ignored -> pause(nowMs);
+            case Answer.LossAccepted _, Answer.UserKept _ -> pause(nowMs);
         }
     }
 

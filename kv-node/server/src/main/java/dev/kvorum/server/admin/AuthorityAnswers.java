@@ -62,6 +62,7 @@ final class AuthorityAnswers {
         switch (answer) {
             case Answer.Done(long epoch) -> json.field("epoch", epoch);
             case Answer.SessionOpened(long number) -> json.field("session", number);
+            case Answer.UserKept(long revision) -> json.field("revision", revision);
             case Answer.LossAccepted(int shard, var without) -> {
                 json.field("shard", shard).name("without").beginArray();
                 without.forEach(node -> json.value(node.toString()));

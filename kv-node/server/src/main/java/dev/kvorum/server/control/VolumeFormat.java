@@ -13,7 +13,7 @@ import java.util.Set;
 /**
  * Raises the volume's format number before the node stores what an older release would misread, so that the release
  * refuses to start. It would mistake a state of the authority with ring changes for damage, and discard the node's
- * data. And it would neither replay staged writes nor finish an ingestion.
+ * data. It would neither replay staged writes nor finish an ingestion. And it would let everybody in.
  */
 final class VolumeFormat {
     private final NodeStorage store;
@@ -35,7 +35,9 @@ final class VolumeFormat {
      * number is on disk. Called before a state with them is stored, and before the lanes hear of it.
      */
     void before(Set<Feature> features) {
-        if (features.contains(Feature.STREAMS)) {
+        if (features.contains(Feature.SECURITY)) {
+            raiseTo(IdentityFile.SECURITY);
+        } else if (features.contains(Feature.STREAMS)) {
             raiseTo(IdentityFile.STREAMS);
         } else if (features.contains(Feature.RING_CHANGES)) {
             raiseTo(IdentityFile.RING_CHANGES);

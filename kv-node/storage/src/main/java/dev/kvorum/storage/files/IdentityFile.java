@@ -18,8 +18,11 @@ public final class IdentityFile {
     /** The format that may also hold staged writes and ingested files. */
     public static final int STREAMS = 3;
 
+    /** The format of a cluster that may have users or closed doors, which an older release would open. */
+    public static final int SECURITY = 4;
+
     /** The newest format of the volume that this release knows. */
-    public static final int FORMAT = STREAMS;
+    public static final int FORMAT = SECURITY;
 
     /** The format of a new volume. It is raised only when the cluster uses features that need a later one. */
     private static final int FIRST = 1;

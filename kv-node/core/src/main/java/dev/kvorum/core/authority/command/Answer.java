@@ -42,6 +42,9 @@ public sealed interface Answer {
         }
     }
 
+    /** The user is as asked. A node that shows this revision of it, or a higher one, has applied the change. */
+    record UserKept(long revision) implements Answer {}
+
     /** The command was refused and has changed nothing. The detail says why, and what to do next. */
     record Refused(RefusalCode code, String detail) implements Answer {
         public Refused {
@@ -64,6 +67,7 @@ public sealed interface Answer {
             }
             case Refused(RefusalCode code, String detail) ->
                 out.putByte(4).putEnum(code).putText(detail);
+            case UserKept(long revision) -> out.putByte(5).putVar(revision);
         }
     }
 
@@ -75,6 +79,7 @@ public sealed interface Answer {
             case 2 -> new SessionOpened(in.getVar());
             case 3 -> new LossAccepted(Texts.smallNumber(in), Texts.list(in, NodeId.BYTES, NodeId::read));
             case 4 -> new Refused(in.getEnum(RefusalCode.values()), Texts.read(in, Texts.MOST_DETAIL_BYTES));
+            case 5 -> new UserKept(in.getVar());
             default -> throw new MalformedException("unknown kind of answer " + kind);
         };
     }

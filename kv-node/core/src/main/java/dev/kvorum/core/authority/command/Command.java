@@ -1,10 +1,13 @@
 package dev.kvorum.core.authority.command;
 
+import dev.kvorum.core.access.User;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Checks;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.RingTarget;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * A request to change the authority's state. {@code Rules} says what each one does.
@@ -39,6 +42,8 @@ public sealed interface Command {
             case RaiseFeatureLevel ignored -> true;
             case ChangeRing ignored -> true;
             case SplitShards ignored -> true;
+            case PutUser ignored -> true;
+            case DeleteUser ignored -> true;
         };
     }
 
@@ -116,6 +121,26 @@ public sealed interface Command {
 
     /** Changes the settings of an existing bucket, such as its read and write quorums. */
     record AlterBucket(BucketSettings settings) implements Command {}
+
+    /**
+     * Adds or replaces a user. Needs feature level 8.
+     *
+     * @param askedAtMs the cluster's clock, as the wall clock of the node that took the request may be far off
+     * @param overlapMs for how much longer former passwords count at most. If empty, a new password ends them at once,
+     *     and the same password leaves them alone
+     */
+    record PutUser(User user, long askedAtMs, OptionalLong overlapMs) implements Command {
+
+        /** Ten years. */
+        public static final long MOST_OVERLAP_MS = 3_650 * 86_400_000L;
+
+        public PutUser {
+            Checks.requireRange("overlapMs", overlapMs.orElse(0), 0, MOST_OVERLAP_MS);
+        }
+    }
+
+    /** Removes a user, if there is one of this name. Needs feature level 8. */
+    record DeleteUser(String name) implements Command {}
 
     /** Sets a number that applies to the whole cluster. */
     record SetSetting(ClusterSetting setting, long value) implements Command {}

@@ -1,5 +1,6 @@
 package dev.kvorum.core.authority.command;
 
+import dev.kvorum.core.access.User;
 import dev.kvorum.core.authority.command.Command.AcceptLoss;
 import dev.kvorum.core.authority.command.Command.AlterBucket;
 import dev.kvorum.core.authority.command.Command.BarrierPassed;
@@ -7,9 +8,11 @@ import dev.kvorum.core.authority.command.Command.ChangeRing;
 import dev.kvorum.core.authority.command.Command.ChooseVoters;
 import dev.kvorum.core.authority.command.Command.DeclareBucket;
 import dev.kvorum.core.authority.command.Command.DeclareLost;
+import dev.kvorum.core.authority.command.Command.DeleteUser;
 import dev.kvorum.core.authority.command.Command.Found;
 import dev.kvorum.core.authority.command.Command.NewVolume;
 import dev.kvorum.core.authority.command.Command.OpenSession;
+import dev.kvorum.core.authority.command.Command.PutUser;
 import dev.kvorum.core.authority.command.Command.RaiseFeatureLevel;
 import dev.kvorum.core.authority.command.Command.Rebuilt;
 import dev.kvorum.core.authority.command.Command.Recover;
@@ -25,6 +28,7 @@ import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** The binary form of commands: one byte for the kind, then the fields in order. A kind is never removed or reused. */
 final class CommandCodec {
@@ -46,10 +50,14 @@ final class CommandCodec {
     private static final int REBUILT = 15;
     private static final int CHANGE_RING = 16;
     private static final int SPLIT_SHARDS = 17;
+    private static final int PUT_USER = 18;
+    private static final int DELETE_USER = 19;
 
     private static final int NO_PROOF = 0;
     private static final int COUNTER = 1;
     private static final int PLACE = 2;
+
+    private static final long NO_OVERLAP = -1;
 
     private CommandCodec() {}
 
@@ -60,10 +68,8 @@ final class CommandCodec {
             case NewVolume anew -> write(anew, out);
             case BarrierPassed passed -> writePassed(passed, out);
             case Rebuilt copied -> writeRebuilt(copied, out);
-            case DeclareLost lost ->
-                write(lost.node(), lost.volume(), out.putByte(DECLARE_LOST)).putEnum(lost.cause());
-            case AcceptLoss loss ->
-                out.putByte(ACCEPT_LOSS).putVar(loss.shard()).putVar(loss.epoch());
+            case DeclareLost lost -> write(lost, out);
+            case AcceptLoss loss -> write(loss, out);
             case Retire(NodeId node, VolumeId volume) -> write(node, volume, out.putByte(RETIRE));
             case OpenSession(String operator) -> out.putByte(OPEN_SESSION).putText(operator);
             case DeclareBucket(BucketSettings settings) -> settings.write(out.putByte(DECLARE_BUCKET));
@@ -76,7 +82,22 @@ final class CommandCodec {
                 write(recovery.voters(), out.putByte(RECOVER).putVar(recovery.generation()));
             case ChangeRing change -> write(change, out);
             case SplitShards(int shards) -> out.putByte(SPLIT_SHARDS).putVar(shards);
+            case PutUser put -> write(put, out);
+            case DeleteUser(String name) -> out.putByte(DELETE_USER).putText(name);
         }
+    }
+
+    private static void write(DeclareLost lost, WireWriter out) {
+        write(lost.node(), lost.volume(), out.putByte(DECLARE_LOST)).putEnum(lost.cause());
+    }
+
+    private static void write(AcceptLoss loss, WireWriter out) {
+        out.putByte(ACCEPT_LOSS).putVar(loss.shard()).putVar(loss.epoch());
+    }
+
+    private static void write(PutUser put, WireWriter out) {
+        put.user().write(out.putByte(PUT_USER));
+        out.putLong(put.askedAtMs()).putLong(put.overlapMs().orElse(NO_OVERLAP));
     }
 
     private static void write(SetSetting set, WireWriter out) {
@@ -102,9 +123,8 @@ final class CommandCodec {
             case FOUND -> new Found(Bootstrap.read(in));
             case REGISTER -> new Register(Start.read(in));
             case NEW_VOLUME -> new NewVolume(Start.read(in), readProof(in));
-            case BARRIER_PASSED ->
-                new BarrierPassed(NodeId.read(in), VolumeId.read(in), Texts.list(in, 2, ShardEpoch::read));
-            case REBUILT -> new Rebuilt(NodeId.read(in), VolumeId.read(in), Texts.list(in, 2, ShardEpoch::read));
+            case BARRIER_PASSED -> new BarrierPassed(NodeId.read(in), VolumeId.read(in), readShards(in));
+            case REBUILT -> new Rebuilt(NodeId.read(in), VolumeId.read(in), readShards(in));
             case DECLARE_LOST -> new DeclareLost(NodeId.read(in), VolumeId.read(in), in.getEnum(Cause.values()));
             case ACCEPT_LOSS -> new AcceptLoss(Texts.smallNumber(in), in.getVar());
             case RETIRE -> new Retire(NodeId.read(in), VolumeId.read(in));
@@ -116,9 +136,19 @@ final class CommandCodec {
             case CHOOSE_VOTERS -> new ChooseVoters(readNodes(in), readNodes(in));
             case CHANGE_RING -> new ChangeRing(in.getText(), in.getText(), in.getLong(), RingTarget.read(in));
             case SPLIT_SHARDS -> new SplitShards(Texts.smallNumber(in));
+            case PUT_USER -> new PutUser(User.read(in), in.getLong(), overlap(in.getLong()));
+            case DELETE_USER -> new DeleteUser(in.getText());
             case RECOVER -> new Recover(in.getVar(), readNodes(in));
             default -> throw new MalformedException("unknown command kind " + kind);
         };
+    }
+
+    private static OptionalLong overlap(long ms) {
+        return ms == NO_OVERLAP ? OptionalLong.empty() : OptionalLong.of(ms);
+    }
+
+    private static List<ShardEpoch> readShards(WireReader in) {
+        return Texts.list(in, 2, ShardEpoch::read);
     }
 
     private static void writePassed(BarrierPassed passed, WireWriter out) {

@@ -68,7 +68,13 @@ public enum RefusalCode {
      */
     TOO_LATE,
     /** A ring change is running, and the command does not name it as the one to replace. */
-    CHANGE_RUNNING;
+    CHANGE_RUNNING,
+    /** The password counts for another user. A password alone must find its user. */
+    PASSWORD_TAKEN,
+    /** Another user has this certificate name. */
+    CERTIFICATE_NAME_TAKEN,
+    /** The users would exceed their greatest number or size. */
+    TOO_MANY_USERS;
 
     public String word() {
         return name().toLowerCase(Locale.ROOT);

@@ -4,6 +4,7 @@ import dev.kvorum.core.access.Users;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.command.VolumeId;
+import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
@@ -155,6 +156,26 @@ public record AuthorityState(
     /** The protocol features that are enabled, because the builds of all nodes support them. */
     public EnumSet<Feature> features() {
         return Feature.upTo(featureLevel);
+    }
+
+    /** Whether this feature is off, although the builds of all nodes support it. */
+    public boolean canEnable(Feature feature) {
+        return isFounded()
+                && featureLevel < feature.level()
+                && nodes.values().stream().allMatch(node -> !node.isCurrent() || node.featureLevel() >= feature.level());
+    }
+
+    /**
+     * The users by which this process of a node judges logins. Null if there are none here, but the first may have been
+     * added while the node was down: ignoring credentials would then send a user's writes to the wrong bucket.
+     */
+    public @Nullable Users usersKnownTo(NodeId node, VolumeStart process) {
+        NodeEntry own = users.isEmpty() ? nodes.get(node) : null;
+        boolean mayHaveMissed = own != null
+                && own.featureLevel() >= Feature.SECURITY.level()
+                && own.registered() != null
+                && !own.registered().isSameProcess(process);
+        return mayHaveMissed ? null : users;
     }
 
     /**

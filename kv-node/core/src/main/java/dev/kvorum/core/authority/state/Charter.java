@@ -40,6 +40,11 @@ public record Charter(
         return new Charter(clusterId, next, factor, read, write, durability, documentHash);
     }
 
+    /** The salt of passwords. The document holds the random ids of the first nodes, so no two clusters share it. */
+    public String salt() {
+        return clusterId + "/" + Long.toHexString(documentHash);
+    }
+
     static Charter read(WireReader in) {
         return new Charter(
                 Texts.read(in, Texts.MOST_NAME_BYTES),
