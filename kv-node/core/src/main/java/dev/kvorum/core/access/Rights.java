@@ -65,6 +65,10 @@ public record Rights(String defaultBucket, List<Right> onKeys, AdminRole admin, 
         return false;
     }
 
+    public boolean hasAnyOn(String bucket) {
+        return onKeys.stream().anyMatch(right -> right.bucket().equals(bucket));
+    }
+
     public boolean allowsAll(Access access, String bucket) {
         return allows(access, bucket, NO_PREFIX);
     }

@@ -178,7 +178,17 @@ public final class Visitor {
      * @param outcome {@code ok}, or the code of an error
      */
     public void audit(String action, @Nullable String bucket, String outcome) {
-        keeper.audit(new AuditLog.Event(name, address, visitors.door(), action, bucket, outcome));
+        auditAs(name, action, bucket, outcome);
+    }
+
+    /** The name of the present principal; null if it is anonymous, or there is none. */
+    public @Nullable String name() {
+        return name;
+    }
+
+    /** Like {@link #audit}, for a request whose connection may have shown other credentials since. */
+    public void auditAs(@Nullable String principal, String action, @Nullable String bucket, String outcome) {
+        keeper.audit(new AuditLog.Event(principal, address, visitors.door(), action, bucket, outcome));
     }
 
     boolean isPlainClient() {

@@ -1,7 +1,5 @@
 package dev.kvorum.server.admin;
 
-import dev.kvorum.server.json.Problem;
-import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,36 +26,37 @@ final class AdminToken {
     /**
      * Creates the check for the token in this file.
      *
-     * @param file null to let everybody administer this node without a token
+     * @param file null if there is no token
      */
     AdminToken(@Nullable Path file) {
         this.file = file;
     }
 
-    /** Throws {@link Refused} if the request does not carry the right token. */
-    void check(HttpServerRequest request) {
-        Path current = file;
-        if (current == null) {
-            return;
-        }
-        byte[] wanted = digestOf(current);
-        List<String> given = request.headers().getAll("Authorization");
-        String header = given.size() == 1 ? given.getFirst() : "";
-        boolean bearer = header.regionMatches(true, 0, SCHEME, 0, SCHEME.length());
-        byte[] sent = digest(bearer ? header.substring(SCHEME.length()).strip() : "");
-        if (wanted == null || !bearer || !MessageDigest.isEqual(wanted, sent)) {
-            request.response().putHeader("WWW-Authenticate", "Bearer realm=\"kvorum-admin\"");
-            throw new Refused(Problem.of(401, "unauthenticated", why(wanted, bearer)));
-        }
+    boolean isConfigured() {
+        return file != null;
     }
 
-    private static String why(byte @Nullable [] wanted, boolean bearer) {
-        if (wanted == null) {
-            return "the file of adminTokenFile cannot be read or is empty; until it can, nobody is let in";
+    boolean isShownBy(HttpServerRequest request) {
+        byte[] wanted = file == null ? null : digestOf(file);
+        String sent = bearer(request);
+        return wanted != null && sent != null && MessageDigest.isEqual(wanted, digest(sent));
+    }
+
+    /** What the request shows under the scheme Bearer; null if nothing. */
+    static @Nullable String bearer(HttpServerRequest request) {
+        List<String> given = request.headers().getAll("Authorization");
+        String header = given.size() == 1 ? given.getFirst() : "";
+        return header.regionMatches(true, 0, SCHEME, 0, SCHEME.length()) ? header.substring(SCHEME.length()).strip() : null;
+    }
+
+    /** Why a request is refused that has shown neither the token nor the credentials of a user. */
+    String whyNot(HttpServerRequest request) {
+        if (digest == null) {
+            return "the file of adminTokenFile cannot be read or is empty; until it can, only users are let in";
         }
-        return bearer
-                ? "the token is not the one in the file of adminTokenFile"
-                : "send the header Authorization: Bearer with the token of adminTokenFile";
+        return bearer(request) != null
+                ? "the token is not the one in the file of adminTokenFile, nor the password of a user"
+                : "send the header Authorization: Bearer with the token of adminTokenFile, or a user's right password";
     }
 
     /** The digest of the token in the file; null if there is none. The file is read again only if it has changed. */

@@ -10,13 +10,10 @@ import dev.kvorum.core.authority.rules.RingPlan;
 import dev.kvorum.core.authority.rules.Rules;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.authority.state.Seat;
-import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.RingChange;
 import dev.kvorum.core.ring.change.Weights;
-import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.AuthorityControl.Decision;
 import dev.kvorum.server.door.AuthorityView;
 import dev.kvorum.server.json.JsonText;
@@ -35,24 +32,15 @@ import java.util.concurrent.Callable;
  * gives the JSON of the answer. It fails with {@link Refused}, or with {@link IllegalArgumentException} if the
  * request's list of nodes is invalid.
  */
-record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
-    private static final int LOOK_MS = 10;
-    private static final int MOST_LOOKS = 300;
-
-    /**
-     * A no-op command that serves as a read barrier. Once this node has applied it, its copy of the authority's state
-     * includes everything that was committed before the admin request arrived.
-     */
-    private static final Command NOTHING = new Command.RaiseFeatureLevel(0);
-
+record RingOrder(Vertx vertx, Decisions decisions) {
     Future<byte[]> change(RingChangeJson.Target target) {
-        return decide(NOTHING)
+        return decisions.present()
                 .compose(
                         now -> changeTo(now, TargetNodes.of(now.state(), target).ofMembers(), target.supersedes()));
     }
 
     Future<byte[]> cancel(String id) {
-        return decide(NOTHING).compose(now -> {
+        return decisions.present().compose(now -> {
             RingChange change = now.state().history().changes().reversed().stream()
                     .filter(each -> each.id().equals(id))
                     .findFirst()
@@ -72,7 +60,7 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
     }
 
     Future<byte[]> split(int shards) {
-        return decide(NOTHING)
+        return decisions.present()
                 .compose(now -> shards == now.state().shards().size()
                         ? Future.succeededFuture(now)
                         : raiseAndDecide(now, new Command.SplitShards(shards)))
@@ -84,15 +72,15 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
      * does not leave the request half applied.
      */
     Future<byte[]> set(List<Command> settings) {
-        Future<AuthorityView> last = decide(NOTHING).compose(now -> rehearse(now, settings));
+        Future<AuthorityView> last = decisions.present().compose(now -> rehearse(now, settings));
         for (Command setting : settings) {
-            last = last.compose(before -> decide(setting));
+            last = last.compose(before -> decisions.decide(setting));
         }
         return last.map(RingOrder::done);
     }
 
     Future<byte[]> retire(NodeId node, Optional<VolumeId> volume) {
-        return decide(NOTHING)
+        return decisions.present()
                 .compose(now -> {
                     NodeEntry entry = now.state().node(node);
                     VolumeId known = entry == null || entry.registered() == null
@@ -100,7 +88,7 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
                             : entry.registered().volume();
                     // Do not wait until this node has applied the command: a node that retires itself leaves the
                     // authority, and may never receive it.
-                    return submit(new Command.Retire(node, volume.orElse(known)));
+                    return decisions.submit(new Command.Retire(node, volume.orElse(known)));
                 })
                 .map(answered -> AuthorityAnswers.document(answered.index(), answered.answer()));
     }
@@ -123,11 +111,11 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
      */
     private Future<AuthorityView> raiseAndDecide(AuthorityView now, Command command) {
         if (now.state().features().contains(Feature.RING_CHANGES)) {
-            return decide(command);
+            return decisions.decide(command);
         }
         return rehearse(now, List.of(command))
-                .compose(fits -> decide(new Command.RaiseFeatureLevel(Feature.RING_CHANGES.level())))
-                .compose(raised -> decide(command));
+                .compose(fits -> decisions.decide(new Command.RaiseFeatureLevel(Feature.RING_CHANGES.level())))
+                .compose(raised -> decisions.decide(command));
     }
 
     /**
@@ -149,34 +137,6 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
 
     <T> Future<T> onWorker(Callable<T> task) {
         return vertx.executeBlocking(task, false).map(Objects::requireNonNull);
-    }
-
-    private Future<Decision.Answered> submit(Command command) {
-        return authority.decide(session, command).map(AuthorityAnswers::accepted);
-    }
-
-    /**
-     * Submits a command to the authority. Completes only when this node has applied it too, so that the administrator's
-     * next read from this node shows the result.
-     */
-    private Future<AuthorityView> decide(Command command) {
-        return submit(command).compose(answered -> applied(answered.index(), MOST_LOOKS));
-    }
-
-    private Future<AuthorityView> applied(long index, int looks) {
-        AuthorityView now = authority.authority();
-        if (now.applied() >= index) {
-            return Future.succeededFuture(now);
-        }
-        if (looks == 0) {
-            throw new Refused(new Problem(
-                    503,
-                    ErrorCode.TIMEOUT.word(),
-                    "this node lags behind the authority; ask another",
-                    Outcome.UNKNOWN,
-                    0));
-        }
-        return vertx.timer(LOOK_MS).compose(later -> applied(index, looks - 1));
     }
 
     private static Refused stale(String why) {
@@ -202,7 +162,7 @@ record RingOrder(Vertx vertx, AuthorityControl authority, long session) {
                 .toBytes();
     }
 
-    private static byte[] done(AuthorityView now) {
+    static byte[] done(AuthorityView now) {
         return AuthorityAnswers.document(
                 now.applied(), new Answer.Done(now.state().epoch()));
     }

@@ -93,7 +93,7 @@ record RingRequests(Vertx vertx, AuthorityControl authority) {
     }
 
     private void order(HttpServerRequest request, BiFunction<RingOrder, byte[], Future<byte[]>> work) {
-        RingOrder order = new RingOrder(vertx, authority, AuthorityRequests.session(request));
+        RingOrder order = new RingOrder(vertx, new Decisions(vertx, authority, AuthorityRequests.session(request)));
         BodyReader.read(
                 request,
                 BODY_MOST_BYTES,
@@ -101,7 +101,7 @@ record RingRequests(Vertx vertx, AuthorityControl authority) {
                 refused -> Answers.problem(request, refused.problem()));
     }
 
-    private static void answer(HttpServerRequest request, Future<byte[]> document) {
+    static void answer(HttpServerRequest request, Future<byte[]> document) {
         document.onSuccess(json -> Answers.json(request, json)).onFailure(failure -> {
             LOG.debug("{} failed", request.path(), failure);
             switch (failure) {

@@ -24,8 +24,10 @@ record Route(
     /** Who may call a route. */
     enum Caller {
         ANYONE,
-        /** The holder of the {@link AdminToken}. */
-        TOKEN
+        /** The holder of the {@link AdminToken}, and users with the role View or Full. */
+        VIEW,
+        /** The holder of the token, and users with the role Full. Each call is written to the audit log. */
+        FULL
     }
 
     /** The objects whose methods answer requests. Such a method may throw {@link Refused} before any answer. */
@@ -35,7 +37,8 @@ record Route(
             NodeRequests node,
             RepairRequests repair,
             RingRequests ring,
-            AuthorityRequests authority) {}
+            AuthorityRequests authority,
+            UserRequests users) {}
 
     static Route route(
             HttpMethod method, String path, Caller caller, Function<Handlers, Consumer<HttpServerRequest>> handler) {

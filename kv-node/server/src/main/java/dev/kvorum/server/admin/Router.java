@@ -1,6 +1,8 @@
 package dev.kvorum.server.admin;
 
+import dev.kvorum.server.access.Visitor;
 import dev.kvorum.server.json.Problem;
+import dev.kvorum.server.web.Entrance;
 import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpMethod;
@@ -12,16 +14,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds a request's row in {@link Routes}, and calls its handler. It checks in this order: the token (401), the query
- * (400), the path (404, or 400 for a malformed value in it), the method (405).
+ * Finds a request's row in {@link Routes}, and calls its handler. It checks in this order: the caller (401, 403), the
+ * query (400), the path (404, or 400 for a malformed value in it), the method (405).
  */
-record Router(Route.Handlers handlers, AdminToken token) {
+record Router(Route.Handlers handlers, AdminAccess access) {
 
     private static final String V1 = "/admin/v1/";
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
 
     /** Answers a request, or throws {@link Refused} before any answer has begun. */
-    void handle(HttpServerRequest request) {
+    void handle(HttpServerRequest request, Visitor visitor) {
         String uri = request.uri();
         int question = uri.indexOf('?');
         String path = question < 0 ? uri : uri.substring(0, question);
@@ -30,10 +32,10 @@ record Router(Route.Handlers handlers, AdminToken token) {
         Optional<Route> found = atPath.stream()
                 .filter(route -> route.methods().contains(request.method()))
                 .findFirst();
-        // Without the token, a caller does not learn which paths and methods exist below /admin/.
-        if (found.map(route -> route.caller() != Route.Caller.ANYONE).orElse(path.startsWith("/admin/"))) {
-            token.check(request);
-        }
+        // Without a role, a caller does not learn which paths and methods exist below /admin/.
+        Route.Caller otherwise = path.startsWith("/admin/") ? Route.Caller.VIEW : Route.Caller.ANYONE;
+        String audited = found.isPresent() ? request.method() + " " + path : Entrance.NO_ROUTE;
+        access.check(request, visitor, found.map(Route::caller).orElse(otherwise), audited);
         Query.of(question < 0 ? null : uri.substring(question + 1)).end();
         if (atPath.isEmpty()) {
             throw pathUnknown();

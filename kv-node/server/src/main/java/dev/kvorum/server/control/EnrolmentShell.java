@@ -1,5 +1,6 @@
 package dev.kvorum.server.control;
 
+import dev.kvorum.core.access.Users;
 import dev.kvorum.core.authority.AuthorityInput;
 import dev.kvorum.core.authority.AuthorityMessage;
 import dev.kvorum.core.authority.Greeting;
@@ -8,6 +9,7 @@ import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.consensus.packet.ConsensusPacket;
@@ -21,6 +23,7 @@ import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.node.link.ControlMessage;
 import dev.kvorum.core.node.link.ScanMessage;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
@@ -49,6 +52,7 @@ import org.slf4j.LoggerFactory;
 public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShell.Node {
 
     private static final Logger LOG = LoggerFactory.getLogger(EnrolmentShell.class);
+    private static final int POLICY_LOOK_MS = 250;
 
     /** The reasons for which this node can reject another node's greeting. Each has a counter in the metrics. */
     private static final List<RefusalCode> REFUSALS = List.of(
@@ -93,6 +97,8 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
     private final AuthorityShell shell;
     private final Enrolment machine;
     private final Leftovers.Past past;
+    private final VolumeStart process;
+    private Future<?> raising = Future.succeededFuture();
     private volatile boolean registered;
     private volatile boolean retired;
 
@@ -102,6 +108,7 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
         this.start = start;
         this.node = node;
         this.processEnd = processEnd;
+        this.process = start.volume();
         this.past = parts.past();
         this.machine = new Enrolment(
                 start.id(),
@@ -120,6 +127,7 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
         node.take(new NodeInput.Waits(State.STARTING, "waits until the authority knows its volume"));
         step(new EnrolmentInput.Found(past));
         shell.begin(found);
+        context.owner().setPeriodic(POLICY_LOOK_MS, timer -> raiseIfClosed());
         Invitation invitation = start.kept().invitation();
         if (invitation != null) {
             onNeighbours(invitation.nodes());
@@ -140,6 +148,19 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
         return retired || !state.isCurrent(start.id(), start.volumeId())
                 ? null
                 : new Invitation(start.kept().document(), start.generation(), nodes);
+    }
+
+    /** An older release knows no policy, and would open closed doors. So closing them ends the way back at once. */
+    private void raiseIfClosed() {
+        if (raising.isComplete() && start.config().doors().policy().isClosed() && shell.view().state().canEnable(Feature.SECURITY)) {
+            raising = shell.decide(0, new Command.RaiseFeatureLevel(Feature.SECURITY.level()));
+        }
+    }
+
+    /** May be called on any thread. */
+    @Nullable
+    Users usersIn(AuthorityState state) {
+        return state.usersKnownTo(start.id(), process);
     }
 
     ControlLinks links() {

@@ -1,5 +1,6 @@
 package dev.kvorum.server.control;
 
+import dev.kvorum.core.access.Users;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.consensus.Role;
@@ -168,6 +169,12 @@ public final class OwnCluster implements AuthorityControl {
     @Override
     public Future<MoveCost> moveCost() {
         return times.cost(authority().state());
+    }
+
+    /** The users of this state; null if this process cannot rely on them yet. */
+    public @Nullable Users usersIn(AuthorityState state) {
+        EnrolmentShell begun = enrolment;
+        return begun == null ? null : begun.usersIn(state);
     }
 
     public void onAdopted(AuthorityState state) {

@@ -25,7 +25,8 @@ public final class HttpDoor {
      */
     public HttpDoor(Vertx vertx, DoorSettings config, Requests requests, NodeView node, RequestMeter meter) {
         HttpRequests handler = new HttpRequests(requests, node, meter, config);
-        this.server = new WebServer(vertx, config, config.budget(), meter, handler::handle);
+        var door = new WebServer.Door(node.access().visitors("http"), handler::handle);
+        this.server = new WebServer(vertx, config, config.budget(), meter, door);
     }
 
     /**

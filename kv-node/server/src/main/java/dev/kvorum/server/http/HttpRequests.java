@@ -1,7 +1,11 @@
 package dev.kvorum.server.http;
 
+import dev.kvorum.core.access.User;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.server.access.Visitor;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
@@ -11,19 +15,21 @@ import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.json.RingJson;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.web.Answers;
+import dev.kvorum.server.web.Entrance;
 import dev.kvorum.server.web.Percent;
+import dev.kvorum.server.web.Principal;
 import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** Routes the requests of the HTTP API by their path. Requests for single keys are recognised first. */
+/** Finds the principal and the {@link DataRoute} of each request, and calls its handler. */
 final class HttpRequests {
 
-    private static final String BUCKETS = "/v1/buckets/";
-    private static final String KEYS = "/keys/";
+    private static final String CHALLENGE = "Basic realm=\"kvorum\", charset=\"UTF-8\"";
     private static final int STARTING_RETRY_MS = 200;
 
     private final NodeView node;
@@ -39,76 +45,54 @@ final class HttpRequests {
     }
 
     /** Answers a request, or throws {@link Refused} before any answer has begun. */
-    void handle(HttpServerRequest request) {
+    void handle(HttpServerRequest request, Visitor visitor) {
         String uri = originForm(request.uri());
         int question = uri.indexOf('?');
         String path = question < 0 ? uri : uri.substring(0, question);
+        DataRoute route = DataRoute.of(request.method(), path);
+        var entrance = new Entrance(request, visitor, route == null ? Entrance.NO_ROUTE : route.action(), CHALLENGE);
+        entrance.requireTls();
+        Principal principal = entrance.admit(entrance.logIn());
         Query query = Query.of(question < 0 ? null : uri.substring(question + 1));
-        if (!isKey(request, path, query)) {
-            other(request, path, query);
+        if (route == null) {
+            String allowed = DataRoute.allowedAt(path);
+            throw allowed.isEmpty() ? unknown(path) : wrongMethod(request, allowed);
+        }
+        serve(request, principal, route, path, query);
+    }
+
+    private void serve(HttpServerRequest request, Principal principal, DataRoute route, String path, Query query) {
+        switch (route) {
+            case GET_KEY, PUT_KEY, DELETE_KEY ->
+                data.handle(request, inNamedBucket(principal, route, path), path.substring(path.lastIndexOf('/') + 1), query);
+            case LIST_KEYS ->
+                new KeyListing(request, inNamedBucket(principal, route, path), requests, node.clusterKeys()).answer(query);
+            case GET_VALUE, GET_VALYE -> plain.get(request, inDefaultBucket(principal, route), query);
+            case PUT_VALUE -> plain.put(request, inDefaultBucket(principal, route), query);
+            case BUCKETS -> document(request, query, founded -> buckets(founded, principal.user()));
+            case RING -> document(request, query, founded -> RingJson.ring(founded.ring()));
         }
     }
 
-    private boolean isKey(HttpServerRequest request, String path, Query query) {
-        if (!path.startsWith(BUCKETS)) {
-            return false;
-        }
-        int slash = path.indexOf('/', BUCKETS.length());
-        if (slash < 0 || !path.startsWith(KEYS, slash) || path.indexOf('/', slash + KEYS.length()) >= 0) {
-            return false;
-        }
-        HttpMethod method = request.method();
-        if (!KeyRequests.METHODS.contains(method)) {
-            throw wrongMethod(request, KeyRequests.ALLOWED);
-        }
-        String bucket = path.substring(BUCKETS.length(), slash);
-        byte[] name = Percent.segment(bucket, "the bucket");
-        String key = path.substring(slash + KEYS.length());
-        data.handle(request, founded(), new String(name, StandardCharsets.UTF_8), key, query);
-        return true;
+    private Permit inNamedBucket(Principal principal, DataRoute route, String path) {
+        int start = DataRoute.BEFORE_BUCKET.length();
+        byte[] name = Percent.segment(path.substring(start, path.indexOf('/', start)), "the bucket");
+        return new Permit(principal, route, founded(), shortened(new String(name, StandardCharsets.UTF_8)));
     }
 
-    private void other(HttpServerRequest request, String path, Query query) {
-        switch (path) {
-            case "/api/v1/getValue", "/api/v1/getValye" -> {
-                allow(request, "GET, HEAD");
-                plain.get(request, founded(), query);
-            }
-            case "/api/v1/put" -> {
-                allow(request, "POST");
-                plain.put(request, founded(), query);
-            }
-            case "/v1/buckets" -> document(request, query, HttpRequests::buckets);
-            case "/v1/ring" -> document(request, query, founded -> RingJson.ring(founded.ring()));
-            default -> list(request, path, query);
-        }
-    }
-
-    private void list(HttpServerRequest request, String path, Query query) {
-        if (!path.matches(BUCKETS + "[^/]*/keys")) {
-            throw unknown(path);
-        }
-        allow(request, "GET, HEAD");
-        byte[] segment = Percent.segment(path.substring(BUCKETS.length(), path.lastIndexOf('/')), "the bucket");
-        String name = new String(segment, StandardCharsets.UTF_8);
-        CurrentRing.Bucket bucket = founded().bucket(name);
-        if (bucket == null) {
-            throw new Refused(Problem.of(
-                    404,
-                    ErrorCode.BUCKET_UNKNOWN.word(),
-                    "there is no bucket \"" + shortened(name) + "\"; GET /v1/buckets lists them"));
-        }
-        new KeyListing(request, bucket, requests).answer(query, node.clusterKeys());
+    private Permit inDefaultBucket(Principal principal, DataRoute route) {
+        User user = principal.user();
+        String name = user == null ? Bootstrap.DEFAULT_BUCKET : user.rights().defaultBucket();
+        return new Permit(principal, route, founded(), name);
     }
 
     private void document(HttpServerRequest request, Query query, Function<CurrentRing, byte[]> document) {
-        allow(request, "GET, HEAD");
         query.end();
         Answers.json(request, document.apply(founded()));
     }
 
     private static Refused unknown(String path) {
-        if (path.equals("/v1/capacity") || path.matches(BUCKETS + "[^/]*/batch")) {
+        if (path.equals("/v1/capacity") || path.matches(DataRoute.BEFORE_BUCKET + "[^/]*/batch")) {
             return new Refused(Problem.of(404, "path_unknown", shortened(path) + " is not in this release"));
         }
         return new Refused(Problem.of(
@@ -118,9 +102,12 @@ final class HttpRequests {
                         + "slash in the key is written %2F"));
     }
 
-    private static byte[] buckets(CurrentRing founded) {
+    private static byte[] buckets(CurrentRing founded, @Nullable User user) {
+        List<BucketSettings> shown = founded.buckets().stream()
+                .filter(bucket -> user == null || user.rights().hasAnyOn(bucket.name()))
+                .toList();
         JsonText json = new JsonText().beginObject().name("buckets");
-        RingJson.buckets(founded.buckets(), json);
+        RingJson.buckets(shown, json);
         return json.endObject().toBytes();
     }
 
@@ -136,12 +123,6 @@ final class HttpRequests {
                     STARTING_RETRY_MS));
         }
         return founded;
-    }
-
-    private static void allow(HttpServerRequest request, String allowed) {
-        if (!(", " + allowed + ", ").contains(", " + request.method().name() + ", ")) {
-            throw wrongMethod(request, allowed);
-        }
     }
 
     private static Refused wrongMethod(HttpServerRequest request, String allowed) {

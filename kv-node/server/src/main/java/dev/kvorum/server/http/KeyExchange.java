@@ -45,9 +45,10 @@ final class KeyExchange implements ReplySink {
      * A key in a bucket.
      *
      * @param key 1 to 1,024 bytes
+     * @param isReadable whether the principal may read the key
      */
     @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
-    record Target(CurrentRing.Bucket bucket, byte[] key) {}
+    record Target(CurrentRing.Bucket bucket, byte[] key, boolean isReadable) {}
 
     KeyExchange(
             HttpServerRequest request,
@@ -119,7 +120,8 @@ final class KeyExchange implements ReplySink {
         header(DURABILITY, written.achieved().durability() == Durability.FSYNC ? "fsync" : "os");
         header(SLOPPY, String.valueOf(written.achieved().repair() == Achieved.Repair.HINTED));
         boolean puts = operation instanceof Operation.Put;
-        if (puts) {
+        // The digest also covers the values of siblings that others have written.
+        if (puts && target.isReadable()) {
             header(ETAG, Etag.of(written.digest()));
         }
         boolean isNew = puts && written.previous().newest(written.nowHlcMs()) == null;

@@ -1,5 +1,6 @@
 package dev.kvorum.server.http;
 
+import dev.kvorum.core.access.Access;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
@@ -9,13 +10,11 @@ import dev.kvorum.core.version.ContextToken;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Limits;
 import dev.kvorum.server.config.DoorSettings;
-import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.http.KeyExchange.Target;
 import dev.kvorum.server.json.InvalidJson;
 import dev.kvorum.server.json.JsonDocument;
-import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.BodyReader;
@@ -25,15 +24,11 @@ import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/buckets/{bucket}/keys/{key}}: reads, writes and deletes one value. */
 final class KeyRequests {
-
-    static final List<HttpMethod> METHODS = List.of(HttpMethod.GET, HttpMethod.PUT, HttpMethod.DELETE, HttpMethod.HEAD);
-    static final String ALLOWED = "GET, HEAD, PUT, DELETE";
 
     private static final Operation READ = new Operation.Read();
 
@@ -48,11 +43,14 @@ final class KeyRequests {
     }
 
     /** Answers a request whose path names a key. */
-    void handle(HttpServerRequest request, CurrentRing founded, String bucketName, String keySegment, Query query) {
-        Target target = new Target(bucket(founded, bucketName), key(keySegment));
+    void handle(HttpServerRequest request, Permit permit, String keySegment, Query query) {
+        Target target = permit.target(key(keySegment));
         KeyQuery asked =
-                KeyQuery.of(query, founded, target.bucket(), config.now().requestTimeoutMs());
+                KeyQuery.of(query, permit.founded(), target.bucket(), config.now().requestTimeoutMs());
         KeyHeaders headers = KeyHeaders.of(request, target.bucket(), target.key());
+        if (!(headers.condition() instanceof Condition.None)) {
+            permit.require(Access.READ, target.key());
+        }
         HttpMethod method = request.method();
         if (method.equals(HttpMethod.PUT)) {
             put(request, target, asked, headers);
@@ -130,17 +128,6 @@ final class KeyRequests {
     private void refuse(HttpServerRequest request, Refused refused) {
         meter.refused();
         Answers.problem(request, refused.problem());
-    }
-
-    private static CurrentRing.Bucket bucket(CurrentRing founded, String name) {
-        CurrentRing.Bucket bucket = founded.bucket(name);
-        if (bucket == null) {
-            throw new Refused(Problem.of(
-                    404,
-                    ErrorCode.BUCKET_UNKNOWN.word(),
-                    "there is no bucket \"" + name + "\"; GET /v1/buckets names all"));
-        }
-        return bucket;
     }
 
     private static byte[] key(String segment) {

@@ -31,8 +31,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simple JSON API under {@code /api/v1}, for clients that do not track versions. It uses the bucket
- * {@code default}. A write replaces all values of the key that the home knows. If a key has siblings, a read returns
+ * The simple JSON API under {@code /api/v1}, for clients that do not track versions. It uses the principal's
+ * default bucket. A write replaces all values of the key that the home knows. If a key has siblings, a read returns
  * the newest.
  */
 final class PlainApi {
@@ -56,25 +56,27 @@ final class PlainApi {
     }
 
     /** {@code GET /api/v1/getValue?key=K}. */
-    void get(HttpServerRequest request, CurrentRing founded, Query query) {
+    void get(HttpServerRequest request, Permit permit, Query query) {
         byte[] key = query.bytes("key");
         if (key == null) {
             throw Refused.badRequest("parameter key is missing; ask for /api/v1/getValue?key=…");
         }
         query.end("use key");
         KeyRequests.checkKey(key);
-        submit(request, founded, key, READ, reply -> shown(request, key, reply));
+        submit(request, permit, key, READ, reply -> shown(request, key, reply));
     }
 
     /** {@code POST /api/v1/put} with {@code {"key":…,"value":…}}. */
-    void put(HttpServerRequest request, CurrentRing founded, Query query) {
+    void put(HttpServerRequest request, Permit permit, Query query) {
         query.end();
+        // The key is in the body, which is not read for a user who may write none.
+        var _ = permit.part(new byte[0]);
         BodyReader.read(
                 request,
                 BODY_MOST_BYTES,
                 body -> {
                     try {
-                        write(request, founded, body);
+                        write(request, permit, body);
                     } catch (InvalidJson invalid) {
                         refuse(request, Refused.badRequest(invalid.detail()));
                     } catch (Refused refused) {
@@ -84,7 +86,7 @@ final class PlainApi {
                 refused -> refuse(request, refused));
     }
 
-    private void write(HttpServerRequest request, CurrentRing founded, byte[] body) {
+    private void write(HttpServerRequest request, Permit permit, byte[] body) {
         Map<String, byte[]> fields = JsonDocument.slices(body);
         byte[] key = key(fields.remove("key"));
         byte[] value = fields.remove("value");
@@ -96,7 +98,7 @@ final class PlainApi {
         }
         checkValue(key, value);
         Operation put = new Operation.Put(Kind.JSON, "application/json", value, Expiry.NEVER, Condition.NONE);
-        submit(request, founded, key, put, reply -> written(request, key));
+        submit(request, permit, key, put, reply -> written(request, key));
     }
 
     private static byte[] key(byte @Nullable [] json) {
@@ -124,11 +126,11 @@ final class PlainApi {
 
     private void submit(
             HttpServerRequest request,
-            CurrentRing founded,
+            Permit permit,
             byte[] key,
             Operation operation,
             Consumer<ClientReply> answer) {
-        CurrentRing.Bucket bucket = founded.defaultBucket();
+        CurrentRing.Bucket bucket = permit.target(key).bucket();
         long startNs = System.nanoTime();
         ClientRequest asked = new ClientRequest(
                 new Key(bucket.number(), key),

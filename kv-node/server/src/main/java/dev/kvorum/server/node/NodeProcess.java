@@ -433,7 +433,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     @Override
     public @Nullable Users users() {
         CurrentRing ring = founded;
-        return ring == null ? null : ring.state().users();
+        return ring == null ? null : ownCluster.usersIn(ring.state());
     }
 
     @Override

@@ -26,6 +26,12 @@ final class HeaderRules {
         if (request.headers().contains(HttpHeaders.TRANSFER_ENCODING)) {
             checkCodings(request);
         }
+        if (!request.headers().contains(HttpHeaders.AUTHORIZATION)) {
+            checkOrigin(request);
+        }
+    }
+
+    static void checkOrigin(HttpServerRequest request) {
         if (request.method().equals(HttpMethod.POST) && isSentUnasked(request)) {
             throw new Refused(Problem.of(
                     403,
@@ -61,7 +67,7 @@ final class HeaderRules {
     private static boolean isSentUnasked(HttpServerRequest request) {
         MultiMap headers = request.headers();
         String origin = headers.get(HttpHeaders.ORIGIN);
-        if (origin == null || headers.contains(HttpHeaders.AUTHORIZATION)) {
+        if (origin == null) {
             return false;
         }
         String type = headers.get(HttpHeaders.CONTENT_TYPE);

@@ -9,10 +9,21 @@ public final class Refused extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient Problem problem;
+    private final boolean isFailedLogin;
 
     public Refused(Problem problem) {
+        this(problem, false);
+    }
+
+    private Refused(Problem problem, boolean isFailedLogin) {
         super(problem.detail(), null, false, false);
         this.problem = problem;
+        this.isFailedLogin = isFailedLogin;
+    }
+
+    /** A refusal that the server answers only after a delay. */
+    static Refused failedLogin(Problem problem) {
+        return new Refused(problem, true);
     }
 
     public static Refused badRequest(String detail) {
@@ -25,5 +36,9 @@ public final class Refused extends RuntimeException {
 
     public Problem problem() {
         return problem;
+    }
+
+    boolean isFailedLogin() {
+        return isFailedLogin;
     }
 }

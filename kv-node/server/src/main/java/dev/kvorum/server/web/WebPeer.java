@@ -1,5 +1,7 @@
 package dev.kvorum.server.web;
 
+import dev.kvorum.server.access.Visitor;
+import dev.kvorum.server.access.Visitors;
 import dev.kvorum.server.json.Problem;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -41,6 +43,8 @@ final class WebPeer extends ChannelDuplexHandler {
     private final Channel channel;
     private final Place place;
     private final WebMemory memory;
+    private final Visitor visitor;
+    private final LoginDelay delay;
     private final List<Begun> begun = new ArrayList<>(1);
     private @Nullable ChannelHandlerContext context;
     private boolean watchesBytes = true;
@@ -53,7 +57,9 @@ final class WebPeer extends ChannelDuplexHandler {
     /** A request whose headers are complete. */
     private record Begun(HttpServerRequest request, long atMs) {}
 
-    private WebPeer(Channel channel, Place place, WebMemory memory) {
+    private WebPeer(Channel channel, Place place, WebMemory memory, Visitors visitors) {
+        this.delay = new LoginDelay(channel);
+        this.visitor = visitors.enter(channel, () -> drop(channel));
         this.memory = memory;
         this.channel = channel;
         this.place = place;
@@ -63,8 +69,8 @@ final class WebPeer extends ChannelDuplexHandler {
     }
 
     /** Adds this handler to a connection that has just been accepted. */
-    static WebPeer on(Channel channel, Place place, WebMemory memory) {
-        WebPeer peer = new WebPeer(channel, place, memory);
+    static WebPeer on(Channel channel, Place place, WebMemory memory, Visitors visitors) {
+        WebPeer peer = new WebPeer(channel, place, memory, visitors);
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         channel.pipeline().addFirst("half-requests", peer);
         return peer;
@@ -86,6 +92,14 @@ final class WebPeer extends ChannelDuplexHandler {
 
     WebMemory memory() {
         return memory;
+    }
+
+    Visitor visitor() {
+        return visitor;
+    }
+
+    LoginDelay delay() {
+        return delay;
     }
 
     Place place() {
@@ -145,11 +159,11 @@ final class WebPeer extends ChannelDuplexHandler {
 
     /**
      * Suppresses reads from the socket once the client has shut down its sending side, because Netty would treat a
-     * further read as a socket error.
+     * further read as a socket error. Also while a failed login waits for its answer.
      */
     @Override
     public void read(ChannelHandlerContext wish) {
-        if (!inputEnded) {
+        if (!inputEnded && !delay.isOn()) {
             wish.read();
         }
     }
@@ -216,6 +230,13 @@ final class WebPeer extends ChannelDuplexHandler {
                         + "\r\nContent-Length: " + body.length + "\r\n\r\n")
                 .getBytes(StandardCharsets.US_ASCII);
         raw.writeAndFlush(Unpooled.wrappedBuffer(head, body)).addListener(ChannelFutureListener.CLOSE);
+    }
+
+    /** Bypasses Vert.x's handlers, which would wait until the client has read all answers. */
+    private static void drop(Channel channel) {
+        if (channel.isOpen()) {
+            var _ = channel.pipeline().firstContext().close();
+        }
     }
 
     private boolean awaitsBody() {

@@ -1,6 +1,8 @@
 package dev.kvorum.server.web;
 
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.server.access.Visitor;
+import dev.kvorum.server.access.Visitors;
 import dev.kvorum.server.config.DoorConfig;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.json.Problem;
@@ -21,7 +23,7 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +39,7 @@ public final class WebServer {
     private final DoorSettings config;
     private final Budget budget;
     private final RequestMeter meter;
-    private final Consumer<HttpServerRequest> handler;
+    private final Door door;
     private final WebPeers peers = new WebPeers();
     private @Nullable HttpServer server;
     private DoorKind kind = DoorKind.HTTP;
@@ -45,18 +47,24 @@ public final class WebServer {
     private volatile boolean leaving;
 
     /**
+     * What the server serves.
+     *
+     * @param handler answers a request, or throws {@link Refused} before any answer has begun
+     */
+    public record Door(Visitors visitors, BiConsumer<HttpServerRequest, Visitor> handler) {}
+
+    /**
      * Creates the server, without listening yet.
      *
      * @param budget is charged with the connections, their requests and their answers
-     * @param handler answers a request, or throws {@link Refused} before any answer has begun
      */
     public WebServer(
-            Vertx vertx, DoorSettings config, Budget budget, RequestMeter meter, Consumer<HttpServerRequest> handler) {
+            Vertx vertx, DoorSettings config, Budget budget, RequestMeter meter, Door door) {
         this.vertx = vertx;
         this.config = config;
         this.budget = budget;
         this.meter = meter;
-        this.handler = handler;
+        this.door = door;
     }
 
     /** Lets TLS clients see the certificate of this door, in place of the HTTP door's. Call it before listening. */
@@ -118,7 +126,7 @@ public final class WebServer {
         }
         ContinueFirst.on(channel);
         boolean fits = peers.size() < config.now().connections() && budget.takesConnections();
-        peers.add(WebPeer.on(channel, fits ? Place.HELD : Place.REFUSED, memory));
+        peers.add(WebPeer.on(channel, fits ? Place.HELD : Place.REFUSED, memory, door.visitors()));
         Tls.offer(channel, kind, config, budget);
         meter.connections(peers.size());
         channel.closeFuture().addListener(gone -> meter.connections(peers.size()));
@@ -134,22 +142,32 @@ public final class WebServer {
 
     private void onRequest(HttpServerRequest request) {
         WebPeer peer = peers.of(request.connection());
-        if (peer != null) {
-            peer.requestBegins(request);
+        if (peer == null) {
+            request.connection().close();
+            return;
         }
+        peer.requestBegins(request);
+        if (peer.delay().isOn()) {
+            peer.delay().add(request);
+        } else {
+            serve(request, peer);
+        }
+    }
+
+    private void serve(HttpServerRequest request, WebPeer peer) {
         if (leaving && request.version() == HttpVersion.HTTP_1_1) {
             request.response().putHeader("Connection", "close");
         }
         try {
-            if (peer != null && peer.place() == Place.REFUSED) {
+            if (peer.place() == Place.REFUSED) {
                 request.response().putHeader("Connection", "close");
                 request.response().endHandler(sent -> request.connection().close());
                 throw new Refused(Problem.of(503, ErrorCode.OVERLOADED.word(), whyRefused() + "; try another node"));
             }
             HeaderRules.check(request);
-            handler.accept(request);
+            door.handler().accept(request, peer.visitor());
         } catch (Refused refused) {
-            refuse(request, refused);
+            refuse(request, peer, refused);
         }
     }
 
@@ -160,12 +178,32 @@ public final class WebServer {
     }
 
     /** Counts and answers a refused request, and discards the rest of its body. */
-    public void refuse(HttpServerRequest request, Refused refused) {
+    private void refuse(HttpServerRequest request, WebPeer peer, Refused refused) {
         meter.refused();
         if (!request.isEnded()) {
             BodyReader.throwAway(request);
         }
-        Answers.problem(request, refused.problem());
+        if (refused.isFailedLogin()) {
+            peer.delay().begin();
+            vertx.setTimer(
+                    Visitor.FAILURE_DELAY_MS,
+                    new Guard(request).handler(timer -> answerFailedLogin(request, peer, refused.problem())));
+        } else {
+            Answers.problem(request, refused.problem());
+        }
+    }
+
+    private void answerFailedLogin(HttpServerRequest request, WebPeer peer, Problem problem) {
+        boolean isLast = peer.visitor().hasFailedTooOften();
+        if (isLast && request.version() != HttpVersion.HTTP_2) {
+            request.response().putHeader("Connection", "close");
+        }
+        Answers.problem(request, problem);
+        if (isLast) {
+            request.connection().close();
+        } else {
+            peer.delay().end(next -> new Guard(next).run(() -> serve(next, peer)));
+        }
     }
 
     /**
@@ -189,6 +227,7 @@ public final class WebServer {
     }
 
     private void sweep() {
+        door.visitors().sweep();
         DoorConfig limits = config.now();
         for (WebPeer peer : peers.all()) {
             peer.memory().sweep(SWEEP_MS, limits.halfRequestTimeoutMs());

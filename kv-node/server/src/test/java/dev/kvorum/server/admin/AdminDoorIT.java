@@ -350,7 +350,7 @@ class AdminDoorIT {
     void everyRouteThatNeedsTheTokenRefusesARequestWithoutIt() throws IOException {
         tokenFile("s3cret");
         assertThat(Routes.ALL)
-                .filteredOn(route -> route.caller() == Route.Caller.TOKEN)
+                .filteredOn(route -> route.caller() != Route.Caller.ANYONE)
                 .isNotEmpty()
                 .allSatisfy(route -> assertThat(route.methods())
                         .map(method -> send(method.name(), route.path().replaceAll("\\{.*}", ID))

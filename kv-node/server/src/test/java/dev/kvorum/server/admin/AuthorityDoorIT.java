@@ -45,7 +45,7 @@ class AuthorityDoorIT {
     private final int port = opened();
 
     /** A stub: these tests neither bootstrap nor drain a node. */
-    private static final class NoControl implements ClusterControl {
+    static final class NoControl implements ClusterControl {
         @Override
         public RepairControl repair() {
             throw new UnsupportedOperationException("RepairIT asks real nodes");

@@ -36,10 +36,12 @@ class RoutesTest {
         assertThat(pathsAt("/admin/v1/members/lost")).isEmpty();
     }
 
-    /** The page says that paths without a leading slash are below /admin/v1/, and that those need the token. */
+    /** The page says that paths without a leading slash are below /admin/v1/, and which role those need. */
     private static String row(MatchResult request) {
         String path = request.group(2).startsWith("/") ? request.group(2) : "/admin/v1/" + request.group(2);
-        Route.Caller caller = path.startsWith("/admin/") ? Route.Caller.TOKEN : Route.Caller.ANYONE;
+        boolean looks = request.group(1).equals("GET") ? !path.endsWith("/invitation") : path.endsWith("/ring/plans");
+        Route.Caller role = looks ? Route.Caller.VIEW : Route.Caller.FULL;
+        Route.Caller caller = path.startsWith("/admin/") ? role : Route.Caller.ANYONE;
         return request.group(1) + " " + path + " " + caller;
     }
 

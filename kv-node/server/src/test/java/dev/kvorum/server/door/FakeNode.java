@@ -35,6 +35,7 @@ public final class FakeNode implements NodeView {
     private volatile List<MemberRow> unlinked = List.of();
     private volatile List<NodeId> gone = List.of();
     private final FakeKeys keys = new FakeKeys();
+    private volatile ClusterKeys clusterKeys = keys::list;
     private final AtomicLong skippedMs = new AtomicLong();
     private volatile Policy policy = Policy.OPEN;
     private final Doorkeeper access =
@@ -264,6 +265,10 @@ public final class FakeNode implements NodeView {
 
     @Override
     public ClusterKeys clusterKeys() {
-        return keys::list;
+        return clusterKeys;
+    }
+
+    public void clusterKeys(ClusterKeys next) {
+        clusterKeys = next;
     }
 }

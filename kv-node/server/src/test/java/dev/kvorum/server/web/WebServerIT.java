@@ -46,7 +46,8 @@ class WebServerIT {
 
     @Test
     void aResetWhilePipelinedRequestsWaitClosesTheConnectionWithoutAWarning() throws IOException {
-        var server = new WebServer(fixture.vertx, DoorFixture.doors(), budget, RequestMeter.unseen(), unanswered::add);
+        var door = new WebServer.Door(fixture.node.access().visitors("http"), (request, _) -> unanswered.add(request));
+        var server = new WebServer(fixture.vertx, DoorFixture.doors(), budget, RequestMeter.unseen(), door);
         int port = fixture.on(() -> server.listen("127.0.0.1", 0));
         try (Socket client = new Socket(InetAddress.getLoopbackAddress(), port)) {
             client.getOutputStream().write(GET.repeat(3).getBytes(StandardCharsets.US_ASCII));

@@ -22,6 +22,7 @@ record Agreed(long index, AuthorityState before, Submission entry, Answer answer
                 && one.nodes().equals(other.nodes())
                 && one.buckets().equals(other.buckets())
                 && one.settings().equals(other.settings())
+                && one.users().equals(other.users())
                 && one.shards().equals(other.shards());
     }
 }

@@ -39,9 +39,10 @@ class RulesPropertyTest {
             entries += tell(seed, answers);
         }
         System.out.println("authority: " + SEEDS + " logs, " + entries + " entries; " + answers);
-        // The random logs must provoke every refusal but two. TOO_LATE needs a longer log than these, and
-        // CHANGE_RUNNING needs a running ring change, which RingChangesTest covers.
-        for (RefusalCode code : EnumSet.complementOf(EnumSet.of(RefusalCode.TOO_LATE, RefusalCode.CHANGE_RUNNING))) {
+        // The random logs must provoke every refusal but these. TOO_LATE needs a longer log than these, and
+        // CHANGE_RUNNING needs a running ring change, which RingChangesTest covers. AccountsTest covers those of users.
+        var elsewhere = EnumSet.range(RefusalCode.TOO_LATE, RefusalCode.TOO_MANY_USERS);
+        for (RefusalCode code : EnumSet.complementOf(elsewhere)) {
             boolean met = answers.containsKey(code.name()) || SEEDS < 400;
             assertThat(met).as("some log meets %s", code).isTrue();
         }

@@ -1,0 +1,93 @@
+package dev.kvorum.server.admin;
+
+import dev.kvorum.core.access.AdminRole;
+import dev.kvorum.core.access.User;
+import dev.kvorum.server.access.Verdict;
+import dev.kvorum.server.access.Visitor;
+import dev.kvorum.server.web.Entrance;
+import dev.kvorum.server.web.Principal;
+import dev.kvorum.server.web.Refused;
+import io.vertx.core.Promise;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
+
+/**
+ * Lets the holder of the token, and users with a role, use the admin API. A node without a token lets in everybody
+ * else too, but only as long as its policy allows anonymous clients.
+ */
+record AdminAccess(AdminToken token) {
+
+    private static final String CHALLENGE = "Bearer realm=\"kvorum-admin\"";
+
+    /** No user can have this name. */
+    private static final String TOKEN_HOLDER = "(admin token)";
+
+    /** Throws {@link Refused} unless the request's principal is among the callers. */
+    void check(HttpServerRequest request, Visitor visitor, Route.Caller callers, String action) {
+        Entrance entrance = new Entrance(request, visitor, action, CHALLENGE);
+        switch (callers) {
+            case ANYONE -> closeUnlessAdmitted(request, visitor);
+            case VIEW -> admit(entrance, AdminRole.VIEW);
+            case FULL -> auditOutcome(request.response(), admit(entrance, AdminRole.FULL));
+        }
+    }
+
+    /** A connection without a login is dropped after some seconds, which could hit a later probe or scrape on it. */
+    private static void closeUnlessAdmitted(HttpServerRequest request, Visitor visitor) {
+        if (visitor.verdict() != Verdict.ADMITTED && request.version() == HttpVersion.HTTP_1_1) {
+            request.response().putHeader("Connection", "close");
+        }
+    }
+
+    private Principal admit(Entrance entrance, AdminRole needed) {
+        entrance.requireTls();
+        Principal principal = token.isConfigured() ? byTokenOrUser(entrance) : withoutToken(entrance);
+        User user = principal.user();
+        if (user != null && !user.rights().admin().includes(needed)) {
+            throw principal.forbidden(null, "needs the admin role " + needed.word() + " for this request");
+        }
+        return principal;
+    }
+
+    private Principal byTokenOrUser(Entrance entrance) {
+        HttpServerRequest request = entrance.request();
+        Visitor visitor = entrance.visitor();
+        if (token.isShownBy(request)) {
+            visitor.admitAs(TOKEN_HOLDER);
+            return entrance.admit(Verdict.ADMITTED);
+        }
+        Verdict verdict = entrance.logIn();
+        // A guess at the token is slowed also where no user could be asked.
+        if (verdict == Verdict.NO_USERS || (verdict == Verdict.STARTING && AdminToken.bearer(request) != null)) {
+            visitor.fail();
+            verdict = Verdict.WRONG;
+        }
+        if (verdict == Verdict.WRONG) {
+            throw entrance.failedLogin(token.whyNot(request));
+        }
+        if (verdict != Verdict.STARTING && visitor.user() == null) {
+            throw entrance.loginNeeded(token.whyNot(request));
+        }
+        return entrance.admit(verdict);
+    }
+
+    private static Principal withoutToken(Entrance entrance) {
+        Verdict verdict = entrance.logIn();
+        // A node knows no users before it is founded, and a script that founds it may send a token anyway.
+        boolean isOpen = verdict == Verdict.STARTING && entrance.visitor().withoutPassword() == Verdict.ADMITTED;
+        if (verdict == Verdict.LOGIN_NEEDED) {
+            throw entrance.loginNeeded("log in as a user with an admin role, or start this node with adminTokenFile");
+        }
+        return entrance.admit(isOpen ? Verdict.ADMITTED : verdict);
+    }
+
+    /** A change goes on when its client disconnects, so that is logged too. */
+    private static void auditOutcome(HttpServerResponse response, Principal principal) {
+        Promise<String> outcome = Promise.promise();
+        outcome.future().onSuccess(principal::audit);
+        response.headersEndHandler(sent ->
+                outcome.tryComplete(response.getStatusCode() == 200 ? "ok" : "http_" + response.getStatusCode()));
+        response.closeHandler(gone -> outcome.tryComplete("unknown"));
+    }
+}

@@ -1,0 +1,84 @@
+package dev.kvorum.server.admin;
+
+import dev.kvorum.core.access.Users;
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.Command.DeleteUser;
+import dev.kvorum.core.authority.command.Command.PutUser;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.server.door.AuthorityControl;
+import dev.kvorum.server.door.AuthorityView;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.json.Problem;
+import dev.kvorum.server.json.UserJson;
+import dev.kvorum.server.web.Answers;
+import dev.kvorum.server.web.Refused;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+
+/** The admin requests that list, change and delete users. A change is answered when this node's doors go by it. */
+record UserRequests(Vertx vertx, NodeView node, AuthorityControl authority) {
+
+    /** Enough for the most rights, with every byte of their prefixes escaped. */
+    private static final int BODY_MOST_BYTES = 128 << 10;
+
+    void list(HttpServerRequest request) {
+        Users users = node.users();
+        if (users == null) {
+            throw starting("users");
+        }
+        Answers.json(request, UserJson.all(users, node.clusterMs()));
+    }
+
+    void put(HttpServerRequest request, String name) {
+        Decisions decisions = new Decisions(vertx, authority, AuthorityRequests.session(request));
+        AuthorityState state = authority.authority().state();
+        if (!state.isFounded() || node.founded() == null || node.doubtsTime()) {
+            throw starting("state or time");
+        }
+        NodeRequests.readJson(request, BODY_MOST_BYTES, body -> {
+            // The body is checked first, because a raise ends the way back to an older release.
+            PutUser put = UserJson.put(name, body, state.charter().salt(), node.clusterMs());
+            Future<?> raised = holdsUsers(state) ? Future.succeededFuture() : raise(decisions);
+            RingRequests.answer(request, raised.compose(ready -> keep(decisions, put)));
+        });
+    }
+
+    /** Below the feature level there is no user, and an older node could not read the command. */
+    void delete(HttpServerRequest request, String name) {
+        Decisions decisions = new Decisions(vertx, authority, AuthorityRequests.session(request));
+        Future<AuthorityView> gone = decisions.present().compose(now ->
+                holdsUsers(now.state()) ? decisions.decide(new DeleteUser(name)) : Future.succeededFuture(now));
+        RingRequests.answer(request, gone.map(RingOrder::done));
+    }
+
+    private static boolean holdsUsers(AuthorityState state) {
+        return state.features().contains(Feature.SECURITY);
+    }
+
+    private static Future<?> raise(Decisions decisions) {
+        return decisions.submit(new Command.RaiseFeatureLevel(Feature.SECURITY.level())).recover(failure -> {
+            if (failure instanceof Refused refused && refused.problem().code().equals(RefusalCode.BUILD_TOO_OLD.word())) {
+                throw new Refused(Problem.of(409, "nodes_too_old", refused.problem().detail()));
+            }
+            return Future.failedFuture(failure);
+        });
+    }
+
+    private static Future<byte[]> keep(Decisions decisions, PutUser put) {
+        return decisions.submit(put).compose(answered -> {
+            long revision = ((Answer.UserKept) answered.answer()).revision();
+            return decisions.applied(answered).map(UserJson.one(put.user(), revision));
+        });
+    }
+
+    private static Refused starting(String what) {
+        String detail = "this node does not know the cluster's " + what + " yet; ask again, or another node";
+        return new Refused(Problem.of(ClientReply.Failed.notApplied(ErrorCode.STARTING, detail)));
+    }
+}

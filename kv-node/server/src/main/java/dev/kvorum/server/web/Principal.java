@@ -1,0 +1,27 @@
+package dev.kvorum.server.web;
+
+import dev.kvorum.core.access.User;
+import dev.kvorum.server.access.Visitor;
+import dev.kvorum.server.json.Problem;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who has sent one request. It stays the same while the connection carries requests with other credentials.
+ *
+ * @param name null if the request is anonymous
+ * @param user null for the admin token and for anonymous requests, which no rights limit
+ * @param action what the audit log calls the request
+ */
+public record Principal(Visitor visitor, @Nullable String name, @Nullable User user, String action) {
+
+    public void audit(String outcome) {
+        visitor.auditAs(name, action, null, outcome);
+    }
+
+    /** Writes to the audit log that the user lacks a right, and returns the refusal to throw. */
+    public Refused forbidden(@Nullable String bucket, String why) {
+        Problem problem = Problem.of(403, "forbidden", "user " + name + " " + why);
+        visitor.auditAs(name, action, bucket, problem.code());
+        return new Refused(problem);
+    }
+}

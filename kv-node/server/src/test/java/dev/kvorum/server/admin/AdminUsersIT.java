@@ -1,0 +1,191 @@
+package dev.kvorum.server.admin;
+
+import static dev.kvorum.server.door.WebUsers.bearer;
+import static dev.kvorum.server.door.WebUsers.password;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.access.AdminRole;
+import dev.kvorum.core.access.Rights;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.Start;
+import dev.kvorum.core.authority.command.VolumeStart;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.server.door.AuditLines;
+import dev.kvorum.server.door.DoorFixture;
+import dev.kvorum.server.door.FakeAuthority;
+import dev.kvorum.server.door.FakeNode;
+import dev.kvorum.server.door.WebUsers;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the routes for users, and holds every row of {@link Routes} against every role. */
+class AdminUsersIT {
+
+    private static final String SHOP = "/admin/v1/users/shop";
+    private static final long YEAR_MS = 365 * 86_400_000L;
+
+    private final DoorFixture fixture = new DoorFixture();
+    private final FakeAuthority authority = new FakeAuthority();
+    private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private int port = opened(Map.of());
+
+    @AfterEach
+    void close() {
+        client.close();
+        fixture.close();
+    }
+
+    @Test
+    void everyRouteServesExactlyThoseWithItsRole(@TempDir Path directory) throws IOException {
+        Path token = Files.writeString(directory.resolve("token"), password("token"));
+        port = opened(Map.of("KVORUM_ADMIN_TOKEN_FILE", token.toString()));
+        for (AdminRole role : AdminRole.values()) {
+            fixture.node.users(WebUsers.one("ada", new Rights("orders", Rights.on("orders").onKeys(), role, 0)));
+            assertRoutes(Route.Caller.valueOf(role == AdminRole.NONE ? "ANYONE" : role.name()), 403, bearer("ada"));
+        }
+        assertRoutes(Route.Caller.ANYONE, 401);
+        fixture.node.policy(WebUsers.NO_ANONYMOUS);
+        fixture.node.users(null);
+        assertRoutes(Route.Caller.FULL, 0, bearer("token"));
+        fixture.node.policy(WebUsers.ONLY_TLS);
+        assertRoutes(Route.Caller.ANYONE, 403, bearer("token"));
+    }
+
+    @Test
+    void aNodeWithoutATokenIsOpenOnlyWhileAnonymousClientsAreAllowed() {
+        assertRoutes(Route.Caller.FULL, 0);
+        fixture.node.policy(WebUsers.NO_ANONYMOUS);
+        assertRoutes(Route.Caller.ANYONE, 401);
+        assertRoutes(Route.Caller.ANYONE, 401, bearer("nobody"));
+        fixture.node.users(null);
+        assertRoutes(Route.Caller.ANYONE, 503, bearer("nobody"));
+        assertThat(send("GET", "/metrics", "").headers().firstValue("Connection")).contains("close");
+    }
+
+    /** The query is checked right after the caller. So a wrong one shows who gets in, and no handler runs. */
+    private void assertRoutes(Route.Caller highest, int refusal, String... headers) {
+        for (Route route : Routes.ALL) {
+            String path = route.path().replaceAll("\\{.*}", "1") + "?wrong=1";
+            assertThat(route.methods())
+                    .map(method -> send(method.name(), path, "", headers).statusCode())
+                    .as("%s %s for %s", route.method(), path, highest)
+                    .containsOnly(route.caller().compareTo(highest) <= 0 ? 400 : refusal);
+        }
+    }
+
+    @Test
+    void theFirstUserRaisesTheLevelOnceAllNodesCan() {
+        assertThat(put(body("one")).getString("code")).isEqualTo("nodes_too_old");
+        updateNodes();
+        assertThat(send("DELETE", SHOP, "").statusCode()).isEqualTo(200);
+        assertThat(state().featureLevel()).isZero();
+        assertThat(put(body("one").put("owner", "me")).getMap()).containsEntry("revision", 1).containsEntry("owner", "me");
+        assertThat(state().features()).contains(Feature.SECURITY);
+        assertThat(send("PUT", SHOP + "2", body("one").encode()).body()).contains("password_taken");
+        assertThat(send("DELETE", SHOP, "", AuthorityRequests.SESSION, "9").body()).contains("session_unknown");
+        assertThat(send("DELETE", SHOP, "").statusCode()).isEqualTo(200);
+        assertThat(state().users().accounts()).isEmpty();
+    }
+
+    @Test
+    void anOverlapGoesByTheClustersClockWhenTheNodesOwnIsAYearOff() {
+        updateNodes();
+        fixture.node.leadClock(YEAR_MS);
+        put(body("one"));
+        long beforeMs = fixture.node.clusterMs();
+        put(body("two").put("overlapMs", 600_000));
+        fixture.node.users(state().users());
+
+        String listed = send("GET", "/admin/v1/users", "").body();
+
+        JsonObject user = new JsonObject(listed).getJsonArray("users").getJsonObject(0);
+        assertThat(user.getJsonArray("formerPasswordsEndMs").getLong(0) - 600_000).isBetween(beforeMs, fixture.node.clusterMs());
+        assertThat(listed).doesNotContain(password(""));
+    }
+
+    @Test
+    void anInvalidUserIsToldItsFieldAndRaisesNothing() {
+        updateNodes();
+        assertInvalid("password", "short");
+        assertInvalid("password", password("one") + "\r\n");
+        assertInvalid("password", null);
+        assertInvalid("defaultBucket", "Shop");
+        assertInvalid("admin", "root");
+        assertInvalid("overlapMs", Long.MAX_VALUE);
+        assertInvalid("requestsPerSecondPerNode", -1);
+        assertInvalid("certificateName", "");
+        assertInvalid("rights", List.of(Map.of("bucket", "b", "allow", List.of())));
+        assertInvalid("rights", List.of(Map.of("bucket", "b", "allow", List.of("read"), "prefx", "eu:")));
+        assertInvalid("rights", Collections.nCopies(65, Map.of("bucket", "b", "allow", List.of("read"))));
+        assertThat(send("PUT", "/admin/v1/users/default", body("one").encode()).statusCode()).isEqualTo(400);
+        assertThat(send("PUT", SHOP, "{\"password\":secret}").body()).contains("no JSON").doesNotContain("secret");
+        assertThat(state().featureLevel()).isZero();
+    }
+
+    private void assertInvalid(String field, @Nullable Object value) {
+        JsonObject answer = put(body("one").put(field, value));
+        assertThat(answer.getInteger("status")).as(field).isEqualTo(400);
+        assertThat(answer.getString("detail")).contains(field).doesNotContain(password(""));
+    }
+
+    @Test
+    void changesAreAuditedWithTheirOutcome() {
+        fixture.node.users(WebUsers.one("audited", new Rights("orders", List.of(), AdminRole.FULL, 0)));
+        try (AuditLines audit = new AuditLines()) {
+            send("GET", "/admin/v1/users", "", bearer("audited"));
+            send("PUT", SHOP, body("one").encode(), bearer("audited"));
+            send("DELETE", SHOP, "", bearer("audited"));
+            assertThat(audit.of("audited")).containsExactly("login null ok", "PUT " + SHOP + " null http_409", "DELETE " + SHOP + " null ok");
+        }
+    }
+
+    private void updateNodes() {
+        for (int node = 0; node < 3; node++) {
+            var process = new VolumeStart(FakeAuthority.volume(node), 4, node, 0);
+            var start = Start.ofThisBuild(FakeNode.DOCUMENT.clusterId(), 1, FakeNode.DOCUMENT.nodes().get(node), process);
+            authority.decideNow(0, new Command.Register(start));
+        }
+    }
+
+    private AuthorityState state() {
+        return authority.authority().state();
+    }
+
+    private static JsonObject body(String password) {
+        return new JsonObject().put("defaultBucket", "orders").put("password", password(password));
+    }
+
+    private JsonObject put(JsonObject body) {
+        return new JsonObject(send("PUT", SHOP, body.encode()).body());
+    }
+
+    private int opened(Map<String, String> variables) {
+        var node = new AdminDoor.Node(fixture.node, new AuthorityDoorIT.NoControl(), authority);
+        AdminDoor door = new AdminDoor(fixture.vertx, DoorFixture.config(variables), node, fixture.metrics);
+        return fixture.on(() -> door.listen("127.0.0.1", 0));
+    }
+
+    private HttpResponse<String> send(String method, String path, String body, String... headers) {
+        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .method(method, HttpRequest.BodyPublishers.ofString(body));
+        try {
+            return client.send((headers.length == 0 ? request : request.headers(headers)).build(), HttpResponse.BodyHandlers.ofString());
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+}
