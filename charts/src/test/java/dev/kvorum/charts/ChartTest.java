@@ -57,33 +57,51 @@ class ChartTest {
                 .doesNotContain("[WARNING]", "[ERROR]");
     }
 
-    @ParameterizedTest @ValueSource(strings = {"kvclusters.kvorum.dev", "kvusers.kvorum.dev"})
-void definitionIsTheGeneratedOne(String name) {
-assertThat(Manifests.CHART.resolve("files/crds/" + name + ".yaml")).as("the definition drifted: copy it from %s", GENERATED).hasSameTextualContentAs(GENERATED.resolve(name + ".yaml"));
-}
+    @ParameterizedTest
+    @ValueSource(strings = {"kvclusters.kvorum.dev", "kvusers.kvorum.dev"})
+    void definitionIsTheGeneratedOne(String name) {
+        assertThat(Manifests.CHART.resolve("files/crds/" + name + ".yaml"))
+                .as("the definition drifted: copy it from %s", GENERATED)
+                .hasSameTextualContentAs(GENERATED.resolve(name + ".yaml"));
+    }
 
-@ParameterizedTest @ValueSource(strings = {"kvclusters.kvorum.dev", "kvusers.kvorum.dev"})
-void definitionIsRenderedAsItIsAndStaysWhenTheReleaseGoes(String name) {
-ObjectNode rendered = Manifests.ofChart("default").of(Kind.DEFINITION).filter(definition -> definition.at("/metadata/name").asText().equals(name)).findFirst().orElseThrow();
+    @ParameterizedTest
+    @ValueSource(strings = {"kvclusters.kvorum.dev", "kvusers.kvorum.dev"})
+    void definitionIsRenderedAsItIsAndStaysWhenTheReleaseGoes(String name) {
+        ObjectNode rendered = Manifests.ofChart("default")
+                .of(Kind.DEFINITION)
+                .filter(definition -> definition.at("/metadata/name").asText().equals(name))
+                .findFirst()
+                .orElseThrow();
 
-assertThat(rendered.at("/metadata/annotations/helm.sh~1resource-policy").asText()).isEqualTo("keep");
-assertThat(rendered.get("spec")).isEqualTo(Manifests.read(GENERATED.resolve(name + ".yaml")).get("spec"));
-}
+        assertThat(rendered.at("/metadata/annotations/helm.sh~1resource-policy").asText())
+                .isEqualTo("keep");
+        assertThat(rendered.get("spec"))
+                .isEqualTo(Manifests.read(GENERATED.resolve(name + ".yaml")).get("spec"));
+    }
 
-@Test
-void operatorMayNeitherListNorWatchSecrets() {
-assertThat(Grant.of(Manifests.ofChart("default").only(Kind.CLUSTER_ROLE))).filteredOn(grant -> grant.resource().equals("secrets")).extracting(Grant::verb).containsExactly("create", "get", "patch");
-}
+    @Test
+    void operatorMayNeitherListNorWatchSecrets() {
+        assertThat(Grant.of(Manifests.ofChart("default").only(Kind.CLUSTER_ROLE)))
+                .filteredOn(grant -> grant.resource().equals("secrets"))
+                .extracting(Grant::verb)
+                .containsExactly("create", "get", "patch");
+    }
 
-/** The answer to a patch holds the whole Secret, so that verb must be narrowed too. */
-@Test
-void withSecretNamesOtherSecretsCanOnlyBeCreated() {
-Stream<JsonNode> rules = Manifests.ofChart("one-namespace").of(Kind.ROLE).flatMap(role -> role.path("rules").valueStream());
+    /** The answer to a patch holds the whole Secret, so that verb must be narrowed too. */
+    @Test
+    void withSecretNamesOtherSecretsCanOnlyBeCreated() {
+        Stream<JsonNode> rules = Manifests.ofChart("one-namespace")
+                .of(Kind.ROLE)
+                .flatMap(role -> role.path("rules").valueStream());
 
-assertThat(rules).filteredOn(rule -> rule.path("resources").toString().contains("secrets") && !rule.has("resourceNames")).extracting(rule -> rule.path("verbs").toString()).containsOnly("[\"create\"]");
-}
+        assertThat(rules)
+                .filteredOn(rule -> rule.path("resources").toString().contains("secrets") && !rule.has("resourceNames"))
+                .extracting(rule -> rule.path("verbs").toString())
+                .containsOnly("[\"create\"]");
+    }
 
-@Test
+    @Test
     void operatorsPodsMeetTheRestrictedProfile() {
         JsonNode pod = Manifests.ofChart("default").only(Kind.DEPLOYMENT).at("/spec/template/spec");
         JsonNode container = pod.at("/containers/0/securityContext");

@@ -1,6 +1,5 @@
 package dev.kvorum.charts;
 
-import dev.kvorum.charts.stand.StandUser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +8,7 @@ import dev.kvorum.charts.Manifests.Kind;
 import dev.kvorum.charts.stand.Stand;
 import dev.kvorum.charts.stand.StandCluster;
 import dev.kvorum.charts.stand.StandOperator;
+import dev.kvorum.charts.stand.StandUser;
 import dev.kvorum.local.api.Guard;
 import dev.kvorum.local.objects.DeleteOptions;
 import dev.kvorum.local.objects.Meta;
@@ -196,7 +196,9 @@ class RolesIT {
         REPAIRED.forEach(resource -> cluster.edit(resource, RolesIT::damage));
         cluster.ask(CHANGED);
         until(cluster, () -> cluster.pods().stream().map(Meta::uid).noneMatch(pods::contains));
-        until(cluster, () -> isRepaired(cluster)); StandUser app = new StandUser(cluster, "app").create(""); until(cluster, () -> app.reason().equals("Active"));
+        until(cluster, () -> isRepaired(cluster));
+        StandUser app = new StandUser(cluster, "app").create("");
+        until(cluster, () -> app.reason().equals("Active"));
     }
 
     /**

@@ -1,26 +1,28 @@
 package dev.kvorum.charts;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import dev.kvorum.local.objects.DeleteOptions;
-import java.time.Duration;
-import dev.kvorum.local.launch.Groundwork;
-import dev.kvorum.local.api.Guard;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.file.Path;
-import dev.kvorum.charts.stand.Stand;
-import dev.kvorum.charts.stand.StandOperator;
-import dev.kvorum.charts.stand.StandUser;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kvorum.charts.stand.Stand;
+import dev.kvorum.charts.stand.StandOperator;
+import dev.kvorum.charts.stand.StandUser;
+import dev.kvorum.local.api.Guard;
+import dev.kvorum.local.launch.Groundwork;
+import dev.kvorum.local.objects.DeleteOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Tests KVUsers with whole operators and an API server. */
 class UsersIT {
 
-private static final Duration PATIENCE = Duration.ofSeconds(60);
-private static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
     private static final String ONE = """
             replicas: 1
             shards: 16
@@ -28,80 +30,96 @@ private static final String DEFINITIONS = "customresourcedefinitions.apiextensio
             replication: {factor: 1}
             """;
 
-@TempDir
-Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
-@Test
-void userWaitsForItsClusterRotatesAndOutlivesItWithoutBlockingADeletion() throws IOException {
-try (Stand stand = new Stand(directory, _ -> true); StandOperator operator = stand.operator("first")) {
-operator.start();
-StandUser app = new StandUser(stand.demo(), "app").create("");
-awaitReason(app, "ClusterMissing");
-stand.demo().ask(ONE);
-awaitReason(app, "Active");
-String first = app.bound("password");
+    @Test
+    void userWaitsForItsClusterRotatesAndOutlivesItWithoutBlockingADeletion() throws IOException {
+        try (Stand stand = new Stand(directory, _ -> true);
+                StandOperator operator = stand.operator("first")) {
+            operator.start();
+            StandUser app = new StandUser(stand.demo(), "app").create("");
+            awaitReason(app, "ClusterMissing");
+            stand.demo().ask(ONE);
+            awaitReason(app, "Active");
+            String first = app.bound("password");
 
-app.set("/metadata/annotations", "kvorum.dev/rotate", "1");
-await().atMost(PATIENCE).until(() -> !app.bound("password").equals(first));
+            app.set("/metadata/annotations", "kvorum.dev/rotate", "1");
+            await().atMost(PATIENCE).until(() -> !app.bound("password").equals(first));
 
-stand.demo().delete();
-awaitReason(app, "ClusterMissing");
-app.delete();
-assertThat(app.live()).isEmpty();
-await().atMost(PATIENCE).until(() -> app.bound("password").isEmpty());
-}}
+            stand.demo().delete();
+            awaitReason(app, "ClusterMissing");
+            app.delete();
+            assertThat(app.live()).isEmpty();
+            await().atMost(PATIENCE).until(() -> app.bound("password").isEmpty());
+        }
+    }
 
-@Test
-void operatorWithoutPermissionIsReadyAndDeletesAUserOnlyOnceItCanSeeThatItIsGone() throws IOException {
-var isGranted = new AtomicBoolean();
-Guard guard = call -> isGranted.get() || call.agent().equals("first") || !call.resource().equals("kvusers");
-try (Stand stand = new Stand(directory, guard); StandOperator second = stand.operator("second")) {
-StandUser app = new StandUser(stand.demo(), "app").create("");
-try (StandOperator first = stand.operator("first")) {
-first.start();
-stand.demo().ask(ONE);
-awaitReason(app, "Active");
-}
-app.delete();
+    @Test
+    void operatorWithoutPermissionIsReadyAndDeletesAUserOnlyOnceItCanSeeThatItIsGone() throws IOException {
+        var isGranted = new AtomicBoolean();
+        Guard guard = call -> isGranted.get()
+                || call.agent().equals("first")
+                || !call.resource().equals("kvusers");
+        try (Stand stand = new Stand(directory, guard);
+                StandOperator second = stand.operator("second")) {
+            StandUser app = new StandUser(stand.demo(), "app").create("");
+            try (StandOperator first = stand.operator("first")) {
+                first.start();
+                stand.demo().ask(ONE);
+                awaitReason(app, "Active");
+            }
+            app.delete();
 
-second.start();
-await().atMost(PATIENCE).until(() -> second.leads() && second.isReady());
-assertThat(stand.usersOnNodes()).containsExactly("app");
+            second.start();
+            await().atMost(PATIENCE).until(() -> second.leads() && second.isReady());
+            assertThat(stand.usersOnNodes()).containsExactly("app");
 
-isGranted.set(true);
-await().atMost(PATIENCE).until(() -> stand.usersOnNodes().isEmpty());
-}}
+            isGranted.set(true);
+            await().atMost(PATIENCE).until(() -> stand.usersOnNodes().isEmpty());
+        }
+    }
 
-@Test
-void operatorWithoutTheKindRunsClustersAndTakesUsersOnceItIsInstalled() throws IOException {
-try (Stand stand = new Stand(directory, _ -> true); StandOperator operator = stand.operator("first"); var log = new LogLines()) {
-ObjectNode kind = stand.user().find(DEFINITIONS, "", "kvusers.kvorum.dev").orElseThrow();
-stand.user().delete(DEFINITIONS, kind, DeleteOptions.plain());
-operator.start();
-stand.demo().ask(ONE);
-await().atMost(PATIENCE).until(() -> stand.demo().holds("Ready") && operator.isReady());
-await().atMost(PATIENCE).until(() -> !log.about("the kind KVUser").isEmpty());
+    @Test
+    void operatorWithoutTheKindRunsClustersAndTakesUsersOnceItIsInstalled() throws IOException {
+        try (Stand stand = new Stand(directory, _ -> true);
+                StandOperator operator = stand.operator("first");
+                var log = new LogLines()) {
+            ObjectNode kind =
+                    stand.user().find(DEFINITIONS, "", "kvusers.kvorum.dev").orElseThrow();
+            stand.user().delete(DEFINITIONS, kind, DeleteOptions.plain());
+            operator.start();
+            stand.demo().ask(ONE);
+            await().atMost(PATIENCE).until(() -> stand.demo().holds("Ready") && operator.isReady());
+            await().atMost(PATIENCE).until(() -> !log.about("the kind KVUser").isEmpty());
 
-Groundwork.lay(stand.user().objects());
+            Groundwork.lay(stand.user().objects());
 
-awaitReason(new StandUser(stand.demo(), "app").create(""), "Active");
-}}
+            awaitReason(new StandUser(stand.demo(), "app").create(""), "Active");
+        }
+    }
 
-@Test
-void apiServerRefusesWhatNoClusterCouldTake() throws IOException {
-try (Stand stand = new Stand(directory, _ -> true)) {
-var app = new StandUser(stand.demo(), "app");
+    @Test
+    void apiServerRefusesWhatNoClusterCouldTake() throws IOException {
+        try (Stand stand = new Stand(directory, _ -> true)) {
+            var app = new StandUser(stand.demo(), "app");
 
-assertThatThrownBy(() -> new StandUser(stand.demo(), "team.app").create("")).hasMessageContaining("no dot");
-assertThatThrownBy(() -> new StandUser(stand.demo(), "default").create("")).hasMessageContaining("must not be default");
-assertThatThrownBy(() -> app.create("password: {overlap: 1d}")).hasMessageContaining("such as 24h");
-assertThatThrownBy(() -> app.create("rights: [{bucket: a, allow: [all]}]")).hasMessageContaining("allow");
-assertThatThrownBy(() -> app.create("requestsPerSecondPerNode: 0")).hasMessageContaining("PerNode");
-app.create("password: {overlap: 1h30m0s}");
-assertThatThrownBy(() -> app.set("/spec/cluster", "name", "other")).hasMessageContaining("cannot change");
-}}
+            assertThatThrownBy(() -> new StandUser(stand.demo(), "team.app").create(""))
+                    .hasMessageContaining("no dot");
+            assertThatThrownBy(() -> new StandUser(stand.demo(), "default").create(""))
+                    .hasMessageContaining("must not be default");
+            assertThatThrownBy(() -> app.create("password: {overlap: 1d}")).hasMessageContaining("such as 24h");
+            assertThatThrownBy(() -> app.create("rights: [{bucket: a, allow: [all]}]"))
+                    .hasMessageContaining("allow");
+            assertThatThrownBy(() -> app.create("requestsPerSecondPerNode: 0")).hasMessageContaining("PerNode");
+            app.create("password: {overlap: 1h30m0s}");
+            assertThatThrownBy(() -> app.set("/spec/cluster", "name", "other")).hasMessageContaining("cannot change");
+        }
+    }
 
-private static void awaitReason(StandUser user, String reason) {
-await().atMost(PATIENCE).untilAsserted(() -> assertThat(user.reason()).as("%s", user.live()).isEqualTo(reason));
-}
+    private static void awaitReason(StandUser user, String reason) {
+        await().atMost(PATIENCE)
+                .untilAsserted(
+                        () -> assertThat(user.reason()).as("%s", user.live()).isEqualTo(reason));
+    }
 }

@@ -1,20 +1,20 @@
 package dev.kvorum.crds;
 
-import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
-import io.fabric8.kubernetes.client.CustomResource;
-import io.fabric8.kubernetes.model.annotation.Group;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.kvorum.crds.user.KVUserSpec;
 import dev.kvorum.crds.user.KVUserStatus;
-import io.fabric8.kubernetes.api.model.Namespaced;
-import org.jspecify.annotations.NullUnmarked;
-import io.fabric8.kubernetes.model.annotation.Plural;
+import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Kind;
+import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Singular;
-import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.model.annotation.Version;
-import io.fabric8.kubernetes.model.annotation.Kind;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
  * The custom resource that describes one user of a Kvorum cluster. Its name has no dot, because the cluster calls a
@@ -26,30 +26,37 @@ import io.fabric8.kubernetes.model.annotation.Kind;
 @Plural("kvusers")
 @Singular("kvuser")
 @ShortNames("kvu")
-@ValidationRule(value = "self.metadata.name.matches('^[a-z0-9-]{1,63}$')",
- message = "metadata.name must have at most 63 characters and no dot")
-@ValidationRule(value = "self.metadata.name != 'default'",
- message = "metadata.name must not be default, which Redis clients send for any user")
+@ValidationRule(
+        value = "self.metadata.name.matches('^[a-z0-9-]{1,63}$')",
+        message = "metadata.name must have at most 63 characters and no dot")
+@ValidationRule(
+        value = "self.metadata.name != 'default'",
+        message = "metadata.name must not be default, which Redis clients send for any user")
 @AdditionalPrinterColumn(name = "Ready", jsonPath = ".status.conditions[?(@.type==\"Ready\")].status")
 @AdditionalPrinterColumn(name = "Reason", jsonPath = ".status.conditions[?(@.type==\"Ready\")].reason")
 @AdditionalPrinterColumn(name = "Cluster", jsonPath = ".spec.cluster.name")
 @AdditionalPrinterColumn(name = "Bucket", jsonPath = ".spec.defaultBucket")
 @AdditionalPrinterColumn(name = "Secret", jsonPath = ".status.binding.name")
-@AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = AdditionalPrinterColumn.Type.DATE)
+@AdditionalPrinterColumn(
+        name = "Age",
+        jsonPath = ".metadata.creationTimestamp",
+        type = AdditionalPrinterColumn.Type.DATE)
 @NullUnmarked
 public class KVUser extends CustomResource<KVUserSpec, KVUserStatus> implements Namespaced {
 
-/** Class path resource that holds the CustomResourceDefinition. */
-public static final String CRD_RESOURCE = "/crds/kvusers.kvorum.dev.yaml";
+    /** Class path resource that holds the CustomResourceDefinition. */
+    public static final String CRD_RESOURCE = "/crds/kvusers.kvorum.dev.yaml";
 
+    @Override
+    @Required
+    @JsonPropertyDescription("What is asked for. Only people and their tools write it.")
+    public KVUserSpec getSpec() {
+        return super.getSpec();
+    }
 
-
-@Override
-@Required
-@JsonPropertyDescription("What is asked for. Only people and their tools write it.")
-public KVUserSpec getSpec() { return super.getSpec(); }
-
-@Override
-@JsonPropertyDescription("What is there. Only the operator writes it.")
-public KVUserStatus getStatus() { return super.getStatus(); }
+    @Override
+    @JsonPropertyDescription("What is there. Only the operator writes it.")
+    public KVUserStatus getStatus() {
+        return super.getStatus();
+    }
 }

@@ -1,6 +1,5 @@
 package dev.kvorum.crds;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.LongNode;
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.kvorum.crds.spec.Resources;
 import io.fabric8.crdv2.generator.CRDGenerator;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -31,7 +31,7 @@ import java.util.Map;
 final class CrdYaml {
 
     static final Path COMMITTED = Path.of("src/main/resources" + KVCluster.CRD_RESOURCE);
-static final Path USERS = Path.of("src/main/resources" + KVUser.CRD_RESOURCE);
+    static final Path USERS = Path.of("src/main/resources" + KVUser.CRD_RESOURCE);
     private static final Map<String, String> KEYED_LISTS =
             Map.of("/spec/zones", "name", "/spec/buckets", "name", "/status/conditions", "type");
 
@@ -43,7 +43,8 @@ static final Path USERS = Path.of("src/main/resources" + KVUser.CRD_RESOURCE);
     private CrdYaml() {}
 
     static void main() throws IOException {
-        Files.writeString(COMMITTED, generated()); Files.writeString(USERS, generatedForUsers());
+        Files.writeString(COMMITTED, generated());
+        Files.writeString(USERS, generatedForUsers());
     }
 
     static String generated() {
@@ -51,23 +52,23 @@ static final Path USERS = Path.of("src/main/resources" + KVUser.CRD_RESOURCE);
         JsonNode spec = crd.at("/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties");
         spec.get("resources").findValues("cpu").forEach(cpu -> takeFractions((ObjectNode) cpu));
         takeNamesAndReferences((ObjectNode) spec.at("/pod/properties/imagePullSecrets"));
-        
+
         var schema = (ObjectNode) crd.at("/spec/versions/0/schema/openAPIV3Schema");
         schema.put("description", "A sharded, replicated key-value store that the operator of Kvorum runs.");
         KEYED_LISTS.forEach((path, key) -> keyList((ObjectNode) schema.at(path.replace("/", "/properties/")), key));
         return yaml(crd, COLUMNS);
-}
+    }
 
-static String generatedForUsers() {
-JsonNode crd = definition(KVUser.class);
-var schema = (ObjectNode) crd.at("/spec/versions/0/schema/openAPIV3Schema");
-schema.put("description", "A user of a KVCluster, for which the operator writes a Secret with credentials.");
-keyList((ObjectNode) schema.at("/properties/status/properties/conditions"), "type");
-return yaml(crd, List.of("Ready", "Reason", "Cluster", "Bucket", "Secret", "Age"));
-}
+    static String generatedForUsers() {
+        JsonNode crd = definition(KVUser.class);
+        var schema = (ObjectNode) crd.at("/spec/versions/0/schema/openAPIV3Schema");
+        schema.put("description", "A user of a KVCluster, for which the operator writes a Secret with credentials.");
+        keyList((ObjectNode) schema.at("/properties/status/properties/conditions"), "type");
+        return yaml(crd, List.of("Ready", "Reason", "Cluster", "Bucket", "Secret", "Age"));
+    }
 
-private static JsonNode definition(Class<? extends HasMetadata> kind) {
-var bytes = new ByteArrayOutputStream();
+    private static JsonNode definition(Class<? extends HasMetadata> kind) {
+        var bytes = new ByteArrayOutputStream();
         new CRDGenerator()
                 .customResourceClasses(kind)
                 .withOutput(new InMemory(bytes))
@@ -77,17 +78,19 @@ var bytes = new ByteArrayOutputStream();
         sayRulesOnce(crd);
         spellOutNumbers(crd);
         return crd;
-}
+    }
 
-private static String yaml(JsonNode crd, List<String> columns) {
-orderColumns((ObjectNode) crd.at("/spec/versions/0"), columns);
-return "# Made from the Java types of crds; change those, then run dev.kvorum.crds.CrdYaml.\n"
+    private static String yaml(JsonNode crd, List<String> columns) {
+        orderColumns((ObjectNode) crd.at("/spec/versions/0"), columns);
+        return "# Made from the Java types of crds; change those, then run dev.kvorum.crds.CrdYaml.\n"
                 + Serialization.asYaml(crd).substring("---\n".length());
     }
 
-    static JsonNode committed() { return committed(KVCluster.CRD_RESOURCE); }
+    static JsonNode committed() {
+        return committed(KVCluster.CRD_RESOURCE);
+    }
 
-static JsonNode committed(String resource) {
+    static JsonNode committed(String resource) {
         try (InputStream yaml = KVCluster.class.getResourceAsStream(resource)) {
             return Serialization.unmarshal(yaml, JsonNode.class);
         } catch (IOException e) {

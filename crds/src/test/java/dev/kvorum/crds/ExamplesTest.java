@@ -20,8 +20,6 @@ class ExamplesTest {
 
     private static final Path EXAMPLES = Path.of("../examples");
 
-    
-
     static List<Path> examples() throws IOException {
         try (Stream<Path> files = Files.list(EXAMPLES)) {
             return files.sorted().toList();
@@ -32,21 +30,24 @@ class ExamplesTest {
     @MethodSource("examples")
     void exampleHasOnlyFieldsOfTheDefinitionAndBreaksNoRule(Path example) throws IOException {
         for (String document : Files.readString(example).split("(?m)^---\n", -1)) {
-JsonNode object = Serialization.unmarshal(document, JsonNode.class);
-JsonNode spec = object.get("spec");
-if (object.path("kind").asText().equals("KVUser")) {
-assertThat(unknownFields(spec, KVUser.CRD_RESOURCE)).isEmpty();
-} else {
-assertThat(unknownFields(spec, KVCluster.CRD_RESOURCE)).isEmpty();
-assertThat(SpecRules.broken(Serialization.unmarshal(spec.toString(), KVClusterSpec.class))).isEmpty();
-}}}
+            JsonNode object = Serialization.unmarshal(document, JsonNode.class);
+            JsonNode spec = object.get("spec");
+            if (object.path("kind").asText().equals("KVUser")) {
+                assertThat(unknownFields(spec, KVUser.CRD_RESOURCE)).isEmpty();
+            } else {
+                assertThat(unknownFields(spec, KVCluster.CRD_RESOURCE)).isEmpty();
+                assertThat(SpecRules.broken(Serialization.unmarshal(spec.toString(), KVClusterSpec.class)))
+                        .isEmpty();
+            }
+        }
+    }
 
-private static List<String> unknownFields(JsonNode spec, String definition) {
-JsonNode schema = CrdYaml.committed(definition).at("/spec/versions/0/schema/openAPIV3Schema/properties/spec");
-List<String> unknown = new ArrayList<>();
-collectUnknown("spec", spec, schema, unknown);
-return unknown;
-}
+    private static List<String> unknownFields(JsonNode spec, String definition) {
+        JsonNode schema = CrdYaml.committed(definition).at("/spec/versions/0/schema/openAPIV3Schema/properties/spec");
+        List<String> unknown = new ArrayList<>();
+        collectUnknown("spec", spec, schema, unknown);
+        return unknown;
+    }
 
     private static void collectUnknown(String path, JsonNode value, JsonNode schema, List<String> unknown) {
         value.properties().forEach(field -> {

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 final class ReferencePages {
 
     static final Path COMMITTED = Path.of("../docs/reference/kvcluster.md");
-static final Path USERS = Path.of("../docs/reference/kvuser.md");
+    static final Path USERS = Path.of("../docs/reference/kvuser.md");
 
     /** The remedy at the end of a message. One that begins with "use" names the allowed values, and so stays. */
     private static final Pattern REMEDY = Pattern.compile("; (?!use ).*");
@@ -43,7 +43,8 @@ static final Path USERS = Path.of("../docs/reference/kvuser.md");
     private ReferencePages() {}
 
     static void main() throws IOException {
-        Files.writeString(COMMITTED, generated()); Files.writeString(USERS, generatedForUsers());
+        Files.writeString(COMMITTED, generated());
+        Files.writeString(USERS, generatedForUsers());
     }
 
     static String generated() {
@@ -58,35 +59,41 @@ static final Path USERS = Path.of("../docs/reference/kvuser.md");
 
                 """);
         reference.describe("kvc", version);
-reference.page.append(ANNOTATIONS);
+        reference.page.append(ANNOTATIONS);
         reference.rules();
         return reference.page.toString();
     }
 
     static String generatedForUsers() {
-var reference = new ReferencePages();
-JsonNode version = CrdYaml.committed(KVUser.CRD_RESOURCE).at("/spec/versions/0");
+        var reference = new ReferencePages();
+        JsonNode version = CrdYaml.committed(KVUser.CRD_RESOURCE).at("/spec/versions/0");
         reference.page.append("""
                 # KVUser
 
                 Group `kvorum.dev`, version `v1alpha1`, short name `kvu`. Generated from the definition.
                 [Bindings](bindings.md) describes the user's Secret, its password and the condition `Ready`.
-                """);
-reference.describe("kvu", version);
-reference.page.append("\n## Rules\n\n");
-version.findValues("x-kubernetes-validations").stream().flatMap(JsonNode::valueStream)
-.forEach(rule -> reference.page.append("- ").append(rule.path("message").asText()).append('\n'));
-return reference.page.toString();
-}
 
-private void describe(String shortName, JsonNode version) {
-columns(shortName, version);
+                """);
+        reference.describe("kvu", version);
+        reference.page.append("\n## Rules\n\n");
+        version.findValues("x-kubernetes-validations").stream()
+                .flatMap(JsonNode::valueStream)
+                .forEach(rule -> reference
+                        .page
+                        .append("- ")
+                        .append(rule.path("message").asText())
+                        .append('\n'));
+        return reference.page.toString();
+    }
+
+    private void describe(String shortName, JsonNode version) {
+        columns(shortName, version);
         JsonNode schema = version.at("/schema/openAPIV3Schema");
         fields("spec", schema.at("/properties/spec"), ReferencePages::allowed);
         fields("status", schema.at("/properties/status"), (field, _) -> type(field.getValue()));
-        }
+    }
 
-private void columns(String shortName, JsonNode version) {
+    private void columns(String shortName, JsonNode version) {
         page.append("`kubectl get %s` shows: ".formatted(shortName))
                 .append(version.get("additionalPrinterColumns")
                         .valueStream()

@@ -1,6 +1,5 @@
 package dev.kvorum.charts.stand;
 
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.local.api.ApiServer;
 import dev.kvorum.local.api.Guard;
@@ -16,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -97,9 +97,11 @@ public final class Stand implements AutoCloseable {
     }
 
     /** The names of the users that the fake nodes of all clusters know. */
-public List<String> usersOnNodes() { return nodes.userNames(); }
+    public List<String> usersOnNodes() {
+        return nodes.userNames();
+    }
 
-/** The name of the operator that holds the leader election's Lease; empty if none does. */
+    /** The name of the operator that holds the leader election's Lease; empty if none does. */
     public String leader() {
         return user.find("leases.coordination.k8s.io", NAMESPACE, LEASE)
                 .map(lease -> lease.at("/spec/holderIdentity").asText())

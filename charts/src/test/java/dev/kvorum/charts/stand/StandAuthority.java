@@ -1,19 +1,21 @@
 package dev.kvorum.charts.stand;
 
-import java.util.Map;
-import java.util.TreeMap;
-import dev.kvorum.operator.node.UserDocument;
-import dev.kvorum.operator.node.UserReport;
 import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.node.NodeAdminException;
+import dev.kvorum.operator.node.UserDocument;
+import dev.kvorum.operator.node.UserReport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Fakes the authority of one cluster: the latest operator session, the buckets and the users. Thread-safe. */
 final class StandAuthority {
 
     private final List<Bucket> buckets;
-    private final Map<String, UserReport> users = new TreeMap<>(); private long session; private long revision;
+    private final Map<String, UserReport> users = new TreeMap<>();
+    private long session;
+    private long revision;
 
     StandAuthority(List<Bucket> founding) {
         this.buckets = new ArrayList<>(founding);
@@ -37,17 +39,21 @@ final class StandAuthority {
     }
 
     synchronized UserReport put(String name, UserDocument user) {
-revision++;
-var report = new UserReport(name, revision, user.owner(), user.rights(), user.certificateName());
-users.put(name, report);
-return report;
-}
+        revision++;
+        var report = new UserReport(name, revision, user.owner(), user.rights(), user.certificateName());
+        users.put(name, report);
+        return report;
+    }
 
-synchronized void delete(String name) { users.remove(name); }
+    synchronized void delete(String name) {
+        users.remove(name);
+    }
 
-synchronized List<UserReport> users() { return List.copyOf(users.values()); }
+    synchronized List<UserReport> users() {
+        return List.copyOf(users.values());
+    }
 
-synchronized List<Bucket> buckets() {
+    synchronized List<Bucket> buckets() {
         return List.copyOf(buckets);
     }
 }

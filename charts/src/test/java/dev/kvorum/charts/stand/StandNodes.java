@@ -1,20 +1,20 @@
 package dev.kvorum.charts.stand;
 
-import dev.kvorum.operator.node.NodeAdmin.Door;
-import dev.kvorum.operator.node.UserAdmin;
-import dev.kvorum.operator.node.UserDocument;
-import dev.kvorum.operator.node.UserReport;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.BootstrapDocument.Node;
 import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeAdmin;
+import dev.kvorum.operator.node.NodeAdmin.Door;
 import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.NodeReport.State;
 import dev.kvorum.operator.node.RingAdmin;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.TransitionReport;
+import dev.kvorum.operator.node.UserAdmin;
+import dev.kvorum.operator.node.UserDocument;
+import dev.kvorum.operator.node.UserReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -144,17 +144,28 @@ final class StandNodes implements NodeAdmin, UserAdmin {
     }
 
     @Override
-public Optional<List<UserReport>> users(Door door) { return Optional.of(authority(document(door)).users()); }
+    public Optional<List<UserReport>> users(Door door) {
+        return Optional.of(authority(document(door)).users());
+    }
 
-@Override
-public UserReport putUser(Door door, long session, String name, UserDocument user) { return authority(document(door)).put(name, user); }
+    @Override
+    public UserReport putUser(Door door, long session, String name, UserDocument user) {
+        return authority(document(door)).put(name, user);
+    }
 
-@Override
-public void deleteUser(Door door, long session, String name) { authority(document(door)).delete(name); }
+    @Override
+    public void deleteUser(Door door, long session, String name) {
+        authority(document(door)).delete(name);
+    }
 
-List<String> userNames() { return authorities.values().stream().flatMap(authority -> authority.users().stream()).map(UserReport::name).toList(); }
+    List<String> userNames() {
+        return authorities.values().stream()
+                .flatMap(authority -> authority.users().stream())
+                .map(UserReport::name)
+                .toList();
+    }
 
-private BootstrapDocument document(Door door) {
+    private BootstrapDocument document(Door door) {
         BootstrapDocument document = documents.get(pod(door));
         if (document == null) {
             throw new NodeAdminException(door + " was not founded", 404);

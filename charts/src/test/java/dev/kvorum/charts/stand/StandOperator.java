@@ -1,7 +1,5 @@
 package dev.kvorum.charts.stand;
 
-import dev.kvorum.operator.users.UserActor;
-import dev.kvorum.operator.users.UserReconciler;
 import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.act.Actor;
 import dev.kvorum.operator.act.Announcer;
@@ -23,6 +21,8 @@ import dev.kvorum.operator.reconcile.ClusterLoop;
 import dev.kvorum.operator.reconcile.KVClusterReconciler;
 import dev.kvorum.operator.reconcile.OperatorMetrics;
 import dev.kvorum.operator.reconcile.Wiring;
+import dev.kvorum.operator.users.UserActor;
+import dev.kvorum.operator.users.UserReconciler;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -49,7 +49,9 @@ public final class StandOperator implements AutoCloseable {
     private final Leadership leadership;
     private final Operator operator;
     private final NodePoller poller;
-    private final LoadPoller load; private final UserReconciler users; private final Sessions sessions = new Sessions();
+    private final LoadPoller load;
+    private final UserReconciler users;
+    private final Sessions sessions = new Sessions();
 
     /**
      * Wires an operator to the API server at {@code url}, without starting it.
@@ -64,7 +66,8 @@ public final class StandOperator implements AutoCloseable {
         leadership = new Leadership(settings, meters, client, exits::incrementAndGet);
         poller = new NodePoller(nodes, settings);
         load = new LoadPoller(nodes);
-        var api = new KubernetesApi(client, meters, leadership); users = new UserReconciler(client, new UserActor(api, nodes, sessions, leadership), settings);
+        var api = new KubernetesApi(client, meters, leadership);
+        users = new UserReconciler(client, new UserActor(api, nodes, sessions, leadership), settings);
         operator = new Operator(overrider -> {
             overrider
                     .withKubernetesClient(client)
@@ -154,7 +157,8 @@ public final class StandOperator implements AutoCloseable {
     @Override
     public void close() {
         leadership.onStop(new ShutdownEvent());
-        users.stop();operator.stop();
+        users.stop();
+        operator.stop();
         poller.stop();
         load.stop();
         leadership.onStopped(new ShutdownEvent());

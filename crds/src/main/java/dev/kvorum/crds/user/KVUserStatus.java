@@ -1,24 +1,32 @@
 package dev.kvorum.crds.user;
 
-import dev.kvorum.crds.status.Condition;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
+import dev.kvorum.crds.status.Condition;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /** What the operator reports about a user. {@code binding} makes a KVUser a provisioned service of servicebinding.io. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record KVUserStatus(
-@JsonPropertyDescription("Generation of the spec that this status answers.") @Nullable Long observedGeneration,
+        @JsonPropertyDescription("Generation of the spec that this status answers.") @Nullable
+        Long observedGeneration,
 
-@JsonPropertyDescription("The Secret with all that a client needs; absent until it is written.") @Nullable Binding binding,
+        @JsonPropertyDescription("The Secret with all that a client needs; absent until it is written.") @Nullable
+        Binding binding,
 
-@JsonPropertyDescription("The condition Ready.") @Size(max = 4) List<Condition> conditions) {
+        @JsonPropertyDescription("The condition Ready.") @Size(max = 4)
+        List<Condition> conditions) {
 
-public KVUserStatus { conditions = List.copyOf(Objects.requireNonNullElse(conditions, List.of())); }
+    public KVUserStatus {
+        conditions = List.copyOf(Objects.requireNonNullElse(conditions, List.of()));
+    }
 
-/** Names a Secret in the namespace of the KVUser. */
-public record Binding(@JsonPropertyDescription("Its name.") @Required @Size(max = 253) String name) {}
+    /** Names a Secret in the namespace of the KVUser. */
+    public record Binding(
+            @JsonPropertyDescription("Its name.") @Required @Size(max = 253)
+            String name) {}
 }

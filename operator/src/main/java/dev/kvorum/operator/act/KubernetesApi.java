@@ -1,16 +1,15 @@
 package dev.kvorum.operator.act;
 
-import dev.kvorum.crds.KVUser;
-import java.util.Optional;
-import io.fabric8.kubernetes.api.model.Secret;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.crds.KVCluster;
+import dev.kvorum.crds.KVUser;
 import dev.kvorum.operator.desired.ClusterRef;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Preconditions;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.policy.v1.Eviction;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -23,6 +22,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.Optional;
 
 /**
  * Writes to the API server with Fabric8, under one field manager and only while this operator leads. Each write is
@@ -131,12 +131,17 @@ public class KubernetesApi implements Api, UserApi {
     }
 
     @Override
-public void applyUserStatus(KVUser user) { write(() -> client.resource(user).subresource("status").patch(applying(true))); }
+    public void applyUserStatus(KVUser user) {
+        write(() -> client.resource(user).subresource("status").patch(applying(true)));
+    }
 
-@Override
-public Optional<Secret> secret(String namespace, String name) { return Optional.ofNullable(client.secrets().inNamespace(namespace).withName(name).get()); }
+    @Override
+    public Optional<Secret> secret(String namespace, String name) {
+        return Optional.ofNullable(
+                client.secrets().inNamespace(namespace).withName(name).get());
+    }
 
-private void write(Runnable request) {
+    private void write(Runnable request) {
         fence.during(() -> {
             writes.increment();
             request.run();

@@ -109,7 +109,9 @@ public final class Leadership implements Fence {
         if (settings.leaderElection()) {
             tries.start();
             guard.start();
-        } else { listener.run(); }
+        } else {
+            listener.run();
+        }
     }
 
     /**

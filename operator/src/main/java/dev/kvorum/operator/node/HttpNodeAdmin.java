@@ -1,11 +1,11 @@
 package dev.kvorum.operator.node;
 
-import dev.kvorum.operator.node.NodeAdmin.Door;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.kvorum.operator.node.NodeAdmin.Door;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.net.URI;
@@ -166,26 +166,36 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin {
     }
 
     @Override
-public Optional<List<UserReport>> users(Door door) {
-try { return Optional.of(get(door, "/admin/v1/users", Users.class).users()); } catch (NodeAdminException e) {
-if (e.isNotFound()) { return Optional.empty(); }
-throw e;
-}}
+    public Optional<List<UserReport>> users(Door door) {
+        try {
+            return Optional.of(get(door, "/admin/v1/users", Users.class).users());
+        } catch (NodeAdminException e) {
+            if (e.isNotFound()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
 
-@Override
-public UserReport putUser(Door door, long session, String name, UserDocument user) {
-HttpRequest request = user(door, session, name).header("Content-Type", "application/json").PUT(HttpRequest.BodyPublishers.ofString(write(user))).build();
-return read(door, request.uri().getPath(), send(door, request), UserReport.class);
-}
+    @Override
+    public UserReport putUser(Door door, long session, String name, UserDocument user) {
+        HttpRequest request = user(door, session, name)
+                .header("Content-Type", "application/json")
+                .PUT(HttpRequest.BodyPublishers.ofString(write(user)))
+                .build();
+        return read(door, request.uri().getPath(), send(door, request), UserReport.class);
+    }
 
-@Override
-public void deleteUser(Door door, long session, String name) { send(door, user(door, session, name).DELETE().build()); }
+    @Override
+    public void deleteUser(Door door, long session, String name) {
+        send(door, user(door, session, name).DELETE().build());
+    }
 
-private static HttpRequest.Builder user(Door door, long session, String name) {
-return request(door, "/admin/v1/users/" + name).header("Kvorum-Operator-Session", Long.toString(session));
-}
+    private static HttpRequest.Builder user(Door door, long session, String name) {
+        return request(door, "/admin/v1/users/" + name).header("Kvorum-Operator-Session", Long.toString(session));
+    }
 
-private HttpRequest.Builder lost(Door door, String id, String volumeId) {
+    private HttpRequest.Builder lost(Door door, String id, String volumeId) {
         return post(door, "/admin/v1/members/" + id + "/lost", Map.of("volumeId", volumeId));
     }
 
@@ -300,8 +310,8 @@ private HttpRequest.Builder lost(Door door, String id, String volumeId) {
     @JsonIgnoreProperties(ignoreUnknown = true)
     private record Opened(long session) {}
 
-@JsonIgnoreProperties(ignoreUnknown = true)
-private record Users(List<UserReport> users) {}
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    private record Users(List<UserReport> users) {}
 
     @JsonIgnoreProperties(ignoreUnknown = true)
     private record Transitions(CopyReport copying) {}

@@ -29,9 +29,11 @@ public final class NodeAdminException extends RuntimeException {
     }
 
     /** The code in the node's error answer; empty if it has none. */
-public String code() { return code; }
+    public String code() {
+        return code;
+    }
 
-/** Whether the cluster refused the request because another operator has opened a later session. */
+    /** Whether the cluster refused the request because another operator has opened a later session. */
     public boolean isSuperseded() {
         return code.equals(SUPERSEDED);
     }

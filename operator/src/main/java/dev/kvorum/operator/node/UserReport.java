@@ -3,8 +3,9 @@ package dev.kvorum.operator.node;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.kvorum.crds.user.KVUserSpec;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A user as a node knows it ({@code GET /admin/v1/users}).
  *
@@ -12,7 +13,14 @@ import java.util.Objects;
  * @param owner as in the {@link UserDocument}; empty or null for a user that was made without one
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record UserReport(String name, long revision, @Nullable String owner, List<KVUserSpec.Right> rights, @Nullable String certificateName) {
+public record UserReport(
+        String name,
+        long revision,
+        @Nullable String owner,
+        List<KVUserSpec.Right> rights,
+        @Nullable String certificateName) {
 
-public UserReport { rights = List.copyOf(Objects.requireNonNullElse(rights, List.of())); }
+    public UserReport {
+        rights = List.copyOf(Objects.requireNonNullElse(rights, List.of()));
+    }
 }

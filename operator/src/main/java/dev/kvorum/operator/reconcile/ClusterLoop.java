@@ -1,6 +1,5 @@
 package dev.kvorum.operator.reconcile;
 
-import java.util.function.Consumer;
 import dev.kvorum.crds.KVCluster;
 import dev.kvorum.crds.status.KVClusterStatus;
 import dev.kvorum.operator.act.Actor;
@@ -25,6 +24,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Runs one pass over one KVCluster. Two passes over the same KVCluster never run at the same time. */
 public final class ClusterLoop {
@@ -36,7 +36,8 @@ public final class ClusterLoop {
     private final Planner planner;
     private final Actor actor;
     private final Announcer announcer;
-    private final InstantSource clock; private volatile Consumer<Observed> listener = _ -> {};
+    private final InstantSource clock;
+    private volatile Consumer<Observed> listener = _ -> {};
 
     public ClusterLoop(Observer observer, Planner planner, Actor actor, Announcer announcer, InstantSource clock) {
         this.observer = observer;
@@ -46,8 +47,10 @@ public final class ClusterLoop {
         this.clock = clock;
     }
 
-/** Sets the listener that gets what each pass has observed, once the pass has acted. It must not block. */
-public void onObserved(Consumer<Observed> told) { this.listener = told; }
+    /** Sets the listener that gets what each pass has observed, once the pass has acted. It must not block. */
+    public void onObserved(Consumer<Observed> told) {
+        this.listener = told;
+    }
 
     /**
      * Reconciles the KVCluster once: observes it, plans, carries out the plan, and writes status and events.
@@ -73,7 +76,8 @@ public void onObserved(Consumer<Observed> told) { this.listener = told; }
         }
         Plan plan = planner.plan(draft.after(estimated(seen)), clock.instant());
         Outcome outcome = perform(plan, seen);
-        listener.accept(seen);tell(resource, seen, plan, outcome);
+        listener.accept(seen);
+        tell(resource, seen, plan, outcome);
         observer.sample(seen, planner.situation(seen, plan));
         outcome.failure().ifPresent(failure -> {
             throw new PassFailedException(failure.message());

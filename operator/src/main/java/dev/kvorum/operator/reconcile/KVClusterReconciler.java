@@ -1,6 +1,5 @@
 package dev.kvorum.operator.reconcile;
 
-import dev.kvorum.operator.users.UserReconciler;
 import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.act.NotLeadingException;
 import dev.kvorum.operator.desired.ClusterRef;
@@ -8,6 +7,7 @@ import dev.kvorum.operator.lead.Leadership;
 import dev.kvorum.operator.observe.LoadPoller;
 import dev.kvorum.operator.observe.NodePoller;
 import dev.kvorum.operator.observe.Observer;
+import dev.kvorum.operator.users.UserReconciler;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -51,11 +51,14 @@ public class KVClusterReconciler implements Reconciler<KVCluster> {
     private final ClusterLoop loop;
     private final NodePoller poller;
     private final LoadPoller load;
-    private final Leadership leadership; private final UserReconciler users;
+    private final Leadership leadership;
+    private final UserReconciler users;
     private final Caches caches = new Caches();
 
     @Inject
-    public KVClusterReconciler(ClusterLoop loop, NodePoller poller, LoadPoller load, Leadership leadership, UserReconciler users) { this.users = users;
+    public KVClusterReconciler(
+            ClusterLoop loop, NodePoller poller, LoadPoller load, Leadership leadership, UserReconciler users) {
+        this.users = users;
         this.load = load;
         this.loop = loop;
         this.poller = poller;
@@ -85,10 +88,10 @@ public class KVClusterReconciler implements Reconciler<KVCluster> {
         poller.onNews(wake);
         load.start(wake);
         loop.onObserved(users::onObserved);
-leadership.onLead(() -> {
-context.getPrimaryCache().list().map(ResourceID::fromResource).forEach(answers::propagateEvent);
-users.start(context.getControllerConfiguration().getEffectiveNamespaces(), context.getPrimaryCache()::get);
-});
+        leadership.onLead(() -> {
+            context.getPrimaryCache().list().map(ResourceID::fromResource).forEach(answers::propagateEvent);
+            users.start(context.getControllerConfiguration().getEffectiveNamespaces(), context.getPrimaryCache()::get);
+        });
         List<EventSource<?, KVCluster>> sources = new ArrayList<>();
         sources.add(answers);
         Stream.concat(Observer.WATCHED.stream(), Stream.of(Pod.class, PersistentVolumeClaim.class))

@@ -1,7 +1,7 @@
 package dev.kvorum.operator.reconcile;
 
-import dev.kvorum.operator.users.UserReconciler;
 import dev.kvorum.operator.act.ClusterMeter;
+import dev.kvorum.operator.users.UserReconciler;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.api.reconciler.RetryInfo;
@@ -26,10 +26,12 @@ public class OperatorMetrics implements Metrics {
     private final Counter succeeded;
     private final Counter failed;
     private final Timer duration;
-    private final ClusterMeter clusters; private final UserReconciler users;
+    private final ClusterMeter clusters;
+    private final UserReconciler users;
 
     @Inject
-    public OperatorMetrics(MeterRegistry meters, ClusterMeter clusters, UserReconciler users) { this.users = users;
+    public OperatorMetrics(MeterRegistry meters, ClusterMeter clusters, UserReconciler users) {
+        this.users = users;
         this.clusters = clusters;
         this.succeeded = passes(meters, "succeeded");
         this.failed = passes(meters, "failed");
@@ -59,8 +61,8 @@ public class OperatorMetrics implements Metrics {
     @Override
     public void cleanupDone(ResourceID gone, Map<String, Object> metadata) {
         clusters.forget(gone.getNamespace().orElse(""), gone.getName());
-// Without a finalizer, the Java Operator SDK tells of a deletion only here.
-users.onDeleted(gone);
+        // Without a finalizer, the Java Operator SDK tells of a deletion only here.
+        users.onDeleted(gone);
     }
 
     @Override

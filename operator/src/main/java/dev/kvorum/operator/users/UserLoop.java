@@ -1,149 +1,181 @@
 package dev.kvorum.operator.users;
 
+import dev.kvorum.crds.KVUser;
+import dev.kvorum.crds.user.KVUserStatus;
+import dev.kvorum.operator.act.ServerWords;
+import dev.kvorum.operator.node.NodeAdminException;
+import dev.kvorum.operator.node.Session;
+import dev.kvorum.operator.node.UserDocument;
+import dev.kvorum.operator.node.UserReport;
 import dev.kvorum.operator.users.plan.Admission;
 import dev.kvorum.operator.users.plan.BindingSecret;
 import dev.kvorum.operator.users.plan.ClusterSeen;
-import java.util.stream.Collectors;
-import java.time.Duration;
-import java.util.HashMap;
-import java.time.InstantSource;
-import dev.kvorum.crds.KVUser;
-import dev.kvorum.crds.user.KVUserStatus;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.util.List;
-import org.jboss.logging.Logger;
-import java.util.Map;
-import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.users.plan.NodeUsers;
-import java.util.Optional;
-import java.util.function.Predicate;
-import io.fabric8.kubernetes.api.model.Secret;
-import dev.kvorum.operator.act.ServerWords;
-import dev.kvorum.operator.node.Session;
-import dev.kvorum.operator.node.UserDocument;
 import dev.kvorum.operator.users.plan.UserReason;
-import dev.kvorum.operator.node.UserReport;
 import dev.kvorum.operator.users.plan.UserSeen;
 import dev.kvorum.operator.users.plan.UserStep;
 import dev.kvorum.operator.users.plan.Verdict;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
+
 /**
  * Runs passes over the KVUsers that name one cluster, on one thread. Each pass returns the time until the next. A
  * KVUser that fails holds up no other.
  */
 final class UserLoop {
 
-static final Duration AFTER_FAILURE = Duration.ofSeconds(2);
+    static final Duration AFTER_FAILURE = Duration.ofSeconds(2);
 
-private static final Logger LOG = Logger.getLogger(UserLoop.class);
+    private static final Logger LOG = Logger.getLogger(UserLoop.class);
 
-/** More steps mean that somebody undoes the writes, such as an admission webhook that edits Secrets. */
-private static final int MAX_STEPS = 8;
+    /** More steps mean that somebody undoes the writes, such as an admission webhook that edits Secrets. */
+    private static final int MAX_STEPS = 8;
 
-private final UserActor actor;
-private final InstantSource clock;
-private final Map<String, UserMemory> byUid = new HashMap<>();
+    private final UserActor actor;
+    private final InstantSource clock;
+    private final Map<String, UserMemory> byUid = new HashMap<>();
 
-UserLoop(UserActor actor, InstantSource clock) { this.actor = actor; this.clock = clock; }
+    UserLoop(UserActor actor, InstantSource clock) {
+        this.actor = actor;
+        this.clock = clock;
+    }
 
-/** {@code isKnown} tells the namespaces whose KVUsers are all in {@code users}. */
-Duration pass(ClusterSeen cluster, List<KVUser> users, Predicate<String> isKnown) {
-if (actor.session(cluster) instanceof Session.Superseded) { return UserSeen.FRESH; }
-byUid.keySet().retainAll(users.stream().map(user -> user.getMetadata().getUid()).collect(Collectors.toSet()));
-return new Pass(cluster).run(users, isKnown);
-}
+    /** {@code isKnown} tells the namespaces whose KVUsers are all in {@code users}. */
+    Duration pass(ClusterSeen cluster, List<KVUser> users, Predicate<String> isKnown) {
+        if (actor.session(cluster) instanceof Session.Superseded) {
+            return UserSeen.FRESH;
+        }
+        byUid.keySet()
+                .retainAll(
+                        users.stream().map(user -> user.getMetadata().getUid()).collect(Collectors.toSet()));
+        return new Pass(cluster).run(users, isKnown);
+    }
 
-/** Tells KVUsers that their cluster does not exist. Their bindings stay, so that its return changes no password. */
-Duration passWithoutCluster(List<KVUser> users) {
-byUid.clear();
-Verdict verdict = UserReason.CLUSTER_MISSING.because("spec.cluster names no KVCluster that the operator can see");
-users.forEach(user -> actor.report(user, verdict.status(user, formerBinding(user), clock.instant())));
-return verdict.lookAgain();
-}
+    /** Tells KVUsers that their cluster does not exist. Their bindings stay, so that its return changes no password. */
+    Duration passWithoutCluster(List<KVUser> users) {
+        byUid.clear();
+        Verdict verdict =
+                UserReason.CLUSTER_MISSING.because("spec.cluster names no KVCluster that the operator can see");
+        users.forEach(user -> actor.report(user, verdict.status(user, formerBinding(user), clock.instant())));
+        return verdict.lookAgain();
+    }
 
-private static Optional<String> formerBinding(KVUser user) {
-return Optional.ofNullable(user.getStatus()).map(KVUserStatus::binding).map(KVUserStatus.Binding::name);
-}
+    private static Optional<String> formerBinding(KVUser user) {
+        return Optional.ofNullable(user.getStatus()).map(KVUserStatus::binding).map(KVUserStatus.Binding::name);
+    }
 
-private final class Pass {
+    private final class Pass {
 
-private final ClusterSeen cluster;
-private NodeUsers nodes;
-private Duration pause;
+        private final ClusterSeen cluster;
+        private NodeUsers nodes;
+        private Duration pause;
 
-Pass(ClusterSeen cluster) {
-this.cluster = cluster;
-this.nodes = actor.ask(cluster);
-this.pause = nodes.obstacle().map(Verdict::lookAgain).orElse(UserSeen.FRESH);
-}
+        Pass(ClusterSeen cluster) {
+            this.cluster = cluster;
+            this.nodes = actor.ask(cluster);
+            // A deletion may be waiting, and has no KVUser that would ask for the next pass.
+this.pause = nodes.obstacle().filter(why -> why.reason() == UserReason.CLUSTER_UNAVAILABLE).map(Verdict::lookAgain).orElse(UserSeen.FRESH);
+        }
 
-Duration run(List<KVUser> users, Predicate<String> isKnown) {
-admission().unwanted(users, isKnown).forEach(this::revoke);
-for (KVUser user : users.stream().sorted(admission().precedence()).toList()) {
-admission().denial(user).ifPresentOrElse(denial -> report(user, denial), () -> reconcile(user));
-}
-admission().overreaching(users).forEach(this::revoke);
-return pause;
-}
+        Duration run(List<KVUser> users, Predicate<String> isKnown) {
+            admission().unwanted(users, isKnown).forEach(this::revoke);
+            for (KVUser user : users.stream().sorted(admission().precedence()).toList()) {
+                admission().denial(user).ifPresentOrElse(denial -> report(user, denial), () -> reconcile(user));
+            }
+            admission().overreaching(users).forEach(this::revoke);
+            return pause;
+        }
 
-private Admission admission() { return new Admission(cluster, nodes); }
+        private Admission admission() {
+            return new Admission(cluster, nodes);
+        }
 
-private void reconcile(KVUser user) {
-UserMemory memory = byUid.computeIfAbsent(user.getMetadata().getUid(), _ -> new UserMemory());
-memory.age(clock.instant());
-try {
-for (int steps = 0; steps < MAX_STEPS; steps++) {
-UserSeen seen = memory.see(user, actor.api());
-UserStep step = memory.next(admission(), seen);
-perform(step, seen, memory);
-if (step instanceof UserStep.Report) { return; }
-}
-report(user, UserReason.API_REFUSED.because("the binding does not stay as it is written"));
-} catch (KubernetesClientException e) {
-report(user, UserReason.API_REFUSED.because(ServerWords.of(e)));
-} catch (NodeAdminException e) {
-report(user, Verdict.of(e));
-}
-}
+        private void reconcile(KVUser user) {
+            UserMemory memory = byUid.computeIfAbsent(user.getMetadata().getUid(), _ -> new UserMemory());
+            memory.age(clock.instant());
+            try {
+                for (int steps = 0; steps < MAX_STEPS; steps++) {
+                    UserSeen seen = memory.see(user, actor.api());
+                    UserStep step = memory.next(admission(), seen);
+                    perform(step, seen, memory);
+                    if (step instanceof UserStep.Report) {
+                        return;
+                    }
+                }
+                report(user, UserReason.API_REFUSED.because("the binding does not stay as it is written"));
+            } catch (KubernetesClientException e) {
+                report(user, UserReason.API_REFUSED.because(ServerWords.of(e)));
+            } catch (NodeAdminException e) {
+                report(user, Verdict.of(e));
+            }
+        }
 
-private void perform(UserStep step, UserSeen seen, UserMemory memory) {
-if (!(step instanceof UserStep.Report) || seen.problem().isPresent()) { memory.forgetSecrets(); }
-switch (step) {
-case UserStep.Put(UserDocument document) -> put(admission().name(seen.user()), document, memory);
-case UserStep.Delete() -> delete(admission().name(seen.user()));
-case UserStep.CreateBinding(Secret secret) -> actor.api().create(secret);
-case UserStep.PatchBinding(Secret patch) -> actor.api().overwrite(patch);
-case UserStep.Report report -> report(seen.user(), report, seen.binding().map(_ -> BindingSecret.name(seen.user())));
-}
-}
+        private void perform(UserStep step, UserSeen seen, UserMemory memory) {
+            if (!(step instanceof UserStep.Report) || seen.problem().isPresent()) {
+                memory.forgetSecrets();
+            }
+            switch (step) {
+                case UserStep.Put(UserDocument document) -> put(admission().name(seen.user()), document, memory);
+                case UserStep.Delete() -> delete(admission().name(seen.user()));
+                case UserStep.CreateBinding(Secret secret) -> actor.api().create(secret);
+                case UserStep.PatchBinding(Secret patch) -> actor.api().overwrite(patch);
+                case UserStep.Report report ->
+                    report(seen.user(), report, seen.binding().map(_ -> BindingSecret.name(seen.user())));
+            }
+        }
 
-private void put(String name, UserDocument document, UserMemory memory) {
-try {
-UserReport answer = actor.put(cluster, name, document);
-memory.onAccepted(document, answer);
-nodes = nodes.with(answer);
-} catch (NodeAdminException e) {
-Verdict verdict = Verdict.of(e);
-if (!verdict.isRefusal()) { memory.onUnanswered(); throw e; }
-memory.onRefused(document, verdict);
-}
-}
+        private void put(String name, UserDocument document, UserMemory memory) {
+            try {
+                UserReport answer = actor.put(cluster, name, document);
+                memory.onAccepted(document, answer);
+                nodes = nodes.with(answer);
+            } catch (NodeAdminException e) {
+                Verdict verdict = Verdict.of(e);
+                if (!verdict.isRefusal()) {
+                    memory.onUnanswered();
+                    throw e;
+                }
+                memory.onRefused(document, verdict);
+            }
+        }
 
-private void revoke(String name) {
-try { delete(name); } catch (NodeAdminException e) {
-LOG.warnf("the user %s is not deleted yet: %s", name, e.getMessage());
-lookAgainWithin(AFTER_FAILURE);
-}}
+        private void revoke(String name) {
+            try {
+                delete(name);
+            } catch (NodeAdminException e) {
+                LOG.warnf("the user %s is not deleted yet: %s", name, e.getMessage());
+                lookAgainWithin(AFTER_FAILURE);
+            }
+        }
 
-private void delete(String name) { actor.delete(cluster, name); nodes = nodes.without(name); }
+        private void delete(String name) {
+            actor.delete(cluster, name);
+            nodes = nodes.without(name);
+        }
 
-private void report(KVUser user, Verdict verdict) { report(user, new UserStep.Report(verdict), formerBinding(user)); }
+        private void report(KVUser user, Verdict verdict) {
+            report(user, new UserStep.Report(verdict), formerBinding(user));
+        }
 
-private void report(KVUser user, UserStep.Report report, Optional<String> binding) {
-lookAgainWithin(report.lookAgain());
-boolean isOurs = !(actor.session(cluster) instanceof Session.Superseded);
-if (isOurs && !actor.report(user, report.verdict().status(user, binding, clock.instant()))) { lookAgainWithin(AFTER_FAILURE); }
-}
+        private void report(KVUser user, UserStep.Report report, Optional<String> binding) {
+            lookAgainWithin(report.lookAgain());
+            boolean isOurs = !(actor.session(cluster) instanceof Session.Superseded);
+            if (isOurs && !actor.report(user, report.verdict().status(user, binding, clock.instant()))) {
+                lookAgainWithin(AFTER_FAILURE);
+            }
+        }
 
-private void lookAgainWithin(Duration time) { pause = time.compareTo(pause) < 0 ? time : pause; }
-}
+        private void lookAgainWithin(Duration time) {
+            pause = time.compareTo(pause) < 0 ? time : pause;
+        }
+    }
 }

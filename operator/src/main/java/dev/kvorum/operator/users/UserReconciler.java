@@ -1,38 +1,39 @@
 package dev.kvorum.operator.users;
 
-import dev.kvorum.operator.desired.ClusterRef;
-import dev.kvorum.operator.users.plan.ClusterSeen;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.time.Duration;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.function.Function;
-import java.util.HashMap;
-import jakarta.inject.Inject;
-import java.time.InstantSource;
 import dev.kvorum.crds.KVCluster;
 import dev.kvorum.crds.KVUser;
 import dev.kvorum.crds.user.KVUserSpec;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.List;
-import org.jboss.logging.Logger;
-import java.util.Map;
 import dev.kvorum.operator.act.NotLeadingException;
-import java.util.Objects;
-import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.config.OperatorSettings;
-import java.util.Optional;
-import jakarta.annotation.PreDestroy;
-import java.util.function.Predicate;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import java.util.concurrent.Semaphore;
+import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.Session;
-import java.util.Set;
-import jakarta.inject.Singleton;
-import java.util.stream.Stream;
-import java.util.concurrent.TimeUnit;
+import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.users.plan.ClusterSeen;
 import dev.kvorum.operator.users.plan.UserSeen;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import jakarta.annotation.PreDestroy;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jboss.logging.Logger;
+
 /**
  * Runs a {@link UserLoop} for each cluster on a virtual thread of its own, so that users never delay a repair. A pass
  * runs when one of the cluster's KVUsers or its {@link ClusterSeen} changes, and when the last pass asked for it.
@@ -40,113 +41,150 @@ import dev.kvorum.operator.users.plan.UserSeen;
 @Singleton
 public class UserReconciler {
 
-private static final Logger LOG = Logger.getLogger(UserReconciler.class);
+    private static final Logger LOG = Logger.getLogger(UserReconciler.class);
 
-/** The least time between two passes. The watch delivers the status that the first has written meanwhile. */
-private static final Duration BETWEEN = Duration.ofMillis(200);
+    /** The least time between two passes. The watch delivers the status that the first has written meanwhile. */
+    private static final Duration BETWEEN = Duration.ofMillis(200);
 
-private final KubernetesClient client;
-private final UserActor actor;
-private final OperatorSettings settings;
-private final ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("users-", 0).factory());
-private final List<UserWatch> watches = new CopyOnWriteArrayList<>();
-private final Map<ResourceID, News> observed = new ConcurrentHashMap<>();
-private final Map<ResourceID, Semaphore> workers = new HashMap<>();
-private volatile Function<ResourceID, Optional<KVCluster>> clusters = _ -> Optional.empty();
+    private final KubernetesClient client;
+    private final UserActor actor;
+    private final OperatorSettings settings;
+    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("users-", 0).factory());
+    private final List<UserWatch> watches = new CopyOnWriteArrayList<>();
+    private final Map<ResourceID, News> observed = new ConcurrentHashMap<>();
+    private final Map<ResourceID, Semaphore> workers = new HashMap<>();
+    private volatile Function<ResourceID, Optional<KVCluster>> clusters = _ -> Optional.empty();
 
-@Inject
-public UserReconciler(KubernetesClient client, UserActor actor, OperatorSettings settings) {
-this.client = client; this.actor = actor; this.settings = settings;
-}
+    @Inject
+    public UserReconciler(KubernetesClient client, UserActor actor, OperatorSettings settings) {
+        this.client = client;
+        this.actor = actor;
+        this.settings = settings;
+    }
 
-/**
- * Begins to watch KVUsers. Called once, when this operator begins to lead, so that it never acts on a list that is
- * older than its predecessor's writes.
- *
- * @param namespaces as the Java Operator SDK names them
- */
-public synchronized void start(Set<String> namespaces, Function<ResourceID, Optional<KVCluster>> cache) {
-clusters = cache;
-for (String namespace : namespaces) {
-watches.add(new UserWatch(client, namespace, this::wakeAll, user -> wake(clusterOf(user))));
-}
-if (!threads.isShutdown()) { watches.forEach(threads::execute); }
-}
+    /**
+     * Begins to watch KVUsers. Called once, when this operator begins to lead, so that it never acts on a list that is
+     * older than its predecessor's writes.
+     *
+     * @param namespaces as the Java Operator SDK names them
+     */
+    public synchronized void start(Set<String> namespaces, Function<ResourceID, Optional<KVCluster>> cache) {
+        clusters = cache;
+        for (String namespace : namespaces) {
+            watches.add(new UserWatch(client, namespace, this::wakeAll, user -> wake(clusterOf(user))));
+        }
+        if (!threads.isShutdown()) {
+            watches.forEach(threads::execute);
+        }
+    }
 
-/** Takes what a pass over a KVCluster has observed. Does not block. */
-public void onObserved(Observed seen) {
-var id = new ResourceID(seen.cluster().name(), seen.cluster().namespace());
-ClusterSeen cluster = ClusterSeen.of(seen, settings.adminPort());
-var news = new News(cluster, seen.generation(), actor.session(cluster));
-if (!news.equals(observed.put(id, news))) { wake(id); }
-}
+    /** Takes what a pass over a KVCluster has observed. Does not block. */
+    public void onObserved(Observed seen) {
+        var id = new ResourceID(seen.cluster().name(), seen.cluster().namespace());
+        ClusterSeen cluster = ClusterSeen.of(seen, settings.adminPort());
+        var news = new News(cluster, seen.generation(), actor.session(cluster));
+        if (!news.equals(observed.put(id, news))) {
+            wake(id);
+        }
+    }
 
-/** Tells that a KVCluster was deleted, after which no pass observes it. */
-public void onDeleted(ResourceID cluster) { wake(cluster); }
+    /** Tells that a KVCluster was deleted, after which no pass observes it. */
+    public void onDeleted(ResourceID cluster) {
+        wake(cluster);
+    }
 
-@PreDestroy
-public synchronized void stop() { threads.shutdownNow(); }
+    @PreDestroy
+    public synchronized void stop() {
+        threads.shutdownNow();
+    }
 
-private void wakeAll() {
-Stream<ResourceID> named = watches.stream().flatMap(watch -> watch.users().stream()).flatMap(List::stream).map(UserReconciler::clusterOf);
-Stream.concat(observed.keySet().stream(), named).distinct().forEach(this::wake);
-}
+    private void wakeAll() {
+        Stream<ResourceID> named = watches.stream()
+                .flatMap(watch -> watch.users().stream())
+                .flatMap(List::stream)
+                .map(UserReconciler::clusterOf);
+        Stream.concat(observed.keySet().stream(), named).distinct().forEach(this::wake);
+    }
 
-private synchronized void wake(ResourceID id) {
-Semaphore running = workers.get(id);
-if (running != null) { running.release(); } else if (!threads.isShutdown()) {
-var calls = new Semaphore(0);
-workers.put(id, calls);
-threads.execute(() -> work(id, calls));
-}}
+    private synchronized void wake(ResourceID id) {
+        Semaphore running = workers.get(id);
+        if (running != null) {
+            running.release();
+        } else if (!threads.isShutdown()) {
+            var calls = new Semaphore(0);
+            workers.put(id, calls);
+            threads.execute(() -> work(id, calls));
+        }
+    }
 
-private synchronized boolean retire(ResourceID id, Semaphore calls) { return calls.availablePermits() == 0 && workers.remove(id, calls); }
+    private synchronized boolean retire(ResourceID id, Semaphore calls) {
+        return calls.availablePermits() == 0 && workers.remove(id, calls);
+    }
 
-private void work(ResourceID id, Semaphore calls) {
-var loop = new UserLoop(actor, InstantSource.system());
-try {
-Optional<Duration> pause = tryPass(id, loop);
-while (!threads.isShutdown() && (pause.isPresent() || !retire(id, calls))) {
-Thread.sleep(BETWEEN);
-if (calls.tryAcquire(pause.orElse(Duration.ZERO).toMillis(), TimeUnit.MILLISECONDS)) { calls.drainPermits(); }
-pause = tryPass(id, loop);
-}
-} catch (InterruptedException e) { Thread.currentThread().interrupt(); }
-}
+    private void work(ResourceID id, Semaphore calls) {
+        var loop = new UserLoop(actor, InstantSource.system());
+        try {
+            Optional<Duration> pause = tryPass(id, loop);
+            while (!threads.isShutdown() && (pause.isPresent() || !retire(id, calls))) {
+                Thread.sleep(BETWEEN);
+                if (calls.tryAcquire(pause.orElse(Duration.ZERO).toMillis(), TimeUnit.MILLISECONDS)) {
+                    calls.drainPermits();
+                }
+                pause = tryPass(id, loop);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
 
-private Optional<Duration> tryPass(ResourceID id, UserLoop loop) {
-try { return pass(id, loop); } catch (NotLeadingException e) { return Optional.empty(); }
-catch (RuntimeException e) {
-LOG.warnf(e, "a pass over the users of %s failed, and will be repeated", id);
-return Optional.of(UserLoop.AFTER_FAILURE);
-}}
+    private Optional<Duration> tryPass(ResourceID id, UserLoop loop) {
+        try {
+            return pass(id, loop);
+        } catch (NotLeadingException e) {
+            return Optional.empty();
+        } catch (RuntimeException e) {
+            LOG.warnf(e, "a pass over the users of %s failed, and will be repeated", id);
+            return Optional.of(UserLoop.AFTER_FAILURE);
+        }
+    }
 
-/** Returns the time until the next pass; empty if neither the cluster nor a KVUser of it is left. */
-private Optional<Duration> pass(ResourceID id, UserLoop loop) {
-var known = new HashMap<UserWatch, List<KVUser>>();
-watches.forEach(watch -> watch.users().ifPresent(users -> known.put(watch, users)));
+    /** Returns the time until the next pass; empty if neither the cluster nor a KVUser of it is left. */
+    private Optional<Duration> pass(ResourceID id, UserLoop loop) {
+        var known = new HashMap<UserWatch, List<KVUser>>();
+        watches.forEach(watch -> watch.users().ifPresent(users -> known.put(watch, users)));
 
-List<KVUser> users = known.values().stream().flatMap(List::stream).filter(user -> clusterOf(user).equals(id)).toList();
-Optional<KVCluster> cluster = clusters.apply(id).filter(live -> !live.isMarkedForDeletion());
-if (cluster.isEmpty()) {
-observed.remove(id);
-return users.isEmpty() ? Optional.empty() : Optional.of(loop.passWithoutCluster(users));
-}
-Predicate<String> isKnown = namespace -> known.keySet().stream().anyMatch(watch -> watch.covers(namespace));
-News news = observed.get(id);
-return Optional.of(!known.isEmpty() && news != null && news.isOf(cluster.get()) ? loop.pass(news.cluster(), users, isKnown) : UserSeen.FRESH);
-}
+        List<KVUser> users = known.values().stream()
+                .flatMap(List::stream)
+                .filter(user -> clusterOf(user).equals(id))
+                .toList();
+        Optional<KVCluster> cluster = clusters.apply(id).filter(live -> !live.isMarkedForDeletion());
+        if (cluster.isEmpty()) {
+            observed.remove(id);
+            return users.isEmpty() ? Optional.empty() : Optional.of(loop.passWithoutCluster(users));
+        }
+        Predicate<String> isKnown = namespace -> known.keySet().stream().anyMatch(watch -> watch.covers(namespace));
+        News news = observed.get(id);
+        return Optional.of(
+                !known.isEmpty() && news != null && news.isOf(cluster.get())
+                        ? loop.pass(news.cluster(), users, isKnown)
+                        : UserSeen.FRESH);
+    }
 
-private static ResourceID clusterOf(KVUser user) {
-KVUserSpec.Cluster cluster = user.getSpec().cluster();
-return new ResourceID(cluster.name(), Objects.requireNonNullElse(cluster.namespace(), user.getMetadata().getNamespace()));
-}
+    private static ResourceID clusterOf(KVUser user) {
+        KVUserSpec.Cluster cluster = user.getSpec().cluster();
+        return new ResourceID(
+                cluster.name(),
+                Objects.requireNonNullElse(
+                        cluster.namespace(), user.getMetadata().getNamespace()));
+    }
 
+    private record News(ClusterSeen cluster, long generation, Session session) {
 
-
-private record News(ClusterSeen cluster, long generation, Session session) {
-
-/** An observation of a former spec may lack a pause, or have a grant that was withdrawn. */
-boolean isOf(KVCluster live) { return cluster.ref().equals(ClusterRef.of(live)) && generation == live.getMetadata().getGeneration(); }
-}
+        /** An observation of a former spec may lack a pause, or have a grant that was withdrawn. */
+        boolean isOf(KVCluster live) {
+            return cluster.ref().equals(ClusterRef.of(live))
+                    && generation == live.getMetadata().getGeneration();
+        }
+    }
 }

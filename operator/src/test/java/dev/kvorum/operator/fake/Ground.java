@@ -1,7 +1,5 @@
 package dev.kvorum.operator.fake;
 
-import java.util.function.Consumer;
-import dev.kvorum.operator.observe.Observed;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.crds.KVCluster;
@@ -23,6 +21,7 @@ import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.Sessions;
 import dev.kvorum.operator.observe.Advisor;
 import dev.kvorum.operator.observe.LoadPoller;
+import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.Observer;
 import dev.kvorum.operator.plan.Planner;
 import dev.kvorum.operator.plan.Site;
@@ -45,6 +44,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -146,9 +146,11 @@ public final class Ground {
                 cluster -> cluster.getMetadata().getAnnotations().put("kvorum.dev/" + name, text));
     }
 
-    public void onObserved(Consumer<Observed> listener) { loop.onObserved(listener); }
+    public void onObserved(Consumer<Observed> listener) {
+        loop.onObserved(listener);
+    }
 
-/** The keys that pods mount. */
+    /** The keys that pods mount. */
     public KeySet keys() {
         return KeySet.read(ClusterSecrets.files(api.get(Secret.class, "demo-keys")))
                 .orElseThrow();

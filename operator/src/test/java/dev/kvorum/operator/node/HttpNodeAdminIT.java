@@ -1,12 +1,12 @@
 package dev.kvorum.operator.node;
 
-import dev.kvorum.crds.user.KVUserSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.kvorum.crds.user.KVUserSpec;
 import dev.kvorum.operator.node.NodeAdmin.Door;
 import dev.kvorum.operator.node.NodeReport.State;
 import java.io.IOException;
@@ -57,23 +57,29 @@ class HttpNodeAdminIT {
 
     @Test
     void usersAreSentAndReadAsNodesKnowThem() {
-String rights = "\"rights\":[{\"bucket\":\"shop\",\"prefix\":\"eu:\",\"allow\":[\"read\"]}]";
-var right = new KVUserSpec.Right("shop", "eu:", List.of(KVUserSpec.Access.READ));
-answer = "{\"name\":\"team.app\",\"revision\":4,\"owner\":\"me\",\"hasPassword\":true," + rights + "}";
+        String rights = "\"rights\":[{\"bucket\":\"shop\",\"prefix\":\"eu:\",\"allow\":[\"read\"]}]";
+        var right = new KVUserSpec.Right("shop", "eu:", List.of(KVUserSpec.Access.READ));
+        answer = "{\"name\":\"team.app\",\"revision\":4,\"owner\":\"me\",\"hasPassword\":true," + rights + "}";
 
-UserReport user = admin.putUser(door(), 7, "team.app", new UserDocument("me", "shop", List.of(right), KVUserSpec.Admin.NONE, null, null, "pw", 5));
+        UserReport user = admin.putUser(
+                door(),
+                7,
+                "team.app",
+                new UserDocument("me", "shop", List.of(right), KVUserSpec.Admin.NONE, null, null, "pw", 5));
 
-assertThat(user).isEqualTo(new UserReport("team.app", 4, "me", List.of(right), null));
-assertThat(heardSession).isEqualTo("7");
-assertThat(heard).isEqualTo("PUT /admin/v1/users/team.app Bearer secret {\"owner\":\"me\",\"defaultBucket\":\"shop\"," + rights + ",\"admin\":\"None\",\"password\":\"pw\",\"overlapMs\":5}");
-answer = "{\"users\":[" + answer + "]}";
-assertThat(admin.users(door())).contains(List.of(user));
-status = 404;
-assertThat(admin.users(door())).isEmpty();
-}
+        assertThat(user).isEqualTo(new UserReport("team.app", 4, "me", List.of(right), null));
+        assertThat(heardSession).isEqualTo("7");
+        assertThat(heard)
+                .isEqualTo("PUT /admin/v1/users/team.app Bearer secret {\"owner\":\"me\",\"defaultBucket\":\"shop\","
+                        + rights + ",\"admin\":\"None\",\"password\":\"pw\",\"overlapMs\":5}");
+        answer = "{\"users\":[" + answer + "]}";
+        assertThat(admin.users(door())).contains(List.of(user));
+        status = 404;
+        assertThat(admin.users(door())).isEmpty();
+    }
 
-@Test
-void documentIsSentAsNodesReadIt() {
+    @Test
+    void documentIsSentAsNodesReadIt() {
         admin.found(
                 door(),
                 new BootstrapDocument("c", 1, 16, 3, "quorum", 2, "fsync", List.of(), List.of("ab"), List.of()));

@@ -1,123 +1,176 @@
 package dev.kvorum.operator.users.plan;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.time.Duration;
 import dev.kvorum.crds.KVUser;
 import dev.kvorum.crds.user.KVUserSpec;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.Set;
-import java.util.stream.Stream;
 import dev.kvorum.operator.node.UserDocument;
 import dev.kvorum.operator.node.UserReport;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * Says who may be a user of a cluster, and with which rights. What a KVUser asks beyond that is left out and reported,
  * so that the rest of its spec, which may take rights away, still applies.
  */
 public record Admission(ClusterSeen cluster, NodeUsers nodes) {
 
-private static final String MARK = "kvuser/";
+    private static final String MARK = "kvuser/";
 
-/** The name by which the cluster knows a KVUser. Neither namespaces nor KVUsers have a dot in theirs. */
-public String name(KVUser user) {
-return (isLocal(user) ? "" : user.getMetadata().getNamespace() + ".") + user.getMetadata().getName();
-}
+    /** The name by which the cluster knows a KVUser. Neither namespaces nor KVUsers have a dot in theirs. */
+    public String name(KVUser user) {
+        return (isLocal(user) ? "" : user.getMetadata().getNamespace() + ".")
+                + user.getMetadata().getName();
+    }
 
-/** The order in which KVUsers get a password or a certificate name that several ask for. */
-public Comparator<KVUser> precedence() {
-return Comparator.comparing((KVUser user) -> !isLocal(user)).thenComparing(user -> user.getMetadata().getCreationTimestamp()).thenComparing(this::name);
-}
+    /** The order in which KVUsers get a password or a certificate name that several ask for. */
+    public Comparator<KVUser> precedence() {
+        return Comparator.comparing((KVUser user) -> !isLocal(user))
+                .thenComparing(user -> user.getMetadata().getCreationTimestamp())
+                .thenComparing(this::name);
+    }
 
-/** Why this KVUser gets no user at all. No Secret is read or written for it. */
-public Optional<Verdict> denial(KVUser user) {
-String bucket = user.getSpec().defaultBucket();
-return isGranted(user.getMetadata().getNamespace(), bucket) ? Optional.empty() : Optional.of(notGranted(user, bucket));
-}
+    /** Why this KVUser gets no user at all. No Secret is read or written for it. */
+    public Optional<Verdict> denial(KVUser user) {
+        String bucket = user.getSpec().defaultBucket();
+        return isGranted(user.getMetadata().getNamespace(), bucket)
+                ? Optional.empty()
+                : Optional.of(notGranted(user, bucket));
+    }
 
-/**
- * The operator's users whose KVUser is gone or denied.
- *
- * @param isKnown whether {@code users} has all of a namespace; nothing is concluded about other namespaces
- */
-public List<String> unwanted(List<KVUser> users, Predicate<String> isKnown) {
-Set<String> wanted = users.stream().filter(user -> denial(user).isEmpty()).map(this::name).collect(Collectors.toSet());
-return removable().filter(held -> isKnown.test(namespace(held)) && !wanted.contains(held.name())).map(UserReport::name).toList();
-}
+    /**
+     * The operator's users whose KVUser is gone or denied.
+     *
+     * @param isKnown whether {@code users} has all of a namespace; nothing is concluded about other namespaces
+     */
+    public List<String> unwanted(List<KVUser> users, Predicate<String> isKnown) {
+        Set<String> wanted = users.stream()
+                .filter(user -> denial(user).isEmpty())
+                .map(this::name)
+                .collect(Collectors.toSet());
+        return removable()
+                .filter(held -> isKnown.test(namespace(held)) && !wanted.contains(held.name()))
+                .map(UserReport::name)
+                .toList();
+    }
 
-/**
- * The operator's users that still have a right that is not granted, or the password of a deleted KVUser of the same
- * name. Without their removal, a namespace could keep its former rights by a KVUser that cannot be applied.
- */
-public List<String> overreaching(List<KVUser> users) {
-Set<String> inherited = users.stream().filter(this::isInherited).map(this::name).collect(Collectors.toSet());
-return removable().filter(held -> inherited.contains(held.name()) || !held.rights().stream().allMatch(right -> isGranted(namespace(held), right.bucket()))).map(UserReport::name).toList();
-}
+    /**
+     * The operator's users that still have a right that is not granted, or the password of a deleted KVUser of the same
+     * name. Without their removal, a namespace could keep its former rights by a KVUser that cannot be applied.
+     */
+    public List<String> overreaching(List<KVUser> users) {
+        Set<String> inherited =
+                users.stream().filter(this::isInherited).map(this::name).collect(Collectors.toSet());
+        return removable()
+                .filter(held -> inherited.contains(held.name())
+                        || !held.rights().stream().allMatch(right -> isGranted(namespace(held), right.bucket())))
+                .map(UserReport::name)
+                .toList();
+    }
 
-Optional<UserReport> stored(KVUser user) { return Optional.ofNullable(nodes.stored().get(name(user))); }
+    Optional<UserReport> stored(KVUser user) {
+        return Optional.ofNullable(nodes.stored().get(name(user)));
+    }
 
-/** Why the user is neither created nor changed, although the cluster would take changes. */
-Optional<Verdict> hindrance(KVUser user) {
-if (stored(user).filter(held -> !isMarked(held)).isPresent()) {
-return Optional.of(UserReason.NAME_TAKEN.because("the user " + name(user) + " was made through the admin API; delete it there, or use another name"));
-}
-return lack(user, user.getSpec().defaultBucket());
-}
+    /** Why the user is neither created nor changed, although the cluster would take changes. */
+    Optional<Verdict> hindrance(KVUser user) {
+        if (stored(user).filter(held -> !isMarked(held)).isPresent()) {
+            return Optional.of(UserReason.NAME_TAKEN.because("the user " + name(user)
+                    + " was made through the admin API; delete it there, or use another name"));
+        }
+        return lack(user, user.getSpec().defaultBucket());
+    }
 
-/** The user to store. The password of a deleted KVUser of the same name gets no overlap. */
-UserDocument document(KVUser user, String password, Duration overlap) {
-KVUserSpec spec = user.getSpec();
-return new UserDocument(mark(user), spec.defaultBucket(),
-spec.askedRights().stream().filter(right -> lack(user, right.bucket()).isEmpty()).toList(),
-isLocal(user) ? spec.admin() : KVUserSpec.Admin.NONE, spec.requestsPerSecondPerNode(), isCertificateTaken(user) ? null : spec.certificateName(), password, isInherited(user) ? 0 : overlap.toMillis());
-}
+    /** The user to store. The password of a deleted KVUser of the same name gets no overlap. */
+    UserDocument document(KVUser user, String password, Duration overlap) {
+        KVUserSpec spec = user.getSpec();
+        return new UserDocument(
+                mark(user),
+                spec.defaultBucket(),
+                spec.askedRights().stream()
+                        .filter(right -> lack(user, right.bucket()).isEmpty())
+                        .toList(),
+                isLocal(user) ? spec.admin() : KVUserSpec.Admin.NONE,
+                spec.requestsPerSecondPerNode(),
+                isCertificateTaken(user) ? null : spec.certificateName(),
+                password,
+                isInherited(user) ? 0 : overlap.toMillis());
+    }
 
-/** The first thing that the KVUser asks for and its {@link #document} leaves out. */
-Optional<Verdict> omission(KVUser user) {
-if (!isLocal(user) && user.getSpec().admin() != KVUserSpec.Admin.NONE) {
-return Optional.of(UserReason.NOT_GRANTED.because("a user from another namespace is never an admin; remove spec.admin"));
-}
-if (isCertificateTaken(user)) {
-return Optional.of(UserReason.CERTIFICATE_NAME_TAKEN.because("another user has this spec.certificateName, so only the password logs in"));
-}
-return user.getSpec().askedRights().stream().flatMap(right -> lack(user, right.bucket()).stream()).findFirst();
-}
+    /** The first thing that the KVUser asks for and its {@link #document} leaves out. */
+    Optional<Verdict> omission(KVUser user) {
+        if (!isLocal(user) && user.getSpec().admin() != KVUserSpec.Admin.NONE) {
+            return Optional.of(UserReason.NOT_GRANTED.because(
+                    "a user from another namespace is never an admin; remove spec.admin"));
+        }
+        if (isCertificateTaken(user)) {
+            return Optional.of(UserReason.CERTIFICATE_NAME_TAKEN.because(
+                    "another user has this spec.certificateName, so only the password logs in"));
+        }
+        return user.getSpec().askedRights().stream()
+                .flatMap(right -> lack(user, right.bucket()).stream())
+                .findFirst();
+    }
 
-private Optional<Verdict> lack(KVUser user, String bucket) {
-if (!isGranted(user.getMetadata().getNamespace(), bucket)) { return Optional.of(notGranted(user, bucket)); }
-// While no node answers, no bucket is known.
-return cluster.buckets().isEmpty() || cluster.buckets().contains(bucket) ? Optional.empty()
-: Optional.of(UserReason.BUCKET_MISSING.because("the cluster has no bucket " + bucket + "; add it to spec.buckets of the KVCluster"));
-}
+    private Optional<Verdict> lack(KVUser user, String bucket) {
+        if (!isGranted(user.getMetadata().getNamespace(), bucket)) {
+            return Optional.of(notGranted(user, bucket));
+        }
+        // While no node answers, no bucket is known.
+        return cluster.buckets().isEmpty() || cluster.buckets().contains(bucket)
+                ? Optional.empty()
+                : Optional.of(UserReason.BUCKET_MISSING.because(
+                        "the cluster has no bucket " + bucket + "; add it to spec.buckets of the KVCluster"));
+    }
 
-private static Verdict notGranted(KVUser user, String bucket) {
-return UserReason.NOT_GRANTED.because("spec.security.userNamespaces of the KVCluster does not list the bucket " + bucket + " for the namespace " + user.getMetadata().getNamespace());
-}
+    private static Verdict notGranted(KVUser user, String bucket) {
+        return UserReason.NOT_GRANTED.because("spec.security.userNamespaces of the KVCluster does not list the bucket "
+                + bucket + " for the namespace " + user.getMetadata().getNamespace());
+    }
 
-private boolean isCertificateTaken(KVUser user) {
-String wanted = user.getSpec().certificateName();
-return wanted != null && nodes.stored().values().stream().anyMatch(other -> wanted.equalsIgnoreCase(other.certificateName()) && !other.name().equals(name(user)));
-}
+    private boolean isCertificateTaken(KVUser user) {
+        String wanted = user.getSpec().certificateName();
+        return wanted != null
+                && nodes.stored().values().stream()
+                        .anyMatch(other -> wanted.equalsIgnoreCase(other.certificateName())
+                                && !other.name().equals(name(user)));
+    }
 
-private boolean isGranted(String namespace, String bucket) {
-return namespace.equals(cluster.ref().namespace()) || cluster.grants().stream().anyMatch(grant -> grant.name().equals(namespace) && grant.buckets().contains(bucket));
-}
+    private boolean isGranted(String namespace, String bucket) {
+        return namespace.equals(cluster.ref().namespace())
+                || cluster.grants().stream()
+                        .anyMatch(grant -> grant.name().equals(namespace)
+                                && grant.buckets().contains(bucket));
+    }
 
-private boolean isInherited(KVUser user) { return stored(user).filter(held -> !mark(user).equals(held.owner())).isPresent(); }
+    private boolean isInherited(KVUser user) {
+        return stored(user).filter(held -> !mark(user).equals(held.owner())).isPresent();
+    }
 
-private boolean isLocal(KVUser user) { return user.getMetadata().getNamespace().equals(cluster.ref().namespace()); }
+    private boolean isLocal(KVUser user) {
+        return user.getMetadata().getNamespace().equals(cluster.ref().namespace());
+    }
 
-private String namespace(UserReport held) {
-int dot = held.name().indexOf('.');
-return dot < 0 ? cluster.ref().namespace() : held.name().substring(0, dot);
-}
+    private String namespace(UserReport held) {
+        int dot = held.name().indexOf('.');
+        return dot < 0 ? cluster.ref().namespace() : held.name().substring(0, dot);
+    }
 
-private Stream<UserReport> removable() {
-return nodes.obstacle().isPresent() ? Stream.empty() : nodes.stored().values().stream().filter(Admission::isMarked);
-}
+    private Stream<UserReport> removable() {
+        return nodes.obstacle().isPresent()
+                ? Stream.empty()
+                : nodes.stored().values().stream().filter(Admission::isMarked);
+    }
 
-private static boolean isMarked(UserReport held) { return held.owner() != null && held.owner().startsWith(MARK); }
+    private static boolean isMarked(UserReport held) {
+        return held.owner() != null && held.owner().startsWith(MARK);
+    }
 
-private static String mark(KVUser user) { return MARK + user.getMetadata().getUid(); }
+    private static String mark(KVUser user) {
+        return MARK + user.getMetadata().getUid();
+    }
 }

@@ -1,22 +1,23 @@
 package dev.kvorum.operator.users.plan;
 
-import dev.kvorum.operator.node.BootstrapDocument;
+import dev.kvorum.crds.spec.Security;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.ClusterSecrets;
-import java.util.stream.Collectors;
-import dev.kvorum.operator.node.NodeAdmin.Door;
-import dev.kvorum.operator.plan.spec.Identity;
-import java.util.List;
+import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.MemberReport;
+import dev.kvorum.operator.node.NodeAdmin.Door;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.Observed;
-import java.util.Optional;
 import dev.kvorum.operator.observe.PodSeen;
-import dev.kvorum.crds.spec.Security;
+import dev.kvorum.operator.plan.spec.Identity;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.nio.charset.StandardCharsets;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+
 /**
  * What the last pass over a KVCluster has observed, as far as it concerns users. It stays equal while that does.
  *
@@ -26,34 +27,69 @@ import java.util.TreeMap;
  * @param leader the pod whose node leads the authority
  * @param tls empty unless all nodes can speak TLS
  */
-public record ClusterSeen(ClusterRef ref, String clusterId, boolean isPaused, List<Security.UserNamespace> grants, Set<String> buckets, SortedMap<String, Door> live, Optional<String> leader, Optional<Tls> tls) {
+public record ClusterSeen(
+        ClusterRef ref,
+        String clusterId,
+        boolean isPaused,
+        List<Security.UserNamespace> grants,
+        Set<String> buckets,
+        SortedMap<String, Door> live,
+        Optional<String> leader,
+        Optional<Tls> tls) {
 
-public static ClusterSeen of(Observed seen, int adminPort) {
-String clusterId = Identity.of(seen) instanceof Identity.Known(String id) ? id : "";
-return new ClusterSeen(seen.cluster(), clusterId, seen.spec().paused(), Security.of(seen.spec()).userNamespaces(),
-seen.reports().flatMap(report -> report.buckets().stream()).map(BootstrapDocument.Bucket::name).collect(Collectors.toSet()),
-live(seen, adminPort), seen.leader().filter(_ -> !clusterId.isEmpty()).map(PodSeen::name), tls(seen));
-}
+    public static ClusterSeen of(Observed seen, int adminPort) {
+        String clusterId = Identity.of(seen) instanceof Identity.Known(String id) ? id : "";
+        return new ClusterSeen(
+                seen.cluster(),
+                clusterId,
+                seen.spec().paused(),
+                Security.of(seen.spec()).userNamespaces(),
+                seen.reports()
+                        .flatMap(report -> report.buckets().stream())
+                        .map(BootstrapDocument.Bucket::name)
+                        .collect(Collectors.toSet()),
+                live(seen, adminPort),
+                seen.leader().filter(_ -> !clusterId.isEmpty()).map(PodSeen::name),
+                tls(seen));
+    }
 
-/** A node that the operator cannot reach may still serve clients. So it counts while another sees it alive. */
-private static SortedMap<String, Door> live(Observed seen, int adminPort) {
-Set<String> alive = seen.answers().flatMap(answer -> answer.members().stream()).filter(MemberReport::isAlive).map(MemberReport::name).collect(Collectors.toSet());
-var doors = new TreeMap<String, Door>();
-for (PodSeen pod : seen.pods()) {
-boolean serves = pod.answer().heard().filter(report -> report.state() == NodeReport.State.READY).isPresent();
-boolean isOut = pod.answer().heard().filter(report -> report.isEmpty() || report.state() == NodeReport.State.FENCED).isPresent();
-if (pod.address() != null && !isOut && (serves || alive.contains(pod.name()))) {
-doors.put(pod.name(), seen.door(pod.address(), adminPort));
-}}
-return doors;
-}
+    /** A node that the operator cannot reach may still serve clients. So it counts while another sees it alive. */
+    private static SortedMap<String, Door> live(Observed seen, int adminPort) {
+        Set<String> alive = seen.answers()
+                .flatMap(answer -> answer.members().stream())
+                .filter(MemberReport::isAlive)
+                .map(MemberReport::name)
+                .collect(Collectors.toSet());
+        var doors = new TreeMap<String, Door>();
+        for (PodSeen pod : seen.pods()) {
+            boolean serves = pod.answer()
+                    .heard()
+                    .filter(report -> report.state() == NodeReport.State.READY)
+                    .isPresent();
+            boolean isOut = pod.answer()
+                    .heard()
+                    .filter(report -> report.isEmpty() || report.state() == NodeReport.State.FENCED)
+                    .isPresent();
+            if (pod.address() != null && !isOut && (serves || alive.contains(pod.name()))) {
+                doors.put(pod.name(), seen.door(pod.address(), adminPort));
+            }
+        }
+        return doors;
+    }
 
-private static Optional<Tls> tls(Observed seen) {
-if (seen.reports().findAny().isEmpty() || seen.pods().stream().anyMatch(pod -> pod.answer().lacksKeys())) { return Optional.empty(); }
-return seen.secret(seen.cluster().keysSecret()).filter(seen.cluster()::owns).map(ClusterSecrets::files).filter(files -> files.containsKey("tls.crt"))
-.map(files -> new Tls(new String(files.getOrDefault(ClusterSecrets.CA_BUNDLE, new byte[0]), StandardCharsets.UTF_8)));
-}
+    private static Optional<Tls> tls(Observed seen) {
+        if (seen.reports().findAny().isEmpty()
+                || seen.pods().stream().anyMatch(pod -> pod.answer().lacksKeys())) {
+            return Optional.empty();
+        }
+        return seen.secret(seen.cluster().keysSecret())
+                .filter(seen.cluster()::owns)
+                .map(ClusterSecrets::files)
+                .filter(files -> files.containsKey("tls.crt"))
+                .map(files -> new Tls(
+                        new String(files.getOrDefault(ClusterSecrets.CA_BUNDLE, new byte[0]), StandardCharsets.UTF_8)));
+    }
 
-/** The doors speak TLS. {@code caBundle} is empty if the supplied certificate came without its CA. */
-public record Tls(String caBundle) {}
+    /** The doors speak TLS. {@code caBundle} is empty if the supplied certificate came without its CA. */
+    public record Tls(String caBundle) {}
 }

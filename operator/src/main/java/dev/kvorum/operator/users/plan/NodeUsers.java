@@ -1,12 +1,13 @@
 package dev.kvorum.operator.users.plan;
 
+import dev.kvorum.operator.node.Session;
+import dev.kvorum.operator.node.UserReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.kvorum.operator.node.Session;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import dev.kvorum.operator.node.UserReport;
+
 /**
  * The users that the nodes of a cluster have reported in this pass.
  *
@@ -14,39 +15,56 @@ import dev.kvorum.operator.node.UserReport;
  * @param byPod those of each live node; none for a node that did not answer
  * @param obstacle why users cannot be changed now
  */
-public record NodeUsers(Map<String, UserReport> stored, SortedMap<String, List<UserReport>> byPod, Optional<Verdict> obstacle) {
+public record NodeUsers(
+        Map<String, UserReport> stored, SortedMap<String, List<UserReport>> byPod, Optional<Verdict> obstacle) {
 
-/** {@code answers} has an entry for each node that answered, as {@code UserAdmin.users} returns it. */
-public static NodeUsers of(ClusterSeen cluster, Session session, Map<String, Optional<List<UserReport>>> answers) {
-var byPod = new TreeMap<String, List<UserReport>>();
-cluster.live().keySet().forEach(pod -> byPod.put(pod, answers.getOrDefault(pod, Optional.empty()).orElse(List.of())));
-var stored = new TreeMap<String, UserReport>();
-cluster.leader().map(byPod::get).orElse(List.of()).forEach(user -> stored.put(user.name(), user));
-return new NodeUsers(stored, byPod, obstacle(cluster, session, answers));
-}
+    /** {@code answers} has an entry for each node that answered, as {@code UserAdmin.users} returns it. */
+    public static NodeUsers of(ClusterSeen cluster, Session session, Map<String, Optional<List<UserReport>>> answers) {
+        var byPod = new TreeMap<String, List<UserReport>>();
+        cluster.live()
+                .keySet()
+                .forEach(pod -> byPod.put(
+                        pod, answers.getOrDefault(pod, Optional.empty()).orElse(List.of())));
+        var stored = new TreeMap<String, UserReport>();
+        cluster.leader().map(byPod::get).orElse(List.of()).forEach(user -> stored.put(user.name(), user));
+        return new NodeUsers(stored, byPod, obstacle(cluster, session, answers));
+    }
 
-private static Optional<Verdict> obstacle(ClusterSeen cluster, Session session, Map<String, Optional<List<UserReport>>> answers) {
-if (cluster.isPaused()) { return Optional.of(UserReason.CLUSTER_PAUSED.because("no user changes while the KVCluster is paused")); }
-// With users stored, an old node cannot be a member. It must not hold up a revocation.
-if (answers.containsValue(Optional.empty()) && answers.values().stream().flatMap(Optional::stream).allMatch(List::isEmpty)) { return Optional.of(Verdict.TOO_OLD); }
-return session instanceof Session.Open && cluster.leader().filter(answers::containsKey).isPresent() ? Optional.empty()
-: Optional.of(UserReason.CLUSTER_UNAVAILABLE.because("the cluster's authority does not answer; see the status of the KVCluster"));
-}
+    private static Optional<Verdict> obstacle(
+            ClusterSeen cluster, Session session, Map<String, Optional<List<UserReport>>> answers) {
+        if (cluster.isPaused()) {
+            return Optional.of(UserReason.CLUSTER_PAUSED.because("no user changes while the KVCluster is paused"));
+        }
+        // With users stored, an old node cannot be a member. It must not hold up a revocation.
+        if (answers.containsValue(Optional.empty())
+                && answers.values().stream().flatMap(Optional::stream).allMatch(List::isEmpty)) {
+            return Optional.of(Verdict.TOO_OLD);
+        }
+        return session instanceof Session.Open
+                        && cluster.leader().filter(answers::containsKey).isPresent()
+                ? Optional.empty()
+                : Optional.of(UserReason.CLUSTER_UNAVAILABLE.because(
+                        "the cluster's authority does not answer; see the status of the KVCluster"));
+    }
 
-public NodeUsers with(UserReport user) {
-var changed = new TreeMap<>(stored);
-changed.put(user.name(), user);
-return new NodeUsers(changed, byPod, obstacle);
-}
+    public NodeUsers with(UserReport user) {
+        var changed = new TreeMap<>(stored);
+        changed.put(user.name(), user);
+        return new NodeUsers(changed, byPod, obstacle);
+    }
 
-public NodeUsers without(String name) {
-var changed = new TreeMap<>(stored);
-changed.remove(name);
-return new NodeUsers(changed, byPod, obstacle);
-}
+    public NodeUsers without(String name) {
+        var changed = new TreeMap<>(stored);
+        changed.remove(name);
+        return new NodeUsers(changed, byPod, obstacle);
+    }
 
-/** The live pods that have not reported this revision of the user. */
-List<String> behind(UserReport user) {
-return byPod.entrySet().stream().filter(pod -> pod.getValue().stream().noneMatch(known -> known.name().equals(user.name()) && known.revision() == user.revision())).map(Map.Entry::getKey).toList();
-}
+    /** The live pods that have not reported this revision of the user. */
+    List<String> behind(UserReport user) {
+        return byPod.entrySet().stream()
+                .filter(pod -> pod.getValue().stream()
+                        .noneMatch(known -> known.name().equals(user.name()) && known.revision() == user.revision()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
 }

@@ -20,7 +20,8 @@ import java.util.List;
  */
 public final class Groundwork {
 
-    private static final List<String> DEFINITIONS = List.of("/crds/kvclusters.kvorum.dev.yaml", "/crds/kvusers.kvorum.dev.yaml");
+    private static final List<String> DEFINITIONS =
+            List.of("/crds/kvclusters.kvorum.dev.yaml", "/crds/kvusers.kvorum.dev.yaml");
 
     private Groundwork() {}
 
@@ -39,7 +40,8 @@ public final class Groundwork {
         if (agent.find("storageclasses.storage.k8s.io", "", "standard").isEmpty()) {
             agent.create("storageclasses.storage.k8s.io", storageClass());
         }
-        DEFINITIONS.forEach(file -> define(objects, Json.parseDocuments(read(file)).getFirst()));
+        DEFINITIONS.forEach(
+                file -> define(objects, Json.parseDocuments(read(file)).getFirst()));
     }
 
     /**
