@@ -56,18 +56,10 @@ class OperatorChurnE2E {
      * for a new leader after each kill.
      */
     private void leaseSeconds(String lasts, String renewed, String retried) {
-        ground.kubectl(
-                        "set",
-                        "env",
-                        "deployment/kvorum-operator",
-                        "-n",
-                        "kvorum-system",
-                        "KVORUM_OPERATOR_LEASE_DURATION=" + lasts,
-                        "KVORUM_OPERATOR_LEASE_RENEW_DEADLINE=" + renewed,
-                        "KVORUM_OPERATOR_LEASE_RETRY_PERIOD=" + retried)
-                .mustSucceed();
-        ground.kubectl("rollout", "status", "deployment/kvorum-operator", "-n", "kvorum-system", "--timeout=120s")
-                .mustSucceed();
+        ground.configureOperator(
+                "KVORUM_OPERATOR_LEASE_DURATION=" + lasts,
+                "KVORUM_OPERATOR_LEASE_RENEW_DEADLINE=" + renewed,
+                "KVORUM_OPERATOR_LEASE_RETRY_PERIOD=" + retried);
     }
 
     private void changePort(int port) {

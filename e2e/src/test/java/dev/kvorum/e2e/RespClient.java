@@ -27,16 +27,49 @@ final class RespClient implements AutoCloseable {
         }
     }
 
-    private final Socket socket = new Socket();
+    private final Socket socket;
     private final InputStream in;
     private final OutputStream out;
+    private @Nullable Binding binding;
 
     RespClient(String host, Duration timeout) throws IOException {
+        this(connect(host, timeout));
+    }
+
+    private RespClient(Socket socket) throws IOException {
+        this.socket = socket;
+        in = new BufferedInputStream(socket.getInputStream());
+        out = new BufferedOutputStream(socket.getOutputStream());
+    }
+
+    static RespClient overTls(String host, Duration timeout, Binding binding) throws IOException {
+        return new RespClient(binding.secure(connect(host, timeout)));
+    }
+
+    static RespClient logIn(String host, Duration timeout, Binding binding) throws IOException {
+        RespClient client = overTls(host, timeout, binding);
+        try {
+            client.call("AUTH", binding.username(), binding.password());
+        } catch (IOException refused) {
+            client.close();
+            throw new IOException("no login: " + refused.getMessage(), refused);
+        }
+        client.binding = binding;
+        return client;
+    }
+
+    /** With what this connection has logged in; null if it has not. */
+    @Nullable
+    Binding binding() {
+        return binding;
+    }
+
+    static Socket connect(String host, Duration timeout) throws IOException {
+        var socket = new Socket();
         socket.setTcpNoDelay(true);
         socket.setSoTimeout((int) timeout.toMillis());
         socket.connect(new InetSocketAddress(host, PORT), (int) timeout.toMillis());
-        in = new BufferedInputStream(socket.getInputStream());
-        out = new BufferedOutputStream(socket.getOutputStream());
+        return socket;
     }
 
     /** Sends a command and returns its reply as text; null for a null reply. */

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,6 +30,9 @@ final class RetryingClient implements AutoCloseable {
     private final LongAdder retries = new LongAdder();
     private final Map<Thread, Long> firstTrySinceNs = new ConcurrentHashMap<>();
     private final AtomicInteger retrying = new AtomicInteger();
+    private volatile @Nullable Binding binding;
+    private volatile boolean keepsConnections = true;
+    private volatile String lastFailure = "";
 
     /**
      * Creates a client that connects on demand.
@@ -62,6 +66,7 @@ final class RetryingClient implements AutoCloseable {
         try {
             return new Answer(once(first, words), false);
         } catch (IOException failed) {
+            lastFailure = words[0] + ": " + failed;
             retries.increment();
             retrying.incrementAndGet();
             LockSupport.parkNanos(BACK_OFF.toNanos());
@@ -110,8 +115,7 @@ final class RetryingClient implements AutoCloseable {
         ConcurrentLinkedDeque<RespClient> pool = idle.computeIfAbsent(host, known -> new ConcurrentLinkedDeque<>());
         RespClient connection = null;
         try {
-            RespClient pooled = pool.poll();
-            connection = pooled != null ? pooled : new RespClient(host, TIMEOUT);
+            connection = connection(host, pool);
             String reply = connection.call(words);
             pool.push(connection);
             health(host).worked();
@@ -127,6 +131,28 @@ final class RetryingClient implements AutoCloseable {
             forget(pool);
             throw broken;
         }
+    }
+
+    private RespClient connection(String host, ConcurrentLinkedDeque<RespClient> pool) throws IOException {
+        Binding wanted = binding;
+        // With a binding the oldest goes first, so that no connection with a former one stays open unused.
+        Supplier<@Nullable RespClient> next = wanted == null ? pool::pollFirst : pool::pollLast;
+        for (RespClient pooled = next.get(); pooled != null; pooled = next.get()) {
+            if (keepsConnections && Objects.equals(pooled.binding(), wanted)) {
+                return pooled;
+            }
+            pooled.close();
+        }
+        return wanted == null ? new RespClient(host, TIMEOUT) : RespClient.logIn(host, TIMEOUT, wanted);
+    }
+
+    /** Sends further requests over TLS, on connections that have logged in with this binding. */
+    void use(Binding next) {
+        binding = next;
+    }
+
+    void connectForEachRequest() {
+        keepsConnections = false;
     }
 
     /** Closes a node's idle connections. If one broke because the process ended, the others are dead too. */
@@ -151,6 +177,11 @@ final class RetryingClient implements AutoCloseable {
         for (ConcurrentLinkedDeque<RespClient> pool : idle.values()) {
             forget(pool);
         }
+    }
+
+    /** Why the last request that was retried failed at first. */
+    String lastFailure() {
+        return lastFailure;
     }
 
     long retries() {

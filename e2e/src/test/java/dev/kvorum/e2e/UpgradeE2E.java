@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Lets the operator of the last release found a cluster, and updates under load: first the operator to this checkout,
- * then the nodes, and then the nodes back. No request may fail if retried once, and nothing may be lost.
+ * then the nodes, and then either the nodes back, or on to a closed cluster. No request may fail if retried once, and
+ * nothing may be lost.
  *
  * <p>With {@code -Dkvorum.e2e.large=true} there are six nodes and more load, and the operator of the last release
  * repeats both updates of the nodes.
@@ -50,11 +51,7 @@ class UpgradeE2E {
 
     @Test
     void fromTheLastReleaseAndBackNothingFailsAndNothingIsLost() throws Exception {
-        Release last = Release.last(ground.home());
-        last.images().forEach(ground::load);
-        done("built and loaded " + last.version());
-        install(last);
-        found(last);
+        Release last = beginWithTheLastRelease();
 
         try (RetryingClient client = new RetryingClient(() -> ground.doors(CLUSTER));
                 OpenLoad values = new OpenLoad(client, "value-", 5 * PER_SECOND, PER_SECOND, 30);
@@ -66,8 +63,48 @@ class UpgradeE2E {
                 lives.check();
                 roll(last);
             }
-            endUnharmed(client, values, counters, lives);
+            endUnharmed(values, counters);
+            assertThat(lives.end()).isEmpty();
+            assertThat(lives.written()).isGreaterThan(PER_SECOND / 2);
+            done("%d keys that stay, go or expire; %d requests tried twice"
+                    .formatted(lives.written(), client.retries() + lives.retries()));
         }
+    }
+
+    /** One client keeps its connections through the changes. The other shakes hands and logs in for each request. */
+    @Test
+    void afterTheRollClosingAndRotatingFailNoAttempt() throws Exception {
+        beginWithTheLastRelease();
+        try (RetryingClient lasting = new RetryingClient(() -> ground.doors(CLUSTER));
+                RetryingClient brief = new RetryingClient(() -> ground.doors(CLUSTER));
+                OpenLoad values = new OpenLoad(lasting, "value-", 5 * PER_SECOND, 3 * PER_SECOND, 33);
+                CounterLoad counters = new CounterLoad(brief, "counter-", PER_SECOND / 10)) {
+            brief.connectForEachRequest();
+            changeOperator(head);
+            ground.configureOperator("KVORUM_OPERATOR_CA_OVERLAP=" + Closing.OVERLAP);
+            roll(head);
+            // An idle connection to a pod of before the roll would fail its next request.
+            lasting.reconnect();
+            await().until(() -> lasting.isUndisturbed() && brief.isUndisturbed());
+            done(values.succeeded() + " reads and writes, " + (lasting.retries() + brief.retries()) + " tried twice");
+
+            var closing = new Closing(new SecuredCluster(ground, CLUSTER), List.of(lasting, brief), this::done);
+            closing.carryOut();
+            endUnharmed(values, counters);
+            closing.assertNoAttemptFailed();
+        } finally {
+            ground.kubectl("delete", SecuredCluster.USER, "--ignore-not-found");
+            ground.configureOperator("KVORUM_OPERATOR_CA_OVERLAP-");
+        }
+    }
+
+    private Release beginWithTheLastRelease() throws IOException {
+        Release last = Release.last(ground.home());
+        last.images().forEach(ground::load);
+        done("built and loaded " + last.version());
+        install(last);
+        found(last);
+        return last;
     }
 
     /** Applies the release's own example, because its definition may not know all fields of ours. */
@@ -136,21 +173,16 @@ class UpgradeE2E {
                 .matches("(\\d+) \\1 " + release.version() + " True.*"));
     }
 
-    private void endUnharmed(RetryingClient client, OpenLoad values, CounterLoad counters, KeyLives lives)
-            throws IOException, InterruptedException {
+    private void endUnharmed(OpenLoad values, CounterLoad counters) throws IOException, InterruptedException {
         values.stop();
         CounterLoad.Tally tally = counters.end();
-        List<String> harm = lives.end();
         List<String> missing = values.missing();
-        done("%d reads and writes, %d increments, %d keys that stay, go or expire; %d requests tried twice"
-                .formatted(
-                        values.succeeded(), tally.acknowledged(), lives.written(), client.retries() + lives.retries()));
-        assertThat(List.of(missing, harm, values.failures(), counters.failures()))
+        done("%d reads and writes, %d increments".formatted(values.succeeded(), tally.acknowledged()));
+        assertThat(List.of(missing, values.failures(), counters.failures()))
                 .allSatisfy(failures -> assertThat(failures).isEmpty());
         assertThat(tally.lost()).as("lost counts").isZero();
         assertThat(tally.doubled()).as("doubled counts").isZero();
-        assertThat(List.of(values.written(), tally.acknowledged(), (long) lives.written()))
-                .allMatch(count -> count > PER_SECOND / 2);
+        assertThat(List.of(values.written(), tally.acknowledged())).allMatch(count -> count > PER_SECOND / 2);
     }
 
     private static ConditionFactory await() {

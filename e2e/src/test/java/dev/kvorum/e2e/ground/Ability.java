@@ -29,6 +29,10 @@ public enum Ability {
     CHART("its operator did not come with the chart, or Helm is not installed"),
     /** Tests can put further images onto the hosts. */
     LOAD_IMAGES("no images can be loaded onto its hosts from here"),
+    /** Pods can mount directories of the tests' computer. */
+    HOST_FILES("its pods cannot mount files of this computer"),
+    /** Tests can record the nodes' packets on loopback. */
+    CAPTURE("its nodes are not on loopback, tcpdump is not installed, or this is not root"),
     /** Tests can start client pods with {@code sh}, {@code wget} and {@code nc}. */
     CLIENT_POD("it runs no pods of ours, or busybox without libraries is not installed"),
     /** Pods are real containers, which a kubelet starts from images. */

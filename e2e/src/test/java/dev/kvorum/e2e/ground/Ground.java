@@ -124,6 +124,14 @@ public interface Ground extends AutoCloseable {
     /** Identifies the pod or process of the leading operator; empty while none leads. */
     String operator();
 
+    /**
+     * Restarts the operators with these changes to their environment, each {@code NAME=VALUE} or {@code NAME-}. Needs
+     * {@link Ability#CONTAINERS}.
+     */
+    default void configureOperator(String... variables) {
+        throw lacks(Ability.CONTAINERS);
+    }
+
     /** Kills the leading operator without letting it shut down. Needs {@link Ability#KILL_OPERATOR}. */
     void killOperator();
 

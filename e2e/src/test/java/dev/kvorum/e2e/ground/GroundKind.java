@@ -23,7 +23,7 @@ enum GroundKind {
 
         @Override
         Set<Ability> abilities() {
-            return EnumSet.of(
+            Set<Ability> plain = EnumSet.of(
                     Ability.LAUNCHER,
                     Ability.POD_NETWORK,
                     Ability.KILL_NODE,
@@ -31,6 +31,10 @@ enum GroundKind {
                     Ability.SIX_NODES,
                     Ability.ZONE_AWAY,
                     Ability.KILL_OPERATOR);
+            if (isOnPath("tcpdump") && "root".equals(System.getProperty("user.name"))) {
+                plain.add(Ability.CAPTURE);
+            }
+            return plain;
         }
 
         @Override
@@ -62,6 +66,7 @@ enum GroundKind {
                         Ability.ZONE_AWAY,
                         Ability.PARTITION,
                         Ability.LOAD_IMAGES,
+                        Ability.HOST_FILES,
                         Ability.RESTART_KUBELET));
             }
             plain.addAll(whereHelmIs());

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /**
@@ -152,6 +153,15 @@ final class Installation {
         boolean there = !holder.isEmpty()
                 && kubectl.run("get", "pod", holder, "-n", Delivery.NAMESPACE).code() == 0;
         return there ? holder : "";
+    }
+
+    void configure(String... variables) {
+        String deployment = "deployment/" + Delivery.RELEASE;
+        Stream<String> command = Stream.of("set", "env", deployment, "-n", Delivery.NAMESPACE);
+        kubectl.run(Stream.concat(command, Stream.of(variables)).toArray(String[]::new))
+                .mustSucceed();
+        kubectl.run("rollout", "status", deployment, "-n", Delivery.NAMESPACE, "--timeout=120s")
+                .mustSucceed();
     }
 
     void killLeader() {

@@ -44,6 +44,11 @@ interface InstalledGround extends Ground {
     }
 
     @Override
+    default void configureOperator(String... variables) {
+        installation().configure(variables);
+    }
+
+    @Override
     default void killOperator() {
         installation().killLeader();
     }
