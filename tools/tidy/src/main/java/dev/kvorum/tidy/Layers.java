@@ -111,7 +111,8 @@ final class Layers {
     static final ArchRule CLIENT_STANDS_ON_VERTX_ALONE = classes()
             .that(resideInAPackage(CLIENT))
             .should()
-            .onlyDependOnClassesThat(resideInAnyPackage(CLIENT, "io.vertx..", "java..", "javax.net..", "org.jspecify.."))
+            .onlyDependOnClassesThat(
+                    resideInAnyPackage(CLIENT, "io.vertx..", "java..", "javax.net..", "org.jspecify.."))
             .because("an application that uses the client must not need the jars of a node")
             .allowEmptyShould(true);
 

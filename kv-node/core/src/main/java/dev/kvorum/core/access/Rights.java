@@ -78,7 +78,8 @@ public record Rights(String defaultBucket, List<Right> onKeys, AdminRole admin, 
      * so each such key has exactly one of them.
      */
     public List<byte[]> prefixes(Access access, String bucket) {
-        List<Right> giving = onKeys.stream().filter(right -> right.gives(access, bucket)).toList();
+        List<Right> giving =
+                onKeys.stream().filter(right -> right.gives(access, bucket)).toList();
         TreeSet<byte[]> shortest = new TreeSet<>(Arrays::compareUnsigned);
         for (Right right : giving) {
             byte[] prefix = right.prefix().getBytes(UTF_8);

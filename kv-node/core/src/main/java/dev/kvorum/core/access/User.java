@@ -12,7 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param certificateName a URI or DNS name, by which a verified client certificate logs in as this user
  * @param owner any text by which a program recognises the users that it has made; may be empty
  */
-public record User(String name, Rights rights, @Nullable PasswordHash password, @Nullable String certificateName, String owner) {
+public record User(
+        String name,
+        Rights rights,
+        @Nullable PasswordHash password,
+        @Nullable String certificateName,
+        String owner) {
 
     /** The name that many clients send when they have only a password. It stands for any user, so none has it. */
     public static final String ANY_NAME = "default";

@@ -126,7 +126,8 @@ public final class Users {
         }
         boolean counts = switch (login) {
             case Login.ByPassword proof -> nowMs < account.endMs(proof.hash());
-            case Login.ByCertificate proof -> proof.certificateName().equals(account.user().certificateName());
+            case Login.ByCertificate proof ->
+                proof.certificateName().equals(account.user().certificateName());
         };
         return counts ? account.user() : null;
     }

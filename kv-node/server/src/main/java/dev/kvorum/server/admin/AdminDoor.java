@@ -64,11 +64,12 @@ public final class AdminDoor {
                 new RepairRequests(view, node.control(), node.authority()),
                 new RingRequests(vertx, node.authority()),
                 new AuthorityRequests(node.authority()),
- new UserRequests(vertx, view, node.authority()));
-        Router router = new Router(handlers, new AdminAccess(new AdminToken(config.admin().adminTokenFile())));
- var door = new WebServer.Door(view.access().adminVisitors(), router::handle);
-        this.server = new WebServer(
-                vertx, config.doors(), Budget.of(OWN_BYTES, OWN_BYTES), RequestMeter.unseen(), door);
+                new UserRequests(vertx, view, node.authority()));
+        Router router = new Router(
+                handlers, new AdminAccess(new AdminToken(config.admin().adminTokenFile())));
+        var door = new WebServer.Door(view.access().adminVisitors(), router::handle);
+        this.server =
+                new WebServer(vertx, config.doors(), Budget.of(OWN_BYTES, OWN_BYTES), RequestMeter.unseen(), door);
     }
 
     /**

@@ -46,7 +46,9 @@ final class AdminToken {
     static @Nullable String bearer(HttpServerRequest request) {
         List<String> given = request.headers().getAll("Authorization");
         String header = given.size() == 1 ? given.getFirst() : "";
-        return header.regionMatches(true, 0, SCHEME, 0, SCHEME.length()) ? header.substring(SCHEME.length()).strip() : null;
+        return header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
+                ? header.substring(SCHEME.length()).strip()
+                : null;
     }
 
     /** Why a request is refused that has shown neither the token nor the credentials of a user. */

@@ -59,5 +59,4 @@ record Decisions(Vertx vertx, AuthorityControl authority, long session) {
         }
         return vertx.timer(LOOK_MS).compose(later -> applied(index, looks - 1));
     }
-
 }

@@ -34,7 +34,8 @@ import java.util.concurrent.Callable;
  */
 record RingOrder(Vertx vertx, Decisions decisions) {
     Future<byte[]> change(RingChangeJson.Target target) {
-        return decisions.present()
+        return decisions
+                .present()
                 .compose(
                         now -> changeTo(now, TargetNodes.of(now.state(), target).ofMembers(), target.supersedes()));
     }
@@ -60,7 +61,8 @@ record RingOrder(Vertx vertx, Decisions decisions) {
     }
 
     Future<byte[]> split(int shards) {
-        return decisions.present()
+        return decisions
+                .present()
                 .compose(now -> shards == now.state().shards().size()
                         ? Future.succeededFuture(now)
                         : raiseAndDecide(now, new Command.SplitShards(shards)))
@@ -80,7 +82,8 @@ record RingOrder(Vertx vertx, Decisions decisions) {
     }
 
     Future<byte[]> retire(NodeId node, Optional<VolumeId> volume) {
-        return decisions.present()
+        return decisions
+                .present()
                 .compose(now -> {
                     NodeEntry entry = now.state().node(node);
                     VolumeId known = entry == null || entry.registered() == null

@@ -52,8 +52,10 @@ record UserRequests(Vertx vertx, NodeView node, AuthorityControl authority) {
     /** Below the feature level there is no user, and an older node could not read the command. */
     void delete(HttpServerRequest request, String name) {
         Decisions decisions = new Decisions(vertx, authority, AuthorityRequests.session(request));
-        Future<AuthorityView> gone = decisions.present().compose(now ->
-                holdsUsers(now.state()) ? decisions.decide(new DeleteUser(name)) : Future.succeededFuture(now));
+        Future<AuthorityView> gone = decisions
+                .present()
+                .compose(now ->
+                        holdsUsers(now.state()) ? decisions.decide(new DeleteUser(name)) : Future.succeededFuture(now));
         RingRequests.answer(request, gone.map(RingOrder::done));
     }
 
@@ -62,12 +64,16 @@ record UserRequests(Vertx vertx, NodeView node, AuthorityControl authority) {
     }
 
     private static Future<?> raise(Decisions decisions) {
-        return decisions.submit(new Command.RaiseFeatureLevel(Feature.SECURITY.level())).recover(failure -> {
-            if (failure instanceof Refused refused && refused.problem().code().equals(RefusalCode.BUILD_TOO_OLD.word())) {
-                throw new Refused(Problem.of(409, "nodes_too_old", refused.problem().detail()));
-            }
-            return Future.failedFuture(failure);
-        });
+        return decisions
+                .submit(new Command.RaiseFeatureLevel(Feature.SECURITY.level()))
+                .recover(failure -> {
+                    if (failure instanceof Refused refused
+                            && refused.problem().code().equals(RefusalCode.BUILD_TOO_OLD.word())) {
+                        throw new Refused(Problem.of(
+                                409, "nodes_too_old", refused.problem().detail()));
+                    }
+                    return Future.failedFuture(failure);
+                });
     }
 
     private static Future<byte[]> keep(Decisions decisions, PutUser put) {

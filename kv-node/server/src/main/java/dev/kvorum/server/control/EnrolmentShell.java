@@ -152,7 +152,9 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
 
     /** An older release knows no policy, and would open closed doors. So closing them ends the way back at once. */
     private void raiseIfClosed() {
-        if (raising.isComplete() && start.config().doors().policy().isClosed() && shell.view().state().canEnable(Feature.SECURITY)) {
+        if (raising.isComplete()
+                && start.config().doors().policy().isClosed()
+                && shell.view().state().canEnable(Feature.SECURITY)) {
             raising = shell.decide(0, new Command.RaiseFeatureLevel(Feature.SECURITY.level()));
         }
     }

@@ -64,9 +64,14 @@ final class HttpRequests {
     private void serve(HttpServerRequest request, Principal principal, DataRoute route, String path, Query query) {
         switch (route) {
             case GET_KEY, PUT_KEY, DELETE_KEY ->
-                data.handle(request, inNamedBucket(principal, route, path), path.substring(path.lastIndexOf('/') + 1), query);
+                data.handle(
+                        request,
+                        inNamedBucket(principal, route, path),
+                        path.substring(path.lastIndexOf('/') + 1),
+                        query);
             case LIST_KEYS ->
-                new KeyListing(request, inNamedBucket(principal, route, path), requests, node.clusterKeys()).answer(query);
+                new KeyListing(request, inNamedBucket(principal, route, path), requests, node.clusterKeys())
+                        .answer(query);
             case GET_VALUE, GET_VALYE -> plain.get(request, inDefaultBucket(principal, route), query);
             case PUT_VALUE -> plain.put(request, inDefaultBucket(principal, route), query);
             case BUCKETS -> document(request, query, founded -> buckets(founded, principal.user()));

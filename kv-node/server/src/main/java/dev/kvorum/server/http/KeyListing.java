@@ -50,7 +50,9 @@ record KeyListing(HttpServerRequest request, Permit permit, Requests requests, C
                 return new ListCursor(reached, isWhole ? new byte[0] : prefix()).text();
             }
             boolean isLast = at == part.prefixes().size() - 1;
-            return isLast ? null : new ListCursor(ScanPosition.before(0), part.prefixes().get(at + 1)).text();
+            return isLast
+                    ? null
+                    : new ListCursor(ScanPosition.before(0), part.prefixes().get(at + 1)).text();
         }
     }
 
@@ -64,7 +66,9 @@ record KeyListing(HttpServerRequest request, Permit permit, Requests requests, C
             throw Refused.badRequest(
                     "parameter prefix is longer than any key; use at most " + Key.MAX_BYTES + " bytes");
         }
-        int at = cursor.prefix().length == 0 ? 0 : Collections.binarySearch(part.prefixes(), cursor.prefix(), Arrays::compareUnsigned);
+        int at = cursor.prefix().length == 0
+                ? 0
+                : Collections.binarySearch(part.prefixes(), cursor.prefix(), Arrays::compareUnsigned);
         if (at < 0) {
             throw Refused.badRequest("parameter cursor is invalid under the present rights; begin again");
         }
@@ -116,7 +120,8 @@ record KeyListing(HttpServerRequest request, Permit permit, Requests requests, C
 
     private void recheck(Turn turn, Listing.Found found, ScanPosition reached) {
         Guard guard = new Guard(request);
-        Recheck recheck = Recheck.bySiblings(found.disputed(), turn.part().bucket().levels(), READ_MS);
+        Recheck recheck =
+                Recheck.bySiblings(found.disputed(), turn.part().bucket().levels(), READ_MS);
         RecheckShell.run(recheck, requests, failed -> new Refused(Problem.of(failed)))
                 .map(dropped -> found.keys().stream()
                         .filter(key -> !dropped.contains(key))
@@ -140,9 +145,6 @@ record KeyListing(HttpServerRequest request, Permit permit, Requests requests, C
             json.endArray().name("keysBase64").beginArray();
             binary.forEach(json::value);
         }
-        return json.endArray()
-                .field("cursor", cursor)
-                .endObject()
-                .toBytes();
+        return json.endArray().field("cursor", cursor).endObject().toBytes();
     }
 }

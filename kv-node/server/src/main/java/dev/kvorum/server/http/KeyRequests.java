@@ -45,8 +45,8 @@ final class KeyRequests {
     /** Answers a request whose path names a key. */
     void handle(HttpServerRequest request, Permit permit, String keySegment, Query query) {
         Target target = permit.target(key(keySegment));
-        KeyQuery asked =
-                KeyQuery.of(query, permit.founded(), target.bucket(), config.now().requestTimeoutMs());
+        KeyQuery asked = KeyQuery.of(
+                query, permit.founded(), target.bucket(), config.now().requestTimeoutMs());
         KeyHeaders headers = KeyHeaders.of(request, target.bucket(), target.key());
         if (!(headers.condition() instanceof Condition.None)) {
             permit.require(Access.READ, target.key());

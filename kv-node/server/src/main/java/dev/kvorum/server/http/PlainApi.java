@@ -125,11 +125,7 @@ final class PlainApi {
     }
 
     private void submit(
-            HttpServerRequest request,
-            Permit permit,
-            byte[] key,
-            Operation operation,
-            Consumer<ClientReply> answer) {
+            HttpServerRequest request, Permit permit, byte[] key, Operation operation, Consumer<ClientReply> answer) {
         CurrentRing.Bucket bucket = permit.target(key).bucket();
         long startNs = System.nanoTime();
         ClientRequest asked = new ClientRequest(

@@ -45,7 +45,9 @@ public final class UserJson {
         String bucket = fields.text("defaultBucket");
         return new Rights(
                 bucket,
-                fields.has("rights") ? fields.objects("rights", UserJson::right) : Rights.on(bucket).onKeys(),
+                fields.has("rights")
+                        ? fields.objects("rights", UserJson::right)
+                        : Rights.on(bucket).onKeys(),
                 fields.has("admin") ? AdminRole.parse(fields.text("admin")) : AdminRole.NONE,
                 fields.has("requestsPerSecondPerNode") ? fields.integer("requestsPerSecondPerNode") : 0);
     }

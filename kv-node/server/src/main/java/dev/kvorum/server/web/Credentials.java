@@ -36,9 +36,12 @@ final class Credentials {
         String header = given.size() == 1 ? given.getFirst() : "";
         if (header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
             // Netty has made one character of each byte.
-            return new Credentials(null, header.substring(BEARER.length()).strip().getBytes(StandardCharsets.ISO_8859_1));
+            return new Credentials(
+                    null, header.substring(BEARER.length()).strip().getBytes(StandardCharsets.ISO_8859_1));
         }
-        return header.regionMatches(true, 0, BASIC, 0, BASIC.length()) ? basic(header.substring(BASIC.length())) : UNREADABLE;
+        return header.regionMatches(true, 0, BASIC, 0, BASIC.length())
+                ? basic(header.substring(BASIC.length()))
+                : UNREADABLE;
     }
 
     private static Credentials basic(String encoded) {

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param user null for the admin token and for anonymous requests, which no rights limit
  * @param action what the audit log calls the request
  */
-public record Principal(Visitor visitor, @Nullable String name, @Nullable User user, String action) {
+public record Principal(
+        Visitor visitor, @Nullable String name, @Nullable User user, String action) {
 
     public void audit(String outcome) {
         visitor.auditAs(name, action, null, outcome);

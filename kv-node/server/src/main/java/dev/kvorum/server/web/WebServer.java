@@ -58,8 +58,7 @@ public final class WebServer {
      *
      * @param budget is charged with the connections, their requests and their answers
      */
-    public WebServer(
-            Vertx vertx, DoorSettings config, Budget budget, RequestMeter meter, Door door) {
+    public WebServer(Vertx vertx, DoorSettings config, Budget budget, RequestMeter meter, Door door) {
         this.vertx = vertx;
         this.config = config;
         this.budget = budget;

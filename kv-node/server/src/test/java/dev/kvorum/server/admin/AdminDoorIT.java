@@ -170,10 +170,11 @@ class AdminDoorIT {
         assertThat(get("/admin/v1/node").body())
                 .isEqualTo("{\"id\":\"" + ID + "\"," + NAME_AND_ZONE
                         + "\"volumeId\":\"0123456789abcdef0123456789abcdef\",\"state\":\"ready\",\"reason\":null,"
-                        + "\"steady\":true,\"clusterId\":\"cluster-1\",\"epoch\":1,"
+                        + "\"steady\":true,\"clients\":{\"plain\":0,\"anonymous\":0},"
+                        + "\"clusterId\":\"cluster-1\",\"epoch\":1,"
                         + "\"ringHash\":\"" + FakeNode.RING.hashText() + "\","
                         + ADDRESSES + ",\"shards\":16,\"factor\":3,\"buckets\":[" + bucket("default") + ","
-                        + bucket("orders") + "],\"nodes\":[" + ids + "]," + SETTINGS + "}");
+                        + bucket("orders") + "],\"nodes\":[" + ids + "]," + SETTINGS + ",\"featureLevel\":0}");
     }
 
     @Test
@@ -189,8 +190,10 @@ class AdminDoorIT {
         assertThat(get("/admin/v1/node").body())
                 .isEqualTo("{\"id\":null," + NAME_AND_ZONE
                         + "\"volumeId\":null,\"state\":\"starting\",\"reason\":null,"
-                        + "\"steady\":true,\"clusterId\":null,\"epoch\":0,\"ringHash\":null," + ADDRESSES
-                        + ",\"shards\":0,\"factor\":0,\"buckets\":[],\"nodes\":[]," + SETTINGS + "}");
+                        + "\"steady\":true,\"clients\":{\"plain\":0,\"anonymous\":0},"
+                        + "\"clusterId\":null,\"epoch\":0,\"ringHash\":null," + ADDRESSES
+                        + ",\"shards\":0,\"factor\":0,\"buckets\":[],\"nodes\":[]," + SETTINGS
+                        + ",\"featureLevel\":0}");
     }
 
     private static String bucket(String name) {
@@ -226,7 +229,7 @@ class AdminDoorIT {
                         + "\"membership\":7601,\"admin\":9600}},");
         assertThat(get("/admin/v1/stats").body())
                 .contains("\"requests_get_ok_total\":0")
-                .contains("\"ring_epoch\":1,\"queue_bytes\":{\"committer\":4096}}");
+                .contains("\"ring_epoch\":1,\"queue_bytes\":{\"committer\":4096}");
         fixture.node.becomeUnfounded();
         assertThat(get("/admin/v1/ring").statusCode()).isEqualTo(503);
     }

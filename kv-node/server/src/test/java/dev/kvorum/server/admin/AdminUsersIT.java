@@ -40,7 +40,8 @@ class AdminUsersIT {
 
     private final DoorFixture fixture = new DoorFixture();
     private final FakeAuthority authority = new FakeAuthority();
-    private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private int port = opened(Map.of());
 
     @AfterEach
@@ -54,7 +55,8 @@ class AdminUsersIT {
         Path token = Files.writeString(directory.resolve("token"), password("token"));
         port = opened(Map.of("KVORUM_ADMIN_TOKEN_FILE", token.toString()));
         for (AdminRole role : AdminRole.values()) {
-            fixture.node.users(WebUsers.one("ada", new Rights("orders", Rights.on("orders").onKeys(), role, 0)));
+            fixture.node.users(
+                    WebUsers.one("ada", new Rights("orders", Rights.on("orders").onKeys(), role, 0)));
             assertRoutes(Route.Caller.valueOf(role == AdminRole.NONE ? "ANYONE" : role.name()), 403, bearer("ada"));
         }
         assertRoutes(Route.Caller.ANYONE, 401);
@@ -73,7 +75,8 @@ class AdminUsersIT {
         assertRoutes(Route.Caller.ANYONE, 401, bearer("nobody"));
         fixture.node.users(null);
         assertRoutes(Route.Caller.ANYONE, 503, bearer("nobody"));
-        assertThat(send("GET", "/metrics", "").headers().firstValue("Connection")).contains("close");
+        assertThat(send("GET", "/metrics", "").headers().firstValue("Connection"))
+                .contains("close");
     }
 
     /** The query is checked right after the caller. So a wrong one shows who gets in, and no handler runs. */
@@ -93,10 +96,13 @@ class AdminUsersIT {
         updateNodes();
         assertThat(send("DELETE", SHOP, "").statusCode()).isEqualTo(200);
         assertThat(state().featureLevel()).isZero();
-        assertThat(put(body("one").put("owner", "me")).getMap()).containsEntry("revision", 1).containsEntry("owner", "me");
+        assertThat(put(body("one").put("owner", "me")).getMap())
+                .containsEntry("revision", 1)
+                .containsEntry("owner", "me");
         assertThat(state().features()).contains(Feature.SECURITY);
         assertThat(send("PUT", SHOP + "2", body("one").encode()).body()).contains("password_taken");
-        assertThat(send("DELETE", SHOP, "", AuthorityRequests.SESSION, "9").body()).contains("session_unknown");
+        assertThat(send("DELETE", SHOP, "", AuthorityRequests.SESSION, "9").body())
+                .contains("session_unknown");
         assertThat(send("DELETE", SHOP, "").statusCode()).isEqualTo(200);
         assertThat(state().users().accounts()).isEmpty();
     }
@@ -113,7 +119,8 @@ class AdminUsersIT {
         String listed = send("GET", "/admin/v1/users", "").body();
 
         JsonObject user = new JsonObject(listed).getJsonArray("users").getJsonObject(0);
-        assertThat(user.getJsonArray("formerPasswordsEndMs").getLong(0) - 600_000).isBetween(beforeMs, fixture.node.clusterMs());
+        assertThat(user.getJsonArray("formerPasswordsEndMs").getLong(0) - 600_000)
+                .isBetween(beforeMs, fixture.node.clusterMs());
         assertThat(listed).doesNotContain(password(""));
     }
 
@@ -131,8 +138,11 @@ class AdminUsersIT {
         assertInvalid("rights", List.of(Map.of("bucket", "b", "allow", List.of())));
         assertInvalid("rights", List.of(Map.of("bucket", "b", "allow", List.of("read"), "prefx", "eu:")));
         assertInvalid("rights", Collections.nCopies(65, Map.of("bucket", "b", "allow", List.of("read"))));
-        assertThat(send("PUT", "/admin/v1/users/default", body("one").encode()).statusCode()).isEqualTo(400);
-        assertThat(send("PUT", SHOP, "{\"password\":secret}").body()).contains("no JSON").doesNotContain("secret");
+        assertThat(send("PUT", "/admin/v1/users/default", body("one").encode()).statusCode())
+                .isEqualTo(400);
+        assertThat(send("PUT", SHOP, "{\"password\":secret}").body())
+                .contains("no JSON")
+                .doesNotContain("secret");
         assertThat(state().featureLevel()).isZero();
     }
 
@@ -149,14 +159,16 @@ class AdminUsersIT {
             send("GET", "/admin/v1/users", "", bearer("audited"));
             send("PUT", SHOP, body("one").encode(), bearer("audited"));
             send("DELETE", SHOP, "", bearer("audited"));
-            assertThat(audit.of("audited")).containsExactly("login null ok", "PUT " + SHOP + " null http_409", "DELETE " + SHOP + " null ok");
+            assertThat(audit.of("audited"))
+                    .containsExactly("login null ok", "PUT " + SHOP + " null http_409", "DELETE " + SHOP + " null ok");
         }
     }
 
     private void updateNodes() {
         for (int node = 0; node < 3; node++) {
             var process = new VolumeStart(FakeAuthority.volume(node), 4, node, 0);
-            var start = Start.ofThisBuild(FakeNode.DOCUMENT.clusterId(), 1, FakeNode.DOCUMENT.nodes().get(node), process);
+            var start = Start.ofThisBuild(
+                    FakeNode.DOCUMENT.clusterId(), 1, FakeNode.DOCUMENT.nodes().get(node), process);
             authority.decideNow(0, new Command.Register(start));
         }
     }
@@ -183,7 +195,9 @@ class AdminUsersIT {
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .method(method, HttpRequest.BodyPublishers.ofString(body));
         try {
-            return client.send((headers.length == 0 ? request : request.headers(headers)).build(), HttpResponse.BodyHandlers.ofString());
+            return client.send(
+                    (headers.length == 0 ? request : request.headers(headers)).build(),
+                    HttpResponse.BodyHandlers.ofString());
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);
         }

@@ -1,7 +1,6 @@
 package dev.kvorum.server.control;
 
 import static dev.kvorum.core.access.Access.READ;
-import static dev.kvorum.server.door.WebUsers.password;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,12 +34,14 @@ class FourthFormatIT {
         FirstReleaseIT.unpack("/fourth-format.zip", directory);
         assertThat(IdentityFile.format(directory.resolve("store/identity"))).isEqualTo(4);
 
-        Recovery verdict = NodeStorage.open(StorageConfig.of(directory, "node-0").with(dataDir -> new PageCache(new UUID(4, 4), 1)));
+        Recovery verdict = NodeStorage.open(
+                StorageConfig.of(directory, "node-0").with(dataDir -> new PageCache(new UUID(4, 4), 1)));
 
-        try (NodeStorage storage = ((Recovery.Clean) verdict).storage()) {
+        try (NodeStorage storage = ((Recovery.AfterKernelRestart) verdict).storage()) {
             FoundingDocument.Kept kept = Objects.requireNonNull(new FoundingDocument(storage).load());
             ServerConfig config = ServerConfig.load(null, Map.of("KVORUM_NAME", "node-0"));
-            GroupWrites.Found found = AuthorityStart.of(config, storage, kept).read().found();
+            GroupWrites.Found found =
+                    AuthorityStart.of(config, storage, kept).read().found();
             assertThat(found.damage()).isNull();
             assertUser(found.state().read().state());
         }

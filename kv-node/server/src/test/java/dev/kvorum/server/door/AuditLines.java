@@ -30,7 +30,8 @@ public final class AuditLines extends AppenderBase<ILoggingEvent> implements Aut
     public List<String> of(String user) {
         return lines.stream()
                 .filter(line -> user.equals(line.getString("user")))
-                .map(line -> line.getString("action") + " " + line.getString("bucket") + " " + line.getString("outcome"))
+                .map(line ->
+                        line.getString("action") + " " + line.getString("bucket") + " " + line.getString("outcome"))
                 .toList();
     }
 

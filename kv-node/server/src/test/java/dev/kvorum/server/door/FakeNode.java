@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 /** A fake node in a cluster of three, with 16 shards whose homes are assigned round-robin. Tests can set its state. */
 public final class FakeNode implements NodeView {
 
-    private volatile @Nullable Users users = Users.NONE;
     public static final Bootstrap DOCUMENT = document();
     public static final Ring RING = ring(DOCUMENT);
 
@@ -35,6 +34,7 @@ public final class FakeNode implements NodeView {
     private volatile List<MemberRow> unlinked = List.of();
     private volatile List<NodeId> gone = List.of();
     private final FakeKeys keys = new FakeKeys();
+    private volatile @Nullable Users users = Users.NONE;
     private volatile ClusterKeys clusterKeys = keys::list;
     private final AtomicLong skippedMs = new AtomicLong();
     private volatile Policy policy = Policy.OPEN;

@@ -14,7 +14,8 @@ import java.util.List;
 /** Users for the tests of the HTTP and admin doors. A user's password follows from its name. */
 public final class WebUsers {
 
-    public static final Policy NO_ANONYMOUS = new Policy(List.of(Policy.PLAIN), Policy.PLAIN, Policy.Tls.OPTIONAL, false);
+    public static final Policy NO_ANONYMOUS =
+            new Policy(List.of(Policy.PLAIN), Policy.PLAIN, Policy.Tls.OPTIONAL, false);
     public static final Policy ONLY_TLS = new Policy(List.of(1), 1, Policy.Tls.REQUIRED, true);
 
     private WebUsers() {}

@@ -59,11 +59,19 @@ class HttpLoginsIT extends HttpTalk {
 
     @Test
     void wrongCredentialsAreNeverAnonymousTakeASecondEachAndTheFifthCloses() {
-        String requests = Stream.of("Bearer no", "Basic !", "Digest x", basic("other", password("shop")), "Basic YQ==", bearer("shop")[1])
-                .map(each -> head("DELETE", each) + "\r\n").collect(Collectors.joining());
+        String requests = Stream.of(
+                        "Bearer no",
+                        "Basic !",
+                        "Digest x",
+                        basic("other", password("shop")),
+                        "Basic YQ==",
+                        bearer("shop")[1])
+                .map(each -> head("DELETE", each) + "\r\n")
+                .collect(Collectors.joining());
         long beganNs = System.nanoTime();
         try (RawSocket socket = new RawSocket(port)) {
-            assertThat(socket.send(requests).readAll().split("HTTP/1.1 401", -1)).hasSize(6);
+            assertThat(socket.send(requests).readAll().split("HTTP/1.1 401", -1))
+                    .hasSize(6);
         }
         assertThat(Duration.ofNanos(System.nanoTime() - beganNs)).isGreaterThan(Duration.ofSeconds(5));
         assertThat(fixture.requests.last()).isNull();
@@ -71,10 +79,12 @@ class HttpLoginsIT extends HttpTalk {
 
     @Test
     void streamsThatArriveTogetherAreJudgedOneFailureAtATime() {
-        var options = new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false);
+        var options =
+                new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false);
         var http2 = fixture.vertx.createHttpClient(options);
         Function<String, Future<Integer>> put = user -> http2.request(HttpMethod.PUT, port, "127.0.0.1", KEY)
-                .compose(request -> request.putHeader("Authorization", bearer(user)[1]).send("of " + user))
+                .compose(request ->
+                        request.putHeader("Authorization", bearer(user)[1]).send("of " + user))
                 .map(answer -> answer.statusCode());
         assertThat(fixture.on(() -> put.apply("shop"))).isEqualTo(201);
         assertThat(status("DELETE", KEY, "")).isEqualTo(204);
@@ -92,22 +102,28 @@ class HttpLoginsIT extends HttpTalk {
     @Test
     void aRefusalComesBeforeTheBodyAndIsAuditedWithoutTheKey() {
         fixture.node.users(WebUsers.one("early", Rights.on("default")));
-        try (AuditLines audit = new AuditLines(); RawSocket socket = new RawSocket(port)) {
+        try (AuditLines audit = new AuditLines();
+                RawSocket socket = new RawSocket(port)) {
             socket.send(head("PUT", bearer("early")[1]) + "Expect: 100-continue\r\nContent-Length: 9\r\n\r\n");
             assertThat(socket.readThrough("}")).startsWith("HTTP/1.1 403");
-            assertThat(audit.of("early")).containsExactly("login null ok", "PUT /v1/buckets/{bucket}/keys/{key} orders forbidden");
+            assertThat(audit.of("early"))
+                    .containsExactly("login null ok", "PUT /v1/buckets/{bucket}/keys/{key} orders forbidden");
         }
     }
 
     @Test
     void connectionsOfADeletedUserAndThoseThatNeverLogInAreClosed() {
         fixture.node.policy(WebUsers.NO_ANONYMOUS);
-        try (RawSocket user = new RawSocket(port); RawSocket stranger = new RawSocket(port)) {
-            assertThat(user.send(head("GET", bearer("shop")[1]) + "\r\n").readThrough("}")).contains("not_found");
-            assertThat(stranger.send("GET / HTTP/1.1\r\nHost: x\r\n\r\n").readThrough("}")).contains("401");
+        try (RawSocket user = new RawSocket(port);
+                RawSocket stranger = new RawSocket(port)) {
+            assertThat(user.send(head("GET", bearer("shop")[1]) + "\r\n").readThrough("}"))
+                    .contains("not_found");
+            assertThat(stranger.send("GET / HTTP/1.1\r\nHost: x\r\n\r\n").readThrough("}"))
+                    .contains("401");
             fixture.node.skipMs(10_000);
             assertThat(stranger.readAll()).isEmpty();
-            assertThat(user.send(head("GET", bearer("shop")[1]) + "\r\n").readThrough("}")).contains("not_found");
+            assertThat(user.send(head("GET", bearer("shop")[1]) + "\r\n").readThrough("}"))
+                    .contains("not_found");
             fixture.node.users(Users.NONE);
             assertThat(user.readAll()).isEmpty();
         }

@@ -75,20 +75,26 @@ class HttpRightsIT extends HttpTalk {
     void everyRouteObeysThePolicyAlsoOnAnOpenConnection() {
         assertThat(call(DataRoute.RING)).containsOnly(200);
         fixture.node.policy(WebUsers.NO_ANONYMOUS);
-        assertThat(DataRoute.values()).allSatisfy(route -> assertThat(call(route)).containsOnly(401));
+        assertThat(DataRoute.values())
+                .allSatisfy(route -> assertThat(call(route)).containsOnly(401));
         assertThat(call(DataRoute.RING, bearer("nobody"))).containsOnly(401);
         fixture.node.policy(WebUsers.ONLY_TLS);
         grant(new Right("orders", "", List.of(READ, WRITE)));
-        assertThat(DataRoute.values()).allSatisfy(route -> assertThat(call(route, bearer("shop"))).containsOnly(403));
+        assertThat(DataRoute.values())
+                .allSatisfy(route -> assertThat(call(route, bearer("shop"))).containsOnly(403));
         assertProblem(get("/v1/ring"), 403, "tls_required", "");
         assertThat(fixture.requests.last()).isNull();
     }
 
     private List<Integer> call(DataRoute route, String... headers) {
-        String query = route == DataRoute.LIST_KEYS ? "?prefix=eu:" : route.path().contains("/get") ? "?key=eu:1" : "";
+        String query =
+                route == DataRoute.LIST_KEYS ? "?prefix=eu:" : route.path().contains("/get") ? "?key=eu:1" : "";
         String path = route.path().replace("{bucket}", "orders").replace("{key}", "%65u:1") + query;
         String body = route == DataRoute.PUT_VALUE ? "{\"key\":\"eu:1\",\"value\":1}" : "";
-        return route.methods().stream().map(method -> send(client, request(method, path, body, headers)).statusCode()).toList();
+        return route.methods().stream()
+                .map(method ->
+                        send(client, request(method, path, body, headers)).statusCode())
+                .toList();
     }
 
     @Test
@@ -121,9 +127,13 @@ class HttpRightsIT extends HttpTalk {
         List<String> readable = List.of("eu:1", "eu:2", "eu:{t}1", "eu:{t}2", "us:{t}", "us:1");
         List<String> others = List.of("a{t}secret", "b{t}secret", "c{t}secret", "f{t}secret", "z{t}secret", "secret");
         List<Key> stored = Stream.concat(readable.stream(), others.stream())
-                .map(key -> new Key(1, key.getBytes(UTF_8))).sorted(Key.STORE_ORDER).toList();
+                .map(key -> new Key(1, key.getBytes(UTF_8)))
+                .sorted(Key.STORE_ORDER)
+                .toList();
         fixture.node.clusterKeys(wanted -> Future.succeededFuture(page(stored, wanted, readPerPage)));
-        grant(Stream.of("us:", "eu:", "eu:1").map(each -> new Right("orders", each, List.of(READ))).toArray(Right[]::new));
+        grant(Stream.of("us:", "eu:", "eu:1")
+                .map(each -> new Right("orders", each, List.of(READ)))
+                .toArray(Right[]::new));
 
         assertThat(listed("")).containsExactlyInAnyOrderElementsOf(readable);
         assertThat(listed("u")).containsExactlyInAnyOrder("us:{t}", "us:1");
@@ -134,7 +144,10 @@ class HttpRightsIT extends HttpTalk {
 
     /** A page that runs out of time after so many keys, whether they match or not. */
     private static Listing page(List<Key> stored, ScanMessage.Wanted wanted, int most) {
-        List<Key> read = stored.stream().filter(key -> ScanPosition.behind(key).compareTo(wanted.after()) > 0).limit(most).toList();
+        List<Key> read = stored.stream()
+                .filter(key -> ScanPosition.behind(key).compareTo(wanted.after()) > 0)
+                .limit(most)
+                .toList();
         return new Listing.Found(
                 read.stream().filter(key -> wanted.matches(key.bytes())).toList(),
                 List.of(),
@@ -148,7 +161,8 @@ class HttpRightsIT extends HttpTalk {
         while (cursor != null) {
             assertThat(seen.add(cursor)).as("the listing advances").isTrue();
             assertThat(Base64.getUrlDecoder().decode(cursor)).asString(UTF_8).doesNotContain("secret");
-            var page = new JsonObject(get(KEYS + "?prefix=" + prefix + "&cursor=" + cursor, bearer("shop")).body());
+            var page = new JsonObject(get(KEYS + "?prefix=" + prefix + "&cursor=" + cursor, bearer("shop"))
+                    .body());
             page.getJsonArray("keys").forEach(keys::add);
             cursor = page.getString("cursor");
         }

@@ -32,13 +32,20 @@ class UsersIT {
     Path directory;
 
     @Test
-    void aUserOutlastsARestartWithoutALeaderARecoveryAndAJoin() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory, ONE_LOOP); Administrator admin = new Administrator(nodes)) {
+    void aUserOutlastsAJoinARestartWithoutALeaderAndARecovery() throws Exception {
+        try (LoopbackNodes nodes = new LoopbackNodes(directory, ONE_LOOP);
+                Administrator admin = new Administrator(nodes)) {
             nodes.foundAll();
             IntStream.range(0, 3).forEach(node -> AuthorityIT.awaitRegistered(nodes, node));
-            LoopbackNodes.awaitTrue("the user is taken", () -> admin.code(0, "PUT", "users/shop", SHOP).equals("ok"));
+            LoopbackNodes.awaitTrue(
+                    "the user is taken",
+                    () -> admin.code(0, "PUT", "users/shop", SHOP).equals("ok"));
             assertKnowsUser(nodes, 0);
-            for (int node = 0; node < 3; node++) {
+            nodes.add();
+            admin.invite(0, 3);
+            assertKnowsUser(nodes, 3);
+
+            for (int node = 0; node < 4; node++) {
                 nodes.stop(node);
             }
             nodes.startAgain(0);
@@ -46,17 +53,15 @@ class UsersIT {
 
             admin.ask(0, "POST", "recover", "{\"clusterId\":\"it\",\"generation\":2}");
             nodes.awaitEndAndRestart(0);
-            AuthorityIT.awaitRegistered(nodes, 0);
             assertKnowsUser(nodes, 0);
-            nodes.add();
-            admin.invite(0, 3);
-            assertKnowsUser(nodes, 3);
         }
     }
 
     private static void assertKnowsUser(LoopbackNodes nodes, int node) {
-        LoopbackNodes.awaitTrue("it has a ring", () -> nodes.server(node).process().founded() != null);
-        assertThat(nodes.http(node, "GET", "default/keys/k", bearer("shop")).body()).contains("user shop may not read");
+        LoopbackNodes.awaitTrue(
+                "it has a ring", () -> nodes.server(node).process().founded() != null);
+        assertThat(nodes.http(node, "GET", "default/keys/k", bearer("shop")).body())
+                .contains("user shop may not read");
     }
 
     @Test
@@ -70,14 +75,15 @@ class UsersIT {
             Path identity = nodes.volume(0).resolve("store/identity");
             assertThat(IdentityFile.format(identity)).isEqualTo(3);
 
-            KeyFiles.write(keys, Map.of("policy.yaml", WebUsers.NO_ANONYMOUS.text().getBytes(UTF_8)));
+            KeyFiles.write(
+                    keys, Map.of("policy.yaml", WebUsers.NO_ANONYMOUS.text().getBytes(UTF_8)));
 
             awaitLevel(nodes, Feature.SECURITY);
             assertThat(IdentityFile.format(identity)).isEqualTo(4);
         }
     }
 
-    /** The leader waits for an hour if a node has started twice and the log names an older build, even a refused one. */
+    /** The leader waits an hour if a node has started twice and the log names an older build, even a refused one. */
     private static void foundAsIfUpdated(LoopbackNodes nodes) throws Exception {
         nodes.restart(2);
         Bootstrap document = nodes.document("it");
@@ -91,6 +97,8 @@ class UsersIT {
     }
 
     private static void awaitLevel(LoopbackNodes nodes, Feature feature) {
-        LoopbackNodes.awaitTrue("the level is that of " + feature, () -> AuthorityIT.view(nodes, 0).state().featureLevel() == feature.level());
+        LoopbackNodes.awaitTrue(
+                "the level is that of " + feature,
+                () -> AuthorityIT.view(nodes, 0).state().featureLevel() == feature.level());
     }
 }

@@ -162,7 +162,8 @@ public record AuthorityState(
     public boolean canEnable(Feature feature) {
         return isFounded()
                 && featureLevel < feature.level()
-                && nodes.values().stream().allMatch(node -> !node.isCurrent() || node.featureLevel() >= feature.level());
+                && nodes.values().stream()
+                        .allMatch(node -> !node.isCurrent() || node.featureLevel() >= feature.level());
     }
 
     /**

@@ -66,14 +66,16 @@ class AccountsPropertyTest {
             assertThat(cluster.state.users()).isEqualTo(before);
             return;
         }
-        holders.replaceAll((_, each) -> each.name().equals(name) ? new Holder(name, Math.min(each.endsMs(), nowMs + overlapMs)) : each);
+        holders.replaceAll((_, each) ->
+                each.name().equals(name) ? new Holder(name, Math.min(each.endsMs(), nowMs + overlapMs)) : each);
         holders.put(password, new Holder(name, Long.MAX_VALUE));
         Users after = cluster.state.users();
         if (!after.equals(before)) {
             assertThat(((Answer.UserKept) answer).revision()).isGreaterThan(revision);
             revision = after.revision();
         }
-        assertThat(apply(new PutUser(user, nowMs + 1, OptionalLong.of(overlapMs)))).isEqualTo(answer);
+        assertThat(apply(new PutUser(user, nowMs + 1, OptionalLong.of(overlapMs))))
+                .isEqualTo(answer);
         assertThat(cluster.state.users()).as("after the same command again").isEqualTo(after);
     }
 
@@ -90,7 +92,9 @@ class AccountsPropertyTest {
     }
 
     private void assertHolder(int password) {
-        Login login = cluster.state.users().logIn(null, AccountsTest.password(password).getBytes(UTF_8), nowMs);
+        Login login = cluster.state
+                .users()
+                .logIn(null, AccountsTest.password(password).getBytes(UTF_8), nowMs);
         assertThat(Optional.ofNullable(login).map(Login::name))
                 .as("password %d at %d ms", password, nowMs)
                 .isEqualTo(Optional.ofNullable(holders.get(password)).map(Holder::name));

@@ -86,7 +86,8 @@ class AccountsTest {
 
     @Test
     void aRestartedProcessBelievesInNoUsersOnlyOnceItIsRegistered() {
-        assertThat(Cluster.running(3).state.usersKnownTo(Cluster.id(0), process(0, 3))).isEqualTo(Users.NONE);
+        assertThat(Cluster.running(3).state.usersKnownTo(Cluster.id(0), process(0, 3)))
+                .isEqualTo(Users.NONE);
         assertThat(cluster.state.usersKnownTo(Cluster.id(0), process(0, 2))).isEqualTo(Users.NONE);
         assertThat(cluster.state.usersKnownTo(Cluster.id(0), process(0, 3))).isNull();
         cluster.apply(put(user(cluster, "shop", 1)));
@@ -106,7 +107,8 @@ class AccountsTest {
 
     private IntStream countingAt(long nowMs) {
         Users users = cluster.state.users();
-        return IntStream.range(0, 6).filter(each -> users.logIn("shop", password(each).getBytes(UTF_8), nowMs) != null);
+        return IntStream.range(0, 6)
+                .filter(each -> users.logIn("shop", password(each).getBytes(UTF_8), nowMs) != null);
     }
 
     @Test
@@ -137,7 +139,8 @@ class AccountsTest {
         Right wide = new Right("b", "p".repeat(Right.MOST_PREFIX_BYTES), List.of(Access.READ));
         Rights rights = new Rights("b", Collections.nCopies(Rights.MOST, wide), AdminRole.NONE, 0);
         for (int each = 0; each < 62; each++) {
-            assertThat(cluster.apply(put(new User("u" + each, rights, null, "c" + each)))).isInstanceOf(Answer.UserKept.class);
+            assertThat(cluster.apply(put(new User("u" + each, rights, null, "c" + each))))
+                    .isInstanceOf(Answer.UserKept.class);
         }
         assertThat(cluster.refusal(put(new User("more", rights, null, "c")))).isEqualTo(RefusalCode.TOO_MANY_USERS);
     }
