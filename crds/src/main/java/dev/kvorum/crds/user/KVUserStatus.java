@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What the operator reports about a user. {@code binding} makes a KVUser a provisioned service of servicebinding.io. */
+/** What the operator reports about a user. {@code binding} is where Service Binding looks for the Secret. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record KVUserStatus(
         @JsonPropertyDescription("Generation of the spec that this status answers.") @Nullable

@@ -76,7 +76,6 @@ public final class ClusterLoop {
         }
         Plan plan = planner.plan(draft.after(estimated(seen)), clock.instant());
         Outcome outcome = perform(plan, seen);
-        listener.accept(seen);
         tell(resource, seen, plan, outcome);
         observer.sample(seen, planner.situation(seen, plan));
         outcome.failure().ifPresent(failure -> {
@@ -120,6 +119,7 @@ public final class ClusterLoop {
     }
 
     private void tell(KVCluster resource, Observed seen, Plan plan, Outcome performed) {
+        listener.accept(seen);
         Outcome outcome = AutoscalerReport.addTo(performed, seen);
         KVClusterStatus status = StatusReport.of(seen, plan, outcome, clock.instant());
         announcer.measure(resource, status);

@@ -1,5 +1,6 @@
 package dev.kvorum.operator.users;
 
+import java.util.Objects;
 import dev.kvorum.crds.KVUser;
 import dev.kvorum.crds.user.KVUserStatus;
 import dev.kvorum.operator.act.Fence;
@@ -81,8 +82,8 @@ public class UserActor {
             throw new NodeAdminException("the operator has no session with the authority", 0);
         }
         try {
-            fence.during(() ->
-                    request.accept(cluster.leader().map(pod -> cluster.live().get(pod)).orElseThrow(), number));
+            fence.during(() -> request.accept(
+                    Objects.requireNonNull(cluster.live().get(cluster.leader().orElseThrow())), number));
         } catch (NodeAdminException e) {
             if (e.isSuperseded()) {
                 sessions.superseded(cluster.clusterId(), String.valueOf(e.getMessage()));

@@ -70,7 +70,9 @@ final class UserLoop {
     }
 
     private static Optional<String> formerBinding(KVUser user) {
-        return Optional.ofNullable(user.getStatus()).map(KVUserStatus::binding).map(KVUserStatus.Binding::name);
+        return Optional.ofNullable(user.getStatus())
+                .flatMap(status -> Optional.ofNullable(status.binding()))
+                .map(KVUserStatus.Binding::name);
     }
 
     private final class Pass {
@@ -83,7 +85,10 @@ final class UserLoop {
             this.cluster = cluster;
             this.nodes = actor.ask(cluster);
             // A deletion may be waiting, and has no KVUser that would ask for the next pass.
-this.pause = nodes.obstacle().filter(why -> why.reason() == UserReason.CLUSTER_UNAVAILABLE).map(Verdict::lookAgain).orElse(UserSeen.FRESH);
+            this.pause = nodes.obstacle()
+                    .filter(why -> why.reason() == UserReason.CLUSTER_UNAVAILABLE)
+                    .map(Verdict::lookAgain)
+                    .orElse(UserSeen.FRESH);
         }
 
         Duration run(List<KVUser> users, Predicate<String> isKnown) {

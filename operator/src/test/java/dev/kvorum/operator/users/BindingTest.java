@@ -31,27 +31,17 @@ class BindingTest {
         String password = ground.password(APP);
         assertThat(password).matches("[0-9a-f]{64}");
         assertThat(ground.binding(APP))
-                .isEqualTo(Map.of(
-                        "type",
-                        "redis",
-                        "provider",
-                        "kvorum",
-                        "host",
-                        "demo-kv.data.svc",
-                        "port",
-                        "6380",
-                        "username",
-                        "app",
-                        "password",
-                        password,
-                        "ssl",
-                        "true",
-                        "uri",
-                        "rediss://app:" + password + "@demo-kv.data.svc:6380",
-                        "http-uri",
-                        "https://app:" + password + "@demo-kv.data.svc:8080",
-                        "ca.crt",
-                        "first CA"));
+                .hasSize(10)
+                .containsEntry("type", "redis")
+                .containsEntry("provider", "kvorum")
+                .containsEntry("host", "demo-kv.data.svc")
+                .containsEntry("port", "6380")
+                .containsEntry("username", "app")
+                .containsEntry("password", password)
+                .containsEntry("ssl", "true")
+                .containsEntry("uri", "rediss://app:" + password + "@demo-kv.data.svc:6380")
+                .containsEntry("http-uri", "https://app:" + password + "@demo-kv.data.svc:8080")
+                .containsEntry("ca.crt", "first CA");
         assertThat(ground.user(APP).getStatus().binding()).isEqualTo(new KVUserStatus.Binding("app-kvuser"));
         assertThat(ground.user(APP).getStatus().observedGeneration()).isOne();
         assertThat(ground.ready(APP).status()).isEqualTo("True");

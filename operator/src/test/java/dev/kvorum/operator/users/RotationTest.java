@@ -101,7 +101,7 @@ class RotationTest {
         }
     }
 
-    /** A crashed operator stays away for a week, in which the rotation is asked for again with the text {@code next}. */
+    /** A crashed operator stays away for a week, in which the rotation is asked for again with {@code next}. */
     private static void survive(UserGround ground, int write, Failure failure, String next) {
         String first = ground.password(APP);
         ground.network = (verb, request) -> {

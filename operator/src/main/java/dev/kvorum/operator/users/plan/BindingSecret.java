@@ -54,7 +54,8 @@ public final class BindingSecret {
     }
 
     static Optional<String> rotation(HasMetadata object) {
-        return Optional.ofNullable(object.getMetadata().getAnnotations()).map(annotations -> annotations.get(ROTATE));
+        return Optional.ofNullable(object.getMetadata().getAnnotations())
+                .flatMap(annotations -> Optional.ofNullable(annotations.get(ROTATE)));
     }
 
     /** The write that brings all but the password up to date; empty if none is needed. */
@@ -140,7 +141,7 @@ public final class BindingSecret {
 
     private String shown(String key) {
         return seen.binding()
-                .map(live -> ClusterSecrets.files(live).get(key))
+                .map(live -> ClusterSecrets.files(live).getOrDefault(key, new byte[0]))
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .orElse("");
     }

@@ -26,7 +26,9 @@ public record NodeUsers(
                 .forEach(pod -> byPod.put(
                         pod, answers.getOrDefault(pod, Optional.empty()).orElse(List.of())));
         var stored = new TreeMap<String, UserReport>();
-        cluster.leader().map(byPod::get).orElse(List.of()).forEach(user -> stored.put(user.name(), user));
+        cluster.leader().stream()
+                .flatMap(pod -> byPod.getOrDefault(pod, List.of()).stream())
+                .forEach(user -> stored.put(user.name(), user));
         return new NodeUsers(stored, byPod, obstacle(cluster, session, answers));
     }
 
