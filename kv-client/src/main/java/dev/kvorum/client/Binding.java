@@ -37,7 +37,8 @@ record Binding(Path directory) {
             default -> throw wrong("ssl", "holds neither true nor false");
         };
         boolean needsPassword = given.login() == null && given.certificate() == null;
-        Login login = needsPassword ? new Login(optional("username").orElse(Login.ANY_USER), required("password")) : null;
+        Login login =
+                needsPassword ? new Login(optional("username").orElse(Login.ANY_USER), required("password")) : null;
         return new Access(usesTls, login, usesTls ? optional("ca.crt").orElse(null) : null, null, null);
     }
 

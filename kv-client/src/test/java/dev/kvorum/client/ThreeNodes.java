@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -37,9 +38,13 @@ final class ThreeNodes {
     }
 
     void start(Path directory) {
+        start(directory, Map.of());
+    }
+
+    void start(Path directory, Map<String, String> settings) {
         List<RingNode> nodes = new ArrayList<>();
         for (int node = 0; node < 3; node++) {
-            NodeServer server = new NodeServer(config(directory, node), () -> {});
+            NodeServer server = new NodeServer(config(directory, node, settings), () -> {});
             servers.add(server);
             server.start().await();
             ids.add(Objects.requireNonNull(server.process().identity()).id());
@@ -85,8 +90,8 @@ final class ThreeNodes {
         IntStream.range(0, servers.size()).mapToObj(this::stop).toList().forEach(CompletableFuture::join);
     }
 
-    private static ServerConfig config(Path directory, int node) {
-        TreeMap<String, String> variables = new TreeMap<>();
+    private static ServerConfig config(Path directory, int node, Map<String, String> settings) {
+        TreeMap<String, String> variables = new TreeMap<>(settings);
         variables.put("KVORUM_NAME", "node-" + node);
         variables.put("KVORUM_ZONE", "zone-" + node);
         variables.put("KVORUM_DATA_DIR", directory.resolve("node-" + node).toString());

@@ -54,7 +54,8 @@ public final class ClientLoop {
      *
      * @param access is asked before each request and tick, and must not block
      */
-    public ClientLoop(Vertx vertx, List<Address> seeds, int openMost, Function<Context, Links> linksOn, Supplier<Access> access) {
+    public ClientLoop(
+            Vertx vertx, List<Address> seeds, int openMost, Function<Context, Links> linksOn, Supplier<Access> access) {
         ContextInternal caller = ((ContextInternal) vertx.getOrCreateContext()).unwrap();
         this.context = caller.isEventLoopContext() ? caller : caller.owner().createEventLoopContext();
         this.links = linksOn.apply(context);

@@ -93,7 +93,8 @@ final class Router {
         return seeds.stream()
                 .flatMap(seed -> Stream.ofNullable(Objects.requireNonNull(nodes.get(seed)).refusal))
                 .findFirst()
-                .orElseGet(() -> KvorumException.notApplied(ErrorCode.UNREACHABLE, "no node is reachable: " + lastTrouble));
+                .orElseGet(() ->
+                        KvorumException.notApplied(ErrorCode.UNREACHABLE, "no node is reachable: " + lastTrouble));
     }
 
     /**
@@ -162,7 +163,8 @@ final class Router {
 
     private void ask(Node node, Request request, Consumer<String> then) {
         network.send(node.address, new Question(request, reply -> {
-            node.refusal = reply instanceof Reply.Failed(var failed) && failed.code().shutsOut() ? failed : null;
+            node.refusal =
+                    reply instanceof Reply.Failed(var failed) && failed.code().shutsOut() ? failed : null;
             if (reply instanceof Reply.Bytes answer) {
                 then.accept(answer.text());
             } else {

@@ -32,6 +32,7 @@ class CallsTest {
 
     private final KvorumException lost = KvorumException.unknown(ErrorCode.CONNECTION_LOST, "reset");
     private final KvorumException busy = new KvorumException(ErrorCode.OVERLOADED, Outcome.NOT_APPLIED, "", 200);
+    private final KvorumException refused = KvorumException.notApplied(ErrorCode.UNAUTHENTICATED, "");
 
     private final Queue<Attempt> probes = new ArrayDeque<>();
     private final Queue<Attempt> attempts = new ArrayDeque<>();
@@ -166,6 +167,48 @@ class CallsTest {
         assertFailed(ErrorCode.UNREACHABLE, Outcome.NOT_APPLIED);
     }
 
+    @Test
+    void aNodeThatDoesNotKnowTheUserYetIsAvoided() {
+        states.put(B, "refusing");
+        begin(WRITE).fail(refused);
+        pass(20);
+        assertThat(attempts).extracting(Attempt::node).containsExactly(A);
+    }
+
+    @Test
+    void aClientThatAllNodesRefuseFailsAtOnceUntilItHasNewCredentials() {
+        states.replaceAll((node, old) -> "refusing");
+        pass(2 * Router.PROBE_MS);
+        calls.begin(Target.ANY, WRITE, nowMs + TIMEOUT_MS, results::add);
+        assertFailed(ErrorCode.UNAUTHENTICATED, Outcome.NOT_APPLIED);
+
+        states.replaceAll((node, old) -> "ok");
+        calls.onAccessChanged();
+        calls.begin(Target.ANY, WRITE, nowMs + TIMEOUT_MS, results::add);
+        pass(40);
+        assertThat(attempts).hasSize(1);
+    }
+
+    @Test
+    void aRefusalIsReportedAtTheDeadlineWhileAnotherNodeMayComeBack() {
+        states.put(A, "refusing");
+        states.remove(B);
+        pass(2 * Router.PROBE_MS);
+        calls.begin(Target.ANY, WRITE, nowMs + TIMEOUT_MS, results::add);
+        pass(TIMEOUT_MS - 20);
+        assertThat(results).isEmpty();
+        pass(20);
+        assertFailed(ErrorCode.UNAUTHENTICATED, Outcome.NOT_APPLIED);
+    }
+
+    @Test
+    void aLimitedWriteIsRepeatedAndAForbiddenOneIsNot() {
+        begin(WRITE).fail(new KvorumException(ErrorCode.RATE_LIMITED, Outcome.NOT_APPLIED, "", 10));
+        pass(20);
+        attempts.remove().fail(KvorumException.notApplied(ErrorCode.FORBIDDEN, ""));
+        assertFailed(ErrorCode.FORBIDDEN, Outcome.NOT_APPLIED);
+    }
+
     private void assertFailed(ErrorCode code, Outcome outcome) {
         assertThat(results).hasSize(1);
         KvorumException failure = ((Reply.Failed) results.getFirst()).failure();
@@ -199,8 +242,8 @@ class CallsTest {
 
     private void answer(Attempt probe) {
         String state = states.get(probe.node());
-        if (state == null) {
-            probe.fail(lost);
+        if (state == null || state.equals("refusing")) {
+            probe.fail(state == null ? lost : refused);
             return;
         }
         boolean asksHomes = probe.exchange().request().equals(Homes.QUESTION);

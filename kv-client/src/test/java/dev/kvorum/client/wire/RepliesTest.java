@@ -50,6 +50,10 @@ class RepliesTest {
         "BUSY overloaded why, OVERLOADED, NOT_APPLIED",
         "TIMEOUT timeout why, TIMEOUT, UNKNOWN",
         "ERR value_too_large why, VALUE_TOO_LARGE, NOT_APPLIED",
+        "NOAUTH why, UNAUTHENTICATED, NOT_APPLIED",
+        "WRONGPASS why, UNAUTHENTICATED, NOT_APPLIED",
+        "NOPERM why, FORBIDDEN, NOT_APPLIED",
+        "ERR tls_required why, TLS_REQUIRED, NOT_APPLIED",
         "ERR later_code why, UNEXPECTED, UNKNOWN",
         "ERR, UNEXPECTED, UNKNOWN"
     })

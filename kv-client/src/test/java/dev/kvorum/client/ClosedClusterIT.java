@@ -1,0 +1,243 @@
+package dev.kvorum.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.kvorum.client.error.KvorumException;
+import dev.kvorum.keys.Credential;
+import dev.kvorum.keys.Issuer;
+import dev.kvorum.keys.KeyFiles;
+import dev.kvorum.keys.Keys;
+import dev.kvorum.keys.Policy;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.PemTrustOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the client against three real nodes that require TLS and a user. Each user has only the bucket orders. */
+@Timeout(240)
+class ClosedClusterIT {
+
+    private static final List<String> HOSTS =
+            IntStream.range(0, 3).mapToObj(ThreeNodes::host).toList();
+    private static final String SEED = HOSTS.getFirst();
+    private static final String PASSWORD = "the-password-of-the-shop";
+    private static final String TOKEN = "the-token-of-the-admin-door";
+    private static final Credential CA = Issuer.ca("ours", Instant.now());
+    private static final Credential PEER = Issuer.peer(HOSTS);
+    private static final ClientSecurity TRUSTING = ClientSecurity.none().withTrustedCa(CA.chainPem());
+    private static final ThreeNodes NODES = new ThreeNodes();
+    private static final Vertx VERTX = Vertx.vertx();
+    private static final HttpClient ADMIN = VERTX.createHttpClient(new HttpClientOptions()
+            .setSsl(true)
+            .setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(PEER.chainPem()))));
+
+    private final List<KvorumClient> clients = new ArrayList<>();
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        Path keys = Files.createDirectory(directory.resolve("keys"));
+        Policy closed = new Policy(List.of(1), 1, Policy.Tls.REQUIRED, false);
+        KeyFiles.write(keys, new Keys(closed, new TreeMap<>(Map.of(1, PEER)), signed(HOSTS), CA.chain()).files());
+        Path token = Files.writeString(directory.resolve("token"), TOKEN);
+        NODES.start(directory, Map.of("KV_NODE_KEYS", keys.toString(), "KVORUM_ADMIN_TOKEN_FILE", token.toString()));
+        putUser("shop", JsonObject.of("password", PASSWORD));
+        String uri = "kvorums://shop:" + PASSWORD + "@" + SEED;
+        try (KvorumClient first = KvorumClient.connect(VERTX, uri, ThreeNodes.PATIENT, TRUSTING)) {
+            eventually(() -> Future.join(IntStream.range(0, 64)
+                            .mapToObj(number -> first.bucket("orders").delete("first" + number, WriteOptions.all()))
+                            .toList())
+                    .await());
+        }
+    }
+
+    @AfterEach
+    void close() {
+        clients.forEach(KvorumClient::close);
+    }
+
+    @AfterAll
+    static void stop() {
+        VERTX.close().await();
+        NODES.stopAll();
+    }
+
+    @Test
+    void plainIsTheUsersBucketAndANamedBucketIsNoOther() {
+        KvorumClient client = connect("kvorums://:" + PASSWORD + "@", TRUSTING);
+        assertUsesOrders(client, "mine");
+        assertThatThrownBy(client.bucket("default").put("mine", Value.text("7"))::await)
+                .hasMessageStartingWith("forbidden (not_applied)");
+        assertThat(client.plain().increment(Key.of("mine"), 1).await()).isEqualTo(2);
+    }
+
+    @Test
+    void aScanReachesTheNodesThatWereDiscovered() {
+        PlainBucket plain =
+                connect("kvorums://", TRUSTING.withPassword("shop", PASSWORD)).plain();
+        List<Key> keys = IntStream.range(0, 32)
+                .mapToObj(number -> Key.of("scanned" + number))
+                .toList();
+        keys.forEach(key -> plain.increment(key, 1).await());
+        // The homes of a new cluster may still change, which fails a scan.
+        eventually(() -> {
+            List<Key> found = new ArrayList<>();
+            plain.scan(
+                            "scanned*",
+                            page -> Future.succeededFuture(found.addAll(page)).mapEmpty())
+                    .await();
+            assertThat(found).hasSameElementsAs(keys);
+            assertThat(found).extracting(NODES::home).contains(0, 1, 2);
+        });
+    }
+
+    @Test
+    void aCertificateLogsInAtBothDoors() {
+        putUser("job", JsonObject.of("certificateName", "spiffe://shop/job"));
+        Credential own = signed(List.of("spiffe://shop/job"));
+        assertUsesOrders(connect("kvorums://", TRUSTING.withCertificate(own.chainPem(), own.keyPem())), "job");
+    }
+
+    @Test
+    @Timeout(60) // less than the clients' timeout
+    void refusalsComeBeforeTheDeadlineAndNameTheirCause() {
+        assertRefused(connect("kvorum://", ClientSecurity.none()), "tls_required");
+        assertRefused(connect("kvorums://", TRUSTING), "unauthenticated");
+        assertRefused(connect("kvorums://", ClientSecurity.none().withPassword(PASSWORD)), "tls_failed");
+        KvorumClient mistyped = connect("kvorums://", TRUSTING.withPassword("shop", PASSWORD + "s"));
+        assertRefused(mistyped, "unauthenticated");
+        mistyped.update(ClientSecurity.none().withPassword(PASSWORD));
+        assertUsesOrders(mistyped, "corrected");
+    }
+
+    @Test
+    void aRateLimitSaysHowLongToWait() {
+        putUser("slow", JsonObject.of("password", "slow-" + PASSWORD, "requestsPerSecondPerNode", 50));
+        Bucket orders =
+                connect("kvorums://", TRUSTING.withPassword("slow-" + PASSWORD)).bucket("orders");
+        var reads = IntStream.range(0, 2_000)
+                .mapToObj(number -> orders.get("limited"))
+                .toList();
+        assertThatThrownBy(Future.all(reads)::await)
+                .hasMessageStartingWith("rate_limited (not_applied)")
+                .isInstanceOfSatisfying(
+                        KvorumException.class,
+                        limited -> assertThat(limited.retryAfterMs()).isPositive());
+    }
+
+    @Test
+    void noWriteFailsOrCountsTwiceWhileAPasswordIsReplaced() {
+        putUser("till", JsonObject.of("password", "old-" + PASSWORD));
+        KvorumClient client = connect("kvorums://", TRUSTING.withPassword("old-" + PASSWORD));
+        assertUsesOrders(client, "till");
+        putUser("till", JsonObject.of("password", "new-" + PASSWORD, "overlapMs", 3_600_000));
+        List<Future<?>> writes = new ArrayList<>();
+        for (int number = 0; number < 100; number++) {
+            writes.add(client.plain().increment(Key.of("till"), 1));
+            writes.add(client.bucket("orders").put("till" + number, Value.text("v")));
+            if (number == 50) {
+                client.update(ClientSecurity.none().withPassword("new-" + PASSWORD));
+            }
+        }
+        Future.all(writes).await();
+        putUser("till", JsonObject.of("password", "new-" + PASSWORD, "overlapMs", 0));
+        assertThat(client.plain().increment(Key.of("till"), 1).await()).isEqualTo(102);
+        assertUsesOrders(client, "after");
+    }
+
+    @Test
+    void aBoundClientFollowsItsFiles(@TempDir Path directory) throws IOException {
+        ClientSecurityTest.mount(directory, SEED, "outdated", Issuer.ca("former", Instant.now()));
+        try (KvorumClient client = KvorumClient.bind(VERTX, directory, ThreeNodes.PATIENT, ClientSecurity.none())) {
+            assertRefused(client, "tls_failed");
+            ClientSecurityTest.mount(directory, SEED, PASSWORD + "\n", CA);
+            eventually(() -> client.ping().await());
+            assertUsesOrders(client, "bound");
+        }
+    }
+
+    private static void assertUsesOrders(KvorumClient client, String key) {
+        client.plain().increment(Key.of(key), 1).await();
+        assertThat(client.bucket("orders")
+                        .get(key)
+                        .await()
+                        .orElseThrow()
+                        .value()
+                        .asText())
+                .isEqualTo("1");
+    }
+
+    private static void assertRefused(KvorumClient client, String code) {
+        for (Future<?> write : List.of(
+                client.plain().delete(Key.of("k")), client.bucket("orders").delete("k"))) {
+            assertThatThrownBy(write::await)
+                    .hasMessageStartingWith(code + " (not_applied)")
+                    .hasMessageNotContaining(PASSWORD);
+        }
+    }
+
+    private KvorumClient connect(String beforeHost, ClientSecurity security) {
+        clients.add(KvorumClient.connect(VERTX, beforeHost + SEED, ThreeNodes.PATIENT, security));
+        return clients.getLast();
+    }
+
+    /** Returns when all nodes know the user as given. */
+    private static void putUser(String name, JsonObject user) {
+        String body = user.put("defaultBucket", "orders").encode();
+        eventually(() -> {
+            JsonObject stored = admin(HttpMethod.PUT, SEED, "users/" + name, body);
+            for (String host : HOSTS) {
+                assertThat(admin(HttpMethod.GET, host, "users", "").getJsonArray("users"))
+                        .as("after %s", stored)
+                        .anyMatch(known -> ((JsonObject) known)
+                                        .getLong("revision")
+                                        .equals(stored.getLong("revision"))
+                                && ((JsonObject) known).getString("name").equals(name));
+            }
+        });
+    }
+
+    private static JsonObject admin(HttpMethod method, String host, String path, String body) {
+        return ADMIN.request(method, 9600, host, "/admin/v1/" + path)
+                .compose(request -> request.putHeader("Authorization", "Bearer " + TOKEN)
+                        .putHeader("Content-Type", "application/json")
+                        .send(body)
+                        .compose(HttpClientResponse::body))
+                .await()
+                .toJsonObject();
+    }
+
+    private static Credential signed(List<String> names) {
+        return Issuer.signed(CA, names, Instant.now(), Duration.ofDays(1));
+    }
+
+    private static void eventually(ThrowingRunnable check) {
+        Awaitility.await()
+                .atMost(ThreeNodes.PATIENCE)
+                .ignoreException(KvorumException.class)
+                .untilAsserted(check);
+    }
+}
