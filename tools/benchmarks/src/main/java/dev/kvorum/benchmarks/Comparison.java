@@ -9,11 +9,10 @@ import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Compares Kvorum with another build or with Valkey, each running as a cluster of its own. The load goes to one cluster
- * at a time. A shared machine changes its speed within minutes, so each ratio between the builds comes from two
- * consecutive measurements.
+ * Compares Kvorum with a second cluster, or with itself under other conditions. The load goes to one side at a time. A
+ * shared machine changes its speed within minutes, so each ratio comes from two consecutive measurements.
  */
-record Comparison(Meter own, Meter other, int pairs, int warmUpSeconds) {
+record Comparison(Gauge own, Gauge other, int pairs, int warmUpSeconds) {
 
     /** The name of the other build in the column "target". */
     static final String OTHER_BUILD = "other";

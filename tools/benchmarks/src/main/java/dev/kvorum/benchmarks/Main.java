@@ -102,8 +102,15 @@ public final class Main implements Callable<Integer> {
     @Option(names = "--json", description = "appends one JSON line per row to this file")
     private @Nullable Path json;
 
-    @Option(names = "--pairs", description = "how often --against measures each of the two builds (default: 5)")
+    @Option(names = "--pairs", description = "how often a comparison measures each of its sides (default: 5)")
     private @Nullable Integer pairs;
+
+    @Option(
+            names = "--failing-logins",
+            paramLabel = "CONNECTIONS",
+            description = "measures --closed in turn with and without so many connections that keep failing to log in,"
+                    + " and prints the ratios")
+    private @Nullable Integer failingLogins;
 
     private boolean isClean = true;
 
@@ -139,9 +146,7 @@ public final class Main implements Callable<Integer> {
         if (rate > 0) {
             subject.checkOpenLoop();
         }
-        if (pairs != null && (pairs < 1 || !subject.hasOtherBuild())) {
-            throw new IllegalArgumentException("--pairs starts at 1, and needs --against");
-        }
+        checkComparison();
         if (overload != null) {
             checkOverload(overload);
         }
@@ -151,6 +156,16 @@ public final class Main implements Callable<Integer> {
                 "--copy takes one --value, and no --overload, --json or --pairs");
         Subject.require(!subject.isCold() || values.size() == 1, "--cold takes one --value");
         values.forEach(value -> outstanding.forEach(width -> requireSensible(width, value)));
+    }
+
+    private void checkComparison() {
+        if (failingLogins != null) {
+            subject.checkFailingLogins();
+            Subject.require(failingLogins >= 1 && failingLogins <= 3_000, "--failing-logins is 1 to 3000");
+        }
+        Subject.require(
+                pairs == null || (pairs >= 1 && (subject.hasOtherBuild() || failingLogins != null)),
+                "--pairs starts at 1, and needs --against or --failing-logins");
     }
 
     private void checkOverload(int factor) {
@@ -179,8 +194,9 @@ public final class Main implements Callable<Integer> {
                 new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(1).setPreferNativeTransport(true));
         try (Servers servers = subject.start();
                 Servers others = subject.startOther()) {
-            Meter own = meter(subject.name(), vertx, servers, subject::client);
-            Comparison comparison = others == null ? null : comparison(own, vertx, others);
+            String name = failingLogins == null ? subject.name() : BesideFailingLogins.UNDISTURBED;
+            Meter own = meter(name, vertx, servers, subject::client);
+            Comparison comparison = comparison(own, vertx, servers, others);
             System.out.println(Row.HEAD);
             for (Workload workload : workloads) {
                 String operation = subject.nameOf(workload.operation());
@@ -196,13 +212,19 @@ public final class Main implements Callable<Integer> {
         return isClean ? 0 : FAILED;
     }
 
-    private Comparison comparison(Meter own, Vertx vertx, Servers others) {
-        Meter other = meter(subject.otherName(), vertx, others, subject::otherClient);
-        return new Comparison(own, other, Objects.requireNonNullElse(pairs, PAIRS), warmUp);
+    private @Nullable Comparison comparison(Meter own, Vertx vertx, Servers servers, @Nullable Servers others) {
+        int times = Objects.requireNonNullElse(pairs, PAIRS);
+        if (failingLogins != null) {
+            return new Comparison(new BesideFailingLogins(own, servers, failingLogins), own, times, warmUp);
+        }
+        return others == null
+                ? null
+                : new Comparison(own, meter(subject.otherName(), vertx, others, subject::otherClient), times, warmUp);
     }
 
     private Meter meter(String name, Vertx vertx, Servers servers, BiFunction<Clients, Integer, Client> choice) {
-        Client client = choice.apply(new Clients(vertx, servers.addresses()), Collections.max(outstanding));
+        Client client =
+                choice.apply(new Clients(vertx, servers.addresses(), servers.entrance()), Collections.max(outstanding));
         if (subject.isCold() && servers instanceof KvorumCluster cluster) {
             return new Meter(name, vertx, servers, new ColdClient(name, cluster, client));
         }

@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 
 /** Measures running servers through one client: the answers, and the processor time and disk writes that they cost. */
-final class Meter {
+final class Meter implements Gauge {
 
     /** The counters of the operating system at one moment. */
     private record Usage(long nanos, long serverCpuMs, long clientCpuMs, long writtenBytes, Threads threads) {}
@@ -42,8 +42,14 @@ final class Meter {
         this.load = new Load(vertx, client);
     }
 
+    @Override
+    public Row measure(String operation, Workload workload, int warmUpSeconds)
+            throws InterruptedException, ExecutionException {
+        return measureAs(name, operation, workload, warmUpSeconds);
+    }
+
     /** Runs the workload. First writes all its keys, unless they already have values of this size. */
-    Row measure(String operation, Workload workload, int warmUpSeconds)
+    Row measureAs(String target, String operation, Workload workload, int warmUpSeconds)
             throws InterruptedException, ExecutionException {
         fill(workload);
         LookUps before = lookUps();
@@ -51,7 +57,7 @@ final class Meter {
         Recorder recorder = await(load.run(workload, warmUpSeconds, () -> at[0] = usage(), () -> at[1] = usage()));
         boolean known = !servers.pids().isEmpty();
         return new Row(
-                name,
+                target,
                 operation,
                 workload,
                 (at[1].nanos - at[0].nanos) / 1e9,
@@ -63,7 +69,8 @@ final class Meter {
                 client instanceof ColdClient ? breakdown(at[0].threads, at[1].threads, before) : null);
     }
 
-    void fill(Workload workload) throws InterruptedException, ExecutionException {
+    @Override
+    public void fill(Workload workload) throws InterruptedException, ExecutionException {
         if (workload.valueBytes() != filledValueBytes) {
             await(client.fill(workload));
             filledValueBytes = workload.valueBytes();

@@ -24,6 +24,7 @@ import picocli.CommandLine.Option;
 final class Subject {
 
     private static final String VALKEY = "valkey";
+    private static final String OPEN = "open";
     private static final List<String> TARGETS = List.of("kvorum", "redis", "redis-fsync", "etcd", "cassandra", VALKEY);
     private static final List<String> LIBRARIES = List.of("vertx-redis", "jedis", "jedis-pipeline");
     private static final int LEAST_NODES = 3;
@@ -63,6 +64,9 @@ final class Subject {
                     + " breaks their processor time down; uses --client unless another client is given")
     private boolean isCold;
 
+    @Option(names = "--closed", description = "uses TLS between the nodes, and requires TLS and a user at the doors")
+    private boolean isClosed;
+
     @Option(names = "--read", description = "replicas that a read consults: quorum (default) or one")
     private String read = "quorum";
 
@@ -79,10 +83,10 @@ final class Subject {
 
     @Option(
             names = "--against",
-            paramLabel = "JAR|valkey",
+            paramLabel = "JAR|valkey|open",
             description =
                     "also starts a cluster from this server jar of another build, or Valkey, measures both in turn,"
-                            + " and prints the ratios")
+                            + " and prints the ratios; open compares --closed with an open cluster of the same build")
     private @Nullable Path against;
 
     @Option(
@@ -106,6 +110,9 @@ final class Subject {
                 "--read one needs a cluster that the bench starts: kvorum, etcd or cassandra");
         checkCluster();
         checkClient();
+        require(isClosed || !isAgainstOpen(), "--against open needs --closed");
+        require(!isClosed || startsKvorum(), "--closed is only for Kvorum nodes that the bench starts");
+        require(!isClosed || (library == null && !isCold), "--closed takes neither --library nor --cold");
     }
 
     private void checkCluster() {
@@ -134,6 +141,7 @@ final class Subject {
     }
 
     void checkOverload() {
+        require(!isClosed, "--overload takes no --closed");
         require(against == null, "--overload measures one cluster: it takes no --against");
         require(
                 client == null && library == null && speaksResp(),
@@ -142,6 +150,7 @@ final class Subject {
     }
 
     void checkCopy() {
+        require(!isClosed, "--copy takes no --closed");
         require(startsKvorum() && !isAgainstValkey(), "--copy compares only builds of Kvorum that the bench starts");
         require(
                 nodes == null && client == null && library == null && !isHttp && !isCold,
@@ -152,8 +161,12 @@ final class Subject {
     /** Fails at once if {@code --against} names no file, which would otherwise show only after a long run. */
     void checkOtherJar() {
         require(
-                against == null || isAgainstValkey() || Files.isRegularFile(against),
-                "--against takes valkey or a server's jar, and there is no file at " + against);
+                against == null || isAgainstValkey() || isAgainstOpen() || Files.isRegularFile(against),
+                "--against takes valkey, open or a server's jar, and there is no file at " + against);
+    }
+
+    void checkFailingLogins() {
+        require(isClosed && against == null, "--failing-logins needs --closed, and takes no --against");
     }
 
     void checkOpenLoop() {
@@ -170,7 +183,7 @@ final class Subject {
             case "etcd" -> EtcdCluster.start();
             case "cassandra" -> CassandraCluster.start(home(), cassandraJava);
             case VALKEY -> ValkeyCluster.start();
-            default -> startOwnBuild();
+            default -> isClosed ? KvorumCluster.startClosed(shape(home())) : startOwnBuild();
         };
     }
 
@@ -190,7 +203,7 @@ final class Subject {
                 Objects.requireNonNullElse(nodes, LEAST_NODES),
                 loops,
                 read,
-                hasDefaultJit && (against == null || isAgainstValkey()));
+                hasDefaultJit && (against == null || isAgainstValkey() || isAgainstOpen()));
     }
 
     boolean hasOtherBuild() {
@@ -208,13 +221,16 @@ final class Subject {
     }
 
     KvorumCluster startOtherBuild() {
+        if (isAgainstOpen()) {
+            return KvorumCluster.startSecond(shape(home()));
+        }
         int size = Objects.requireNonNullElse(nodes, LEAST_NODES);
         return KvorumCluster.startSecond(
                 new KvorumCluster.Shape(Objects.requireNonNull(against), size, loops, read, hasDefaultJit));
     }
 
     String otherName() {
-        return isAgainstValkey() ? VALKEY : Comparison.OTHER_BUILD;
+        return isAgainstValkey() ? VALKEY : isAgainstOpen() ? OPEN : Comparison.OTHER_BUILD;
     }
 
     /** The client for {@link #startOther}. Valkey gets as many connections as Kvorum's client has to all nodes. */
@@ -286,6 +302,10 @@ final class Subject {
 
     private boolean isAgainstValkey() {
         return Path.of(VALKEY).equals(against);
+    }
+
+    private boolean isAgainstOpen() {
+        return Path.of(OPEN).equals(against);
     }
 
     /** The connections of the Java client to each node; 0 if it is not used. */

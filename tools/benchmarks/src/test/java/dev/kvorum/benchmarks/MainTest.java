@@ -83,6 +83,22 @@ class MainTest {
         assertThat(main.subject().nameOf(Operation.PUT)).isEqualTo("put");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --against open                              | --against open needs --closed
+            --closed --server 127.0.0.1:1               | --closed is only for Kvorum nodes that the bench starts
+            --closed --library jedis                    | --closed takes neither
+            --closed --cold                             | --closed takes neither
+            --closed --copy move                        | --copy takes no --closed
+            --closed --overload 2                       | --overload takes no --closed
+            --failing-logins 5                          | --failing-logins needs --closed
+            --closed --against open --failing-logins 5  | takes no --against
+            --closed --failing-logins 0                 | --failing-logins is 1 to 3000
+            """)
+    void whatAClosedClusterCannotMeasureIsRefused(String arguments, String message) {
+        assertThatIllegalArgumentException().isThrownBy(parse(arguments)::check).withMessageContaining(message);
+    }
+
     @Test
     void largeValuesGetFewerKeysUnlessTheirNumberIsGiven() {
         assertThat(parse("--ops get --value 100,1024,10224").workloads())

@@ -7,6 +7,7 @@ import dev.kvorum.benchmarks.load.RespClient;
 import dev.kvorum.benchmarks.load.Sender;
 import dev.kvorum.benchmarks.load.ValkeyClient;
 import dev.kvorum.benchmarks.load.Workload;
+import dev.kvorum.benchmarks.servers.Entrance;
 import dev.kvorum.client.ClientOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -42,11 +43,13 @@ public final class Clients {
     private final Vertx vertx;
     private final List<SocketAddress> servers;
     private final RespClient resp;
+    private final Entrance entrance;
 
-    public Clients(Vertx vertx, List<SocketAddress> servers) {
+    public Clients(Vertx vertx, List<SocketAddress> servers, Entrance entrance) {
         this.vertx = vertx;
         this.servers = servers;
-        this.resp = new RespClient(vertx, servers);
+        this.resp = new RespClient(vertx, servers, entrance);
+        this.entrance = entrance;
     }
 
     public Client resp() {
@@ -54,7 +57,7 @@ public final class Clients {
     }
 
     public Client http() {
-        return new Library(resp::fill, senderOf(() -> Future.succeededFuture(new HttpStore(vertx, servers))));
+        return new Library(resp::fill, senderOf(() -> Future.succeededFuture(new HttpStore(vertx, servers, entrance))));
     }
 
     public Client valkey(int mostConnections) {
@@ -62,7 +65,7 @@ public final class Clients {
     }
 
     public Client kvorum(ClientOptions options) {
-        return new Library(resp::fill, senderOf(() -> KvorumStore.connect(vertx, servers, options)));
+        return new Library(resp::fill, senderOf(() -> KvorumStore.connect(vertx, servers, options, entrance)));
     }
 
     public Client vertxRedis() {

@@ -1,10 +1,10 @@
 package dev.kvorum.benchmarks.clients;
 
+import dev.kvorum.benchmarks.servers.Entrance;
 import io.vertx.core.Completable;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -25,13 +25,15 @@ final class HttpStore implements Store {
     private static final int LEAST_ERROR = 400;
 
     private final NetClient client;
+    private final String headers;
     private final List<SocketAddress> nodes;
     private final Queue<Connection> idle = new ArrayDeque<>();
     private int open;
     private int turn;
 
-    HttpStore(Vertx vertx, List<SocketAddress> nodes) {
-        this.client = vertx.createNetClient(new NetClientOptions().setTcpNoDelay(true));
+    HttpStore(Vertx vertx, List<SocketAddress> nodes, Entrance entrance) {
+        this.client = vertx.createNetClient(entrance.sockets());
+        this.headers = entrance.headers();
         this.nodes = nodes;
     }
 
@@ -51,9 +53,9 @@ final class HttpStore implements Store {
         client.close();
     }
 
-    private static String head(String method, byte[] key) {
+    private String head(String method, byte[] key) {
         return method + " /v1/buckets/default/keys/" + new String(key, StandardCharsets.US_ASCII)
-                + " HTTP/1.1\r\nHost: kvorum\r\n";
+                + " HTTP/1.1\r\nHost: kvorum\r\n" + headers;
     }
 
     private void send(Buffer request, Completable<Boolean> answer) {

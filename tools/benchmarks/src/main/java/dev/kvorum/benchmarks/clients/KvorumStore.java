@@ -1,5 +1,6 @@
 package dev.kvorum.benchmarks.clients;
 
+import dev.kvorum.benchmarks.servers.Entrance;
 import dev.kvorum.client.ClientOptions;
 import dev.kvorum.client.Key;
 import dev.kvorum.client.KvorumClient;
@@ -13,11 +14,12 @@ import java.util.List;
 /** Kvorum's Java client, which takes each request to its key's home. */
 record KvorumStore(KvorumClient client, PlainBucket bucket) implements Store {
 
-    static Future<Store> connect(Vertx vertx, List<SocketAddress> servers, ClientOptions options) {
+    static Future<Store> connect(Vertx vertx, List<SocketAddress> servers, ClientOptions options, Entrance entrance) {
         List<String> seeds = servers.stream()
                 .map(server -> server.host() + ':' + server.port())
                 .toList();
-        KvorumClient client = KvorumClient.connect(vertx, "kvorum://" + String.join(",", seeds), options);
+        KvorumClient client =
+                KvorumClient.connect(vertx, entrance.scheme() + String.join(",", seeds), options, entrance.security());
         return client.ping().map(new KvorumStore(client, client.plain()));
     }
 

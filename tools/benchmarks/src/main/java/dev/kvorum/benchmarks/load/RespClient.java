@@ -1,9 +1,9 @@
 package dev.kvorum.benchmarks.load;
 
+import dev.kvorum.benchmarks.servers.Entrance;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import java.util.ArrayList;
@@ -22,11 +22,17 @@ public final class RespClient implements Client {
     private final Vertx vertx;
     private final NetClient client;
     private final List<SocketAddress> servers;
+    private final Entrance entrance;
 
     public RespClient(Vertx vertx, List<SocketAddress> servers) {
+        this(vertx, servers, Entrance.OPEN);
+    }
+
+    public RespClient(Vertx vertx, List<SocketAddress> servers, Entrance entrance) {
         this.vertx = vertx;
-        this.client = vertx.createNetClient(new NetClientOptions().setTcpNoDelay(true));
+        this.client = vertx.createNetClient(entrance.sockets());
         this.servers = servers;
+        this.entrance = entrance;
     }
 
     @Override
@@ -51,6 +57,6 @@ public final class RespClient implements Client {
     }
 
     Future<NetSocket> connect(int number) {
-        return client.connect(servers.get(number % servers.size()));
+        return client.connect(servers.get(number % servers.size())).compose(entrance::logIn);
     }
 }

@@ -29,6 +29,16 @@ final class Http {
         }
     }
 
+    /** Whether the server answers with an error that has this code. */
+    boolean refuses(String url, String code) {
+        try {
+            send(request(url).GET());
+            return false;
+        } catch (IOException failed) {
+            return String.valueOf(failed.getMessage()).contains(code);
+        }
+    }
+
     void post(String url, String json) {
         try {
             send(request("POST", url, json));

@@ -71,6 +71,16 @@ public final class KvorumAdmin {
         return http.get(url(node, "/health/ready")).isPresent();
     }
 
+    boolean knowsAUser(int node) {
+        return find(node, "users")
+                .filter(seen -> !seen.getJsonArray("users").isEmpty())
+                .isPresent();
+    }
+
+    boolean requiresTls(int node) {
+        return http.refuses(url(node, API + "node"), "tls_required");
+    }
+
     boolean isSteady(int node) {
         return find(node, "node")
                 .filter(seen -> seen.getBoolean("steady", true))

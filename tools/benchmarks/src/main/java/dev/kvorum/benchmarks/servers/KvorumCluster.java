@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,7 @@ public final class KvorumCluster implements Servers {
     private final KvorumAdmin admin;
     private JsonObject document = new JsonObject();
     private Map<String, String> settings = Map.of();
+    private Entrance entrance = Entrance.OPEN;
 
     private KvorumCluster(OwnProcesses processes, Shape shape, String subnet) {
         this.processes = processes;
@@ -63,20 +65,25 @@ public final class KvorumCluster implements Servers {
 
     /** Starts the nodes, bootstraps the cluster, and returns when every node is ready and at its feature level. */
     public static KvorumCluster start(Shape shape) {
-        return start(shape, "127.8.0.");
+        return start(shape, "127.8.0.", KvorumCluster::found);
+    }
+
+    /** Like {@link #start(Shape)}, but with TLS between the nodes, and doors that need TLS and a user's password. */
+    public static Servers startClosed(Shape shape) {
+        return start(shape, "127.8.0.", KvorumCluster::foundClosed);
     }
 
     /** Starts a cluster on other addresses than {@link #start(Shape)}, so that both can run at the same time. */
     public static KvorumCluster startSecond(Shape shape) {
-        return start(shape, "127.8.4.");
+        return start(shape, "127.8.4.", KvorumCluster::found);
     }
 
-    private static KvorumCluster start(Shape shape, String subnet) {
+    private static KvorumCluster start(Shape shape, String subnet, UnaryOperator<KvorumCluster> founder) {
         if (!Files.isRegularFile(shape.jar())) {
             throw new IllegalArgumentException(
                     "no server to start at " + shape.jar() + ": build it first, or give --server");
         }
-        return OwnProcesses.startAs("kvorum", processes -> new KvorumCluster(processes, shape, subnet).found());
+        return OwnProcesses.startAs("kvorum", processes -> founder.apply(new KvorumCluster(processes, shape, subnet)));
     }
 
     private KvorumCluster found() {
@@ -91,6 +98,25 @@ public final class KvorumCluster implements Servers {
             processes.await(node, patience(), () -> admin.isReady(asked) && admin.featureLevel(asked) >= level);
         }
         return this;
+    }
+
+    private KvorumCluster foundClosed() {
+        List<Integer> nodes = IntStream.range(0, shape.nodes()).boxed().toList();
+        ClusterKeys keys = ClusterKeys.issue(
+                processes.directory("keys"), nodes.stream().map(this::host).toList());
+        settings = Map.of("KV_NODE_KEYS", keys.directory().toString());
+        entrance = keys.entrance();
+        found();
+        admin.send(0, "PUT", "users/bench", JsonObject.of("defaultBucket", "default", "password", entrance.password()));
+        nodes.forEach(node -> processes.await(node, patience(), () -> admin.knowsAUser(node)));
+        keys.closeDoors();
+        nodes.forEach(node -> processes.await(node, patience(), () -> admin.requiresTls(node)));
+        return this;
+    }
+
+    @Override
+    public Entrance entrance() {
+        return entrance;
     }
 
     public KvorumAdmin admin() {

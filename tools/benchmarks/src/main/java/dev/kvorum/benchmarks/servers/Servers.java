@@ -14,6 +14,10 @@ public interface Servers extends AutoCloseable {
      */
     List<Long> pids();
 
+    default Entrance entrance() {
+        return Entrance.OPEN;
+    }
+
     @Override
     void close();
 }
