@@ -46,7 +46,7 @@ class ClosedClusterIT {
     private static final String SEED = HOSTS.getFirst();
     private static final String PASSWORD = "the-password-of-the-shop";
     private static final String TOKEN = "the-token-of-the-admin-door";
-    private static final Credential CA = Issuer.ca("ours", Instant.now());
+    private static final Credential CA = newCa("ours");
     private static final Credential PEER = Issuer.peer(HOSTS);
     private static final ClientSecurity TRUSTING = ClientSecurity.none().withTrustedCa(CA.chainPem());
     private static final ThreeNodes NODES = new ThreeNodes();
@@ -170,7 +170,7 @@ class ClosedClusterIT {
 
     @Test
     void aBoundClientFollowsItsFiles(@TempDir Path directory) throws IOException {
-        ClientSecurityTest.mount(directory, SEED, "outdated", Issuer.ca("former", Instant.now()));
+        ClientSecurityTest.mount(directory, SEED, "outdated", newCa("former"));
         try (KvorumClient client = KvorumClient.bind(VERTX, directory, ThreeNodes.PATIENT, ClientSecurity.none())) {
             assertRefused(client, "tls_failed");
             ClientSecurityTest.mount(directory, SEED, PASSWORD + "\n", CA);
@@ -228,6 +228,10 @@ class ClosedClusterIT {
                         .compose(HttpClientResponse::body))
                 .await()
                 .toJsonObject();
+    }
+
+    private static Credential newCa(String name) {
+        return Issuer.ca(name, Instant.now());
     }
 
     private static Credential signed(List<String> names) {

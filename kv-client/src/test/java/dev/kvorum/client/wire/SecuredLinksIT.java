@@ -34,9 +34,9 @@ class SecuredLinksIT {
     private static final Request INCR = Request.Resp.of(Request.Purpose.WRITE, "INCR", "k");
     private static final Request PUT = new Request.Http(HttpMethod.PUT, "/", Map.of(), new byte[0]);
     private static final Duration DAY = Duration.ofDays(1);
-    private static final Instant NOW = Instant.now();
-    private static final Credential CA = Issuer.ca("ours", NOW);
 
+    private final Instant now = Instant.now();
+    private final Credential ca = Issuer.ca("ours", now);
     private final Vertx vertx = Vertx.vertx();
     private final Context context = vertx.getOrCreateContext();
     private final List<String> heard = new CopyOnWriteArrayList<>();
@@ -57,18 +57,18 @@ class SecuredLinksIT {
 
     @Test
     void aCertificateOfAnotherCaIsRefused() {
-        assertRefused(listen(Issuer.signed(Issuer.ca("theirs", NOW), List.of(HOST), NOW, DAY)), "no trusted CA");
-        assertRefused(listen(Issuer.signed(Issuer.ca("ours", NOW), List.of(HOST), NOW, DAY)), "no trusted CA");
+        assertRefused(listen(Issuer.signed(Issuer.ca("theirs", now), List.of(HOST), now, DAY)), "no trusted CA");
+        assertRefused(listen(Issuer.signed(Issuer.ca("ours", now), List.of(HOST), now, DAY)), "no trusted CA");
     }
 
     @Test
     void aCertificateForAnotherNameIsRefused() {
-        assertRefused(listen(Issuer.signed(CA, List.of("127.68.5.2"), NOW, DAY)), "not valid for this host");
+        assertRefused(listen(Issuer.signed(ca, List.of("127.68.5.2"), now, DAY)), "not valid for this host");
     }
 
     @Test
     void anExpiredCertificateIsRefused() {
-        assertRefused(listen(Issuer.signed(CA, List.of(HOST), NOW.minus(DAY.multipliedBy(2)), DAY)), "has expired");
+        assertRefused(listen(Issuer.signed(ca, List.of(HOST), now.minus(DAY.multipliedBy(2)), DAY)), "has expired");
     }
 
     @Test
@@ -103,8 +103,8 @@ class SecuredLinksIT {
     @Test
     void aCertificateThatLogsInNobodyDoesNotWriteAnonymously() {
         answers.put("WHOAMI", "+default");
-        Credential any = Issuer.signed(CA, List.of(HOST), NOW, DAY);
-        Access access = new Access(true, null, CA.chainPem(), pemOf(any), null);
+        Credential any = Issuer.signed(ca, List.of(HOST), now, DAY);
+        Access access = new Access(true, null, ca.chainPem(), pemOf(any), null);
         assertThat(failureOf(listen(any), access, INCR)).hasMessageStartingWith("unauthenticated (not_applied)");
         assertThat(heard).doesNotContain("INCR");
     }
@@ -186,8 +186,8 @@ class SecuredLinksIT {
         return new ClientCertificate(credential.chainPem(), credential.keyPem());
     }
 
-    private static Access trusting(SSLEngineOptions engine) {
-        return new Access(true, new Login("shop", "s3cret"), CA.chainPem(), null, engine);
+    private Access trusting(SSLEngineOptions engine) {
+        return new Access(true, new Login("shop", "s3cret"), ca.chainPem(), null, engine);
     }
 
     private static Access withPassword(String password) {
