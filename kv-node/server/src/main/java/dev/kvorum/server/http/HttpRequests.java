@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the principal and the {@link DataRoute} of each request, and calls its handler. */
+/** Finds the principal and the {@link HttpRoute} of each request, and calls its handler. */
 final class HttpRequests {
 
     private static final String CHALLENGE = "Basic realm=\"kvorum\", charset=\"UTF-8\"";
@@ -49,19 +49,19 @@ final class HttpRequests {
         String uri = originForm(request.uri());
         int question = uri.indexOf('?');
         String path = question < 0 ? uri : uri.substring(0, question);
-        DataRoute route = DataRoute.of(request.method(), path);
+        HttpRoute route = HttpRoute.of(request.method(), path);
         var entrance = new Entrance(request, visitor, route == null ? Entrance.NO_ROUTE : route.action(), CHALLENGE);
         entrance.requireTls();
         Principal principal = entrance.admit(entrance.logIn());
         Query query = Query.of(question < 0 ? null : uri.substring(question + 1));
         if (route == null) {
-            String allowed = DataRoute.allowedAt(path);
+            String allowed = HttpRoute.allowedAt(path);
             throw allowed.isEmpty() ? unknown(path) : wrongMethod(request, allowed);
         }
         serve(request, principal, route, path, query);
     }
 
-    private void serve(HttpServerRequest request, Principal principal, DataRoute route, String path, Query query) {
+    private void serve(HttpServerRequest request, Principal principal, HttpRoute route, String path, Query query) {
         switch (route) {
             case GET_KEY, PUT_KEY, DELETE_KEY ->
                 data.handle(
@@ -79,13 +79,13 @@ final class HttpRequests {
         }
     }
 
-    private Permit inNamedBucket(Principal principal, DataRoute route, String path) {
-        int start = DataRoute.BEFORE_BUCKET.length();
+    private Permit inNamedBucket(Principal principal, HttpRoute route, String path) {
+        int start = HttpRoute.BEFORE_BUCKET.length();
         byte[] name = Percent.segment(path.substring(start, path.indexOf('/', start)), "the bucket");
         return new Permit(principal, route, founded(), shortened(new String(name, StandardCharsets.UTF_8)));
     }
 
-    private Permit inDefaultBucket(Principal principal, DataRoute route) {
+    private Permit inDefaultBucket(Principal principal, HttpRoute route) {
         User user = principal.user();
         String name = user == null ? Bootstrap.DEFAULT_BUCKET : user.rights().defaultBucket();
         return new Permit(principal, route, founded(), name);
@@ -97,7 +97,7 @@ final class HttpRequests {
     }
 
     private static Refused unknown(String path) {
-        if (path.equals("/v1/capacity") || path.matches(DataRoute.BEFORE_BUCKET + "[^/]*/batch")) {
+        if (path.equals("/v1/capacity") || path.matches(HttpRoute.BEFORE_BUCKET + "[^/]*/batch")) {
             return new Refused(Problem.of(404, "path_unknown", shortened(path) + " is not in this release"));
         }
         return new Refused(Problem.of(

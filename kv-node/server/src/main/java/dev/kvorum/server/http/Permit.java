@@ -15,7 +15,7 @@ import java.util.Objects;
  * What one request may do in one bucket. Handlers get their bucket only from here, so none can skip the check of
  * rights. That check comes first, so a user does not learn which other buckets exist.
  */
-record Permit(Principal principal, DataRoute route, CurrentRing founded, String bucketName) {
+record Permit(Principal principal, HttpRoute route, CurrentRing founded, String bucketName) {
 
     /** The key in its bucket, if the principal has the route's right on it. */
     KeyExchange.Target target(byte[] key) {

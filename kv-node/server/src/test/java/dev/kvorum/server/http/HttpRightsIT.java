@@ -30,13 +30,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Holds every row of {@link DataRoute} against every kind of right. */
+/** Holds every row of {@link HttpRoute} against every kind of right. */
 class HttpRightsIT extends HttpTalk {
 
     private static final String KEYS = "/v1/buckets/orders/keys";
 
     /** A new route does not compile until it is named here. */
-    private static List<Access> needed(DataRoute route) {
+    private static List<Access> needed(HttpRoute route) {
         return switch (route) {
             case GET_KEY, LIST_KEYS, GET_VALUE, GET_VALYE -> List.of(READ);
             case PUT_KEY, DELETE_KEY, PUT_VALUE -> List.of(WRITE);
@@ -59,7 +59,7 @@ class HttpRightsIT extends HttpTalk {
     }
 
     private void assertRoutes(List<Access> held) {
-        for (DataRoute route : DataRoute.values()) {
+        for (HttpRoute route : HttpRoute.values()) {
             ClientRequest before = fixture.requests.last();
             List<Integer> statuses = call(route, bearer("shop"));
             if (held.containsAll(needed(route))) {
@@ -73,24 +73,24 @@ class HttpRightsIT extends HttpTalk {
 
     @Test
     void everyRouteObeysThePolicyAlsoOnAnOpenConnection() {
-        assertThat(call(DataRoute.RING)).containsOnly(200);
+        assertThat(call(HttpRoute.RING)).containsOnly(200);
         fixture.node.policy(WebUsers.NO_ANONYMOUS);
-        assertThat(DataRoute.values())
+        assertThat(HttpRoute.values())
                 .allSatisfy(route -> assertThat(call(route)).containsOnly(401));
-        assertThat(call(DataRoute.RING, bearer("nobody"))).containsOnly(401);
+        assertThat(call(HttpRoute.RING, bearer("nobody"))).containsOnly(401);
         fixture.node.policy(WebUsers.ONLY_TLS);
         grant(new Right("orders", "", List.of(READ, WRITE)));
-        assertThat(DataRoute.values())
+        assertThat(HttpRoute.values())
                 .allSatisfy(route -> assertThat(call(route, bearer("shop"))).containsOnly(403));
         assertProblem(get("/v1/ring"), 403, "tls_required", "");
         assertThat(fixture.requests.last()).isNull();
     }
 
-    private List<Integer> call(DataRoute route, String... headers) {
+    private List<Integer> call(HttpRoute route, String... headers) {
         String query =
-                route == DataRoute.LIST_KEYS ? "?prefix=eu:" : route.path().contains("/get") ? "?key=eu:1" : "";
+                route == HttpRoute.LIST_KEYS ? "?prefix=eu:" : route.path().contains("/get") ? "?key=eu:1" : "";
         String path = route.path().replace("{bucket}", "orders").replace("{key}", "%65u:1") + query;
-        String body = route == DataRoute.PUT_VALUE ? "{\"key\":\"eu:1\",\"value\":1}" : "";
+        String body = route == HttpRoute.PUT_VALUE ? "{\"key\":\"eu:1\",\"value\":1}" : "";
         return route.methods().stream()
                 .map(method ->
                         send(client, request(method, path, body, headers)).statusCode())
@@ -112,9 +112,9 @@ class HttpRightsIT extends HttpTalk {
     @Test
     void aUserWorksInItsDefaultBucketAndLearnsOfNoOther() {
         fixture.node.users(WebUsers.one("shop", Rights.on("orders")));
-        assertThat(call(DataRoute.PUT_VALUE, bearer("shop"))).containsOnly(200);
+        assertThat(call(HttpRoute.PUT_VALUE, bearer("shop"))).containsOnly(200);
         assertThat(get(KEYS + "/eu:1").body()).isEqualTo("1");
-        assertThat(call(DataRoute.GET_VALUE)).containsOnly(404);
+        assertThat(call(HttpRoute.GET_VALUE)).containsOnly(404);
         assertThat(get("/v1/buckets", bearer("shop")).body()).contains("orders").doesNotContain("default");
         assertProblem(get("/v1/buckets/none/keys/k", bearer("shop")), 403, "forbidden", "");
         fixture.node.users(WebUsers.one("shop", Rights.on("later")));

@@ -7,11 +7,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The table of the HTTP door: method, path, and the right that a user needs. A GET route answers HEAD too. */
-enum DataRoute {
-    GET_KEY("GET", DataRoute.KEY, Access.READ),
-    PUT_KEY("PUT", DataRoute.KEY, Access.WRITE),
-    DELETE_KEY("DELETE", DataRoute.KEY, Access.WRITE),
-    LIST_KEYS("GET", DataRoute.KEYS, Access.READ),
+enum HttpRoute {
+    GET_KEY("GET", HttpRoute.KEY, Access.READ),
+    PUT_KEY("PUT", HttpRoute.KEY, Access.WRITE),
+    DELETE_KEY("DELETE", HttpRoute.KEY, Access.WRITE),
+    LIST_KEYS("GET", HttpRoute.KEYS, Access.READ),
     GET_VALUE("GET", "/api/v1/getValue", Access.READ),
     GET_VALYE("GET", "/api/v1/getValye", Access.READ),
     PUT_VALUE("POST", "/api/v1/put", Access.WRITE),
@@ -23,24 +23,24 @@ enum DataRoute {
     private static final String AFTER_BUCKET = "/keys";
     private static final String KEYS = "/v1/buckets/{bucket}/keys";
     private static final String KEY = "/v1/buckets/{bucket}/keys/{key}";
-    private static final List<DataRoute> ALL = List.of(values());
+    private static final List<HttpRoute> ALL = List.of(values());
 
     private final String method;
     private final String path;
     private final String action;
     private final @Nullable Access access;
 
-    DataRoute(String method, String path, @Nullable Access access) {
+    HttpRoute(String method, String path, @Nullable Access access) {
         this.method = method;
         this.path = path;
         this.action = method + " " + path;
         this.access = access;
     }
 
-    static @Nullable DataRoute of(HttpMethod method, String path) {
+    static @Nullable HttpRoute of(HttpMethod method, String path) {
         String name = method.equals(HttpMethod.HEAD) ? "GET" : method.name();
         String shape = withPlaceholders(path);
-        for (DataRoute route : ALL) {
+        for (HttpRoute route : ALL) {
             if (route.path.equals(shape) && route.method.equals(name)) {
                 return route;
             }
