@@ -2,6 +2,8 @@ package dev.kvorum.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -33,9 +35,11 @@ class TokenBucketTest {
     }
 
     private long taken(long nowMs) {
-        return IntStream.range(0, 10_000)
-                .parallel()
-                .filter(any -> bucket.take(nowMs, 0) == 0)
-                .count();
+        LongAdder taken = new LongAdder();
+        try (var threads = Executors.newFixedThreadPool(4)) {
+            IntStream.range(0, 10_000)
+                    .forEach(any -> threads.execute(() -> taken.add(bucket.take(nowMs, 0) == 0 ? 1 : 0)));
+        }
+        return taken.sum();
     }
 }

@@ -19,8 +19,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
+@Isolated
 class VisitorsTest {
 
     private static final User SHOP = FakeUsers.user("shop", "orders");
@@ -131,7 +133,7 @@ class VisitorsTest {
                 .noneMatch(line -> line.contains("password"))
                 .map(JsonObject::new)
                 .map(line -> line.getString("user") + " " + line.getString("outcome"))
-                .containsSubsequence("null unauthenticated", "shop unauthenticated", "shop ok");
+                .containsExactly("null unauthenticated", "shop unauthenticated", "shop ok");
     }
 
     private Visitor enter(String label) {

@@ -147,6 +147,23 @@ class RespLoginsIT extends RespTalk {
     }
 
     @Test
+    void theJavaClientsScanOfHomeSlotsShowsOnlyReadableKeys() {
+        limitShop("eu:", 0);
+        fixture.node.keys().become(List.of("eu:passed", "us:1", "eu:1"));
+
+        says(LOGIN + "\r\nSCAN 1 MATCH * COUNT 500", OK + "*2\r\n$1\r\n0\r\n*1\r\n$4\r\neu:1\r\n");
+    }
+
+    @Test
+    void aLongPipelineIsNotKeptBehindAFailedLogin() {
+        // A large command makes Netty read in large pieces, so that the login and the pipeline arrive together.
+        says(command("MSET", "a", "v".repeat(9_000), "b", "v".repeat(9_000)), OK);
+        fixture.standStillDuring(() -> socket.send("AUTH typo\r\n" + "SET k v\r\n".repeat(1_000)));
+
+        assertThat(socket.readAll()).matches("-WRONGPASS .*\r\n");
+    }
+
+    @Test
     void clientListShowsOnlyOwnConnections() {
         says(LOGIN, OK);
 
