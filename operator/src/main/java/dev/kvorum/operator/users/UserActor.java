@@ -1,6 +1,5 @@
 package dev.kvorum.operator.users;
 
-import java.util.Objects;
 import dev.kvorum.crds.KVUser;
 import dev.kvorum.crds.user.KVUserStatus;
 import dev.kvorum.operator.act.Fence;
@@ -20,6 +19,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
