@@ -30,6 +30,9 @@ record TlsContexts(SslProvider provider) {
     private static final int SESSION_S = 300;
     private static final int HANDSHAKE_ROUNDS = 4;
 
+    /** Netty passes each key through a store in memory. The default kind would stretch an empty password every time. */
+    private static final String KEY_STORE = "JKS";
+
     private static final ApplicationProtocolConfig HTTP = new ApplicationProtocolConfig(
             ApplicationProtocolConfig.Protocol.ALPN,
             ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
@@ -55,6 +58,7 @@ record TlsContexts(SslProvider provider) {
 
     SslContext dialling(Credential key, String serverName) throws SSLException {
         return SslContextBuilder.forClient()
+                .keyStoreType(KEY_STORE)
                 .sslProvider(provider)
                 .protocols(TLS_1_3)
                 .keyManager(key.key(), key.chain())
@@ -85,6 +89,7 @@ record TlsContexts(SslProvider provider) {
 
     private SslContextBuilder server(Credential shown) {
         return SslContextBuilder.forServer(shown.key(), shown.chain())
+                .keyStoreType(KEY_STORE)
                 .sslProvider(provider)
                 .sessionCacheSize(SESSIONS)
                 .sessionTimeout(SESSION_S);

@@ -22,11 +22,14 @@ public record PeerTls(Keyring keyring) {
 
     /** Connects with the key in use. */
     public Future<NetSocket> dial(NetClient client, int port, String address) {
-        return client.connect(port, address).map(this::secure);
+        return client.connect(port, address).map(socket -> {
+            secure(channel(socket));
+            return socket;
+        });
     }
 
-    private NetSocket secure(NetSocket socket) {
-        Channel channel = channel(socket);
+    /** Begins with the key in use on a connection that this node has dialled. */
+    public void secure(Channel channel) {
         PeerKey key = keyring.now().used();
         keyring.track(channel, key == null ? PeerKey.PLAIN : key.name());
         if (key != null) {
@@ -34,7 +37,6 @@ public record PeerTls(Keyring keyring) {
             tls.setHandshakeTimeoutMillis(HANDSHAKE_MS);
             channel.pipeline().addFirst(tls, new BehindTls(keyring.peerFailures(), () -> {}));
         }
-        return socket;
     }
 
     /** Lets no byte of an accepted connection through unless the policy accepts its key. */

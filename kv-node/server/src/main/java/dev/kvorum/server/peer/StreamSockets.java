@@ -64,10 +64,18 @@ public final class StreamSockets {
         Promise<Channel> connected = Promise.promise();
         first.runOnContext(here -> addresses
                 .resolve(node.host())
-                .compose(address -> tls.dial(client, node.ports().peer(), address))
+                .compose(address -> client.connect(node.ports().peer(), address))
                 .compose(Handover::release)
                 .onComplete(connected));
         return connected.future();
+    }
+
+    /**
+     * Begins TLS on a dialled channel, once the stream has set it up. Netty fixes the size of a channel's reads at the
+     * first one, so after an earlier handshake it would read more chunks at once than a stream keeps.
+     */
+    public void secure(Channel dialled) {
+        tls.secure(dialled);
     }
 
     /** This node's handshake; {@code shown} is the other node's greeting, or null if this node speaks first. */

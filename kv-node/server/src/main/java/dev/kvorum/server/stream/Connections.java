@@ -48,6 +48,7 @@ final class Connections {
                 .onFailure(failure -> connection.end("it cannot be reached: " + failure.getMessage()))
                 .onSuccess(connected::complete);
         connection.attach(connected);
+        sockets.secure(connected.resultNow());
         connection.send(new Greeted(sockets.handshake(source, null)));
         Greeting other = connection.receive(Greeted.class).handshake().greeting();
         connection.greetedBy(other);
