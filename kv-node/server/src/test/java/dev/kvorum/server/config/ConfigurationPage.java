@@ -21,6 +21,18 @@ final class ConfigurationPage {
             range stops the start with one sentence and exit code 2. Some settings can
             [change without a restart](admin-api.md#settings-without-a-restart). This page is generated from the
             configuration records.
+
+            ## Keys
+
+            Two variables have no key in the file.
+
+            | variable | meaning |
+            |---|---|
+            | `KV_NODE_KEYS` | the [keys directory](../operating/security.md). Without it, nothing uses TLS |
+            | `KV_NODE_TLS` | `boringssl`, the default, or the slower `jdk`, which is also the fallback |
+
+            The directory is read every second. Files that cannot be used stop a start; later they leave the former
+            keys in force. A node starts with an expired `tls.crt`, but does not take one in place of a valid one.
             """;
 
     private ConfigurationPage() {}

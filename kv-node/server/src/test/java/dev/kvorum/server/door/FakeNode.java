@@ -182,8 +182,12 @@ public final class FakeNode implements NodeView {
     }
 
     public void giveLastNode(Ports ports) {
+        giveLastNode("127.0.0.3", ports);
+    }
+
+    public void giveLastNode(String host, Ports ports) {
         List<RingNode> nodes = new ArrayList<>(RING.nodes().subList(0, 2));
-        nodes.add(new RingNode(id(2), "node-2", "zone-2", 1, "127.0.0.3", ports));
+        nodes.add(new RingNode(id(2), "node-2", "zone-2", 1, host, ports));
         ring = Ring.at(RING.clusterId(), RING.epoch(), RING.factor(), nodes, RING.entries());
         founded = new CurrentRing(Rules.found(DOCUMENT), ring);
     }
@@ -193,7 +197,7 @@ public final class FakeNode implements NodeView {
         List<List<NodeId>> sets = IntStream.range(0, 256)
                 .mapToObj(shard -> List.of(id(nodes[shard % nodes.length])))
                 .toList();
-        ring = Ring.founded(DOCUMENT.clusterId(), 1, DOCUMENT.nodes(), sets);
+        ring = Ring.founded(DOCUMENT.clusterId(), 1, ring.nodes(), sets);
         founded = new CurrentRing(Rules.found(DOCUMENT), ring);
     }
 

@@ -27,6 +27,13 @@ public final class RawSocket implements AutoCloseable {
         }
     }
 
+    /** Takes over a connection, such as one with TLS. */
+    public RawSocket(Socket connected) throws IOException {
+        socket = connected;
+        socket.setTcpNoDelay(true);
+        socket.setSoTimeout(PATIENCE_MS);
+    }
+
     public RawSocket send(String text) {
         return send(text.getBytes(StandardCharsets.ISO_8859_1));
     }

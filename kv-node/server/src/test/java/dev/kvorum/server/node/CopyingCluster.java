@@ -11,6 +11,7 @@ import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.server.keyring.KeysDirectory;
 import dev.kvorum.storage.StoreHashes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -75,8 +77,10 @@ final class CopyingCluster implements AutoCloseable {
     CopyingCluster(Path directory, Reason reason, int bytesPerSecond) throws Exception {
         this.reason = reason;
         target = reason.target;
-        nodes = new LoopbackNodes(
-                directory, Map.of("KVORUM_HINT_BYTES", "0", "KVORUM_REPAIR_BYTES_PER_SECOND", "" + bytesPerSecond));
+        var settings =
+                new HashMap<>(Map.of("KVORUM_HINT_BYTES", "0", "KVORUM_REPAIR_BYTES_PER_SECOND", "" + bytesPerSecond));
+        settings.putAll(new KeysDirectory(directory.resolve("keys")).write(1, 1).variables("boringssl"));
+        nodes = new LoopbackNodes(directory, settings);
         admin = new Administrator(nodes);
         BucketSettings usual = nodes.buckets.removeFirst();
         nodes.buckets.add(

@@ -2,6 +2,7 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.server.keyring.KeysDirectory;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -53,7 +54,8 @@ class MetricsPageIT {
     @Test
     void thePageSaysWhatANodeExposes() throws Exception {
         String page;
-        try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
+        KeysDirectory keys = new KeysDirectory(directory.resolve("keys")).write(1, 1);
+        try (LoopbackNodes nodes = new LoopbackNodes(directory, keys.variables("boringssl"))) {
             nodes.foundAll();
             page = page(metrics(scrape(nodes.host(0))));
         }

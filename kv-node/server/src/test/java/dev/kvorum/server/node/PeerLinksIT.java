@@ -69,7 +69,7 @@ class PeerLinksIT {
                 2,
                 List.of(node(SELF, "self", 1), node(PEER, "peer", peer.getLocalPort())),
                 List.of(List.of(SELF, PEER)));
-        onContext(() -> links.begin(ring, new Polite(ring)));
+        onContext(() -> links.begin(ring, new Polite(ring, SELF)));
         accept(ring);
     }
 
@@ -162,16 +162,11 @@ class PeerLinksIT {
     }
 
     /** The local end of the connections under test. It accepts every peer's greeting without checking it. */
-    private record Polite(Ring ring) implements PeerLinks.Self {
-
-        @Override
-        public NodeId id() {
-            return SELF;
-        }
+    record Polite(Ring ring, NodeId id) implements PeerLinks.Self {
 
         @Override
         public Greeting greeting(@Nullable NodeId other, @Nullable Greeting shown) {
-            return PeerLinksIT.greeting(ring, SELF);
+            return PeerLinksIT.greeting(ring, id);
         }
 
         @Override

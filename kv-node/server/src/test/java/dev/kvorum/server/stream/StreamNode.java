@@ -33,7 +33,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -59,11 +58,11 @@ final class StreamNode implements Streams.Listener, PeerLinks.Self, PeerLinks.Li
     private final Sockets sockets = Sockets.transport();
     private final Vertx vertx = Vertx.builder().withTransport(sockets).build();
     private final Context context = vertx.getOrCreateContext();
-    private final PeerLinks links =
-            new PeerLinks(new Addresses(vertx), new PeerTls(Keyring.open(Map.of())), PeerLinks.SILENCE, List.of(this));
+    private final PeerLinks links;
     private volatile boolean othersAreLost;
 
-    StreamNode(Ring ring, RingNode place, StorageConfig store, Duration silence) throws Exception {
+    StreamNode(Ring ring, RingNode place, StorageConfig store, Duration silence, Keyring keyring) throws Exception {
+        links = new PeerLinks(new Addresses(vertx), new PeerTls(keyring), PeerLinks.SILENCE, List.of(this));
         this.ring = ring;
         this.place = place;
         imports = new StoreFiles(store.dataDir()).imports();

@@ -16,6 +16,7 @@ import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
+import dev.kvorum.server.keyring.Keyring;
 import dev.kvorum.storage.commit.AwaitedCommit;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.WriteOp;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Two {@link StreamNode}s, and the steps that their lanes take together. */
@@ -42,13 +44,18 @@ final class StreamPair {
     final StreamNode target;
 
     StreamPair(Path directory, Duration silence, StorageConfig.Reserve targetsReserve) throws Exception {
+        this(directory, silence, targetsReserve, Keyring.open(Map.of()));
+    }
+
+    StreamPair(Path directory, Duration silence, StorageConfig.Reserve targetsReserve, Keyring keyring)
+            throws Exception {
         int network = NETWORKS.getAndIncrement();
         RingNode from = place(network, 1, "source");
         RingNode to = place(network, 2, "target");
         Ring ring = Ring.founded("pair", 2, List.of(from, to), List.of(List.of(from.id(), to.id())));
-        source = new StreamNode(ring, from, StorageConfig.of(directory.resolve("source"), "source"), silence);
+        source = new StreamNode(ring, from, StorageConfig.of(directory.resolve("source"), "source"), silence, keyring);
         StorageConfig targetsStore = StorageConfig.of(directory.resolve("target"), "target");
-        target = new StreamNode(ring, to, targetsStore.with(targetsReserve), silence);
+        target = new StreamNode(ring, to, targetsStore.with(targetsReserve), silence, keyring);
     }
 
     private static RingNode place(int network, int number, String name) {

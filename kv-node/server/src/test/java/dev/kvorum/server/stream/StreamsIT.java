@@ -21,6 +21,8 @@ import dev.kvorum.core.node.link.Frames;
 import dev.kvorum.core.node.link.Handshake;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.Slots;
+import dev.kvorum.server.keyring.Keyring;
+import dev.kvorum.server.keyring.KeysDirectory;
 import dev.kvorum.server.stream.StreamMessage.Chunk;
 import dev.kvorum.server.stream.StreamMessage.Request;
 import dev.kvorum.storage.Count;
@@ -40,6 +42,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests streams between two real stores, over real sockets. No test may leave a file or a counted byte behind. */
 class StreamsIT {
@@ -97,6 +101,44 @@ class StreamsIT {
         ingest(13, ALL);
         assertTargetHasAll();
         assertThat(target.reading("stream_bytes_total", "in")).isGreaterThan(KEYS * StreamPair.VALUE_BYTES);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"boringssl", "jdk"})
+    void aStreamOverTlsLastsAsLongAsItsKeyIsAccepted(String provider) throws Exception {
+        KeysDirectory keys = new KeysDirectory(directory.resolve("keys")).write(1, 1);
+        Keyring keyring = keys.open(provider);
+        pair.close();
+        use(new StreamPair(directory.resolve("tls"), LONG_SILENCE, Reserve.DEFAULT, keyring));
+        pair.pull(1, ALL, REBUILD);
+        source.hear(Asked.class);
+        keys.write(2, 2);
+        keyring.reread();
+        assertThat(target.hear(Failed.class).id()).isEqualTo(1);
+        source.hear(Failed.class);
+
+        pair.pull(2, ALL, REBUILD);
+        long id = pair.export();
+        keys.write(1, 1, 2);
+        keyring.reread();
+        assertThat(keyring.linksBehind()).as("both ends of the stream").isGreaterThanOrEqualTo(2);
+        pair.confirm(id);
+        ingest(2, ALL);
+        assertTargetHasAll();
+    }
+
+    @Test
+    void aSourceThatIsFarAheadDoesNotOverrunATargetOverTls() throws Exception {
+        Keyring keyring =
+                new KeysDirectory(directory.resolve("keys")).write(1, 1).open("boringssl");
+        pair.close();
+        pair = new StreamPair(directory.resolve("tls"), LONG_SILENCE, Reserve.DEFAULT, keyring);
+        int keys = 10 * KEYS;
+        StreamPair.fill(pair.source, keys);
+        for (int id = 1; id <= 8; id++) {
+            pair.pull(id, ALL, REBUILD);
+            assertThat(pair.confirm(pair.export()).bytes()).isGreaterThan((long) keys * StreamPair.VALUE_BYTES);
+        }
     }
 
     private void ingest(long id, SlotRange slots) throws InterruptedException {
