@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * The ports on which a node listens. All five must differ. If one is in use, the node names it and does not start.
  *
- * @param httpPort HTTP for clients. Anyone who reaches it can read and write: there is no user authentication.
- * @param respPort the Redis protocol for clients. Anyone who reaches it can read and write.
+ * @param httpPort HTTP for clients. It is open to anyone unless the policy in the keys directory closes it.
+ * @param respPort the Redis protocol for clients, under the same policy.
  * @param peerPort replication between nodes. Only nodes of the cluster should reach it.
  * @param membershipPort gossip and Raft between nodes, over UDP and TCP. Only nodes of the cluster should reach it.
  * @param adminPort health, metrics and administration. Never expose it together with the client ports.

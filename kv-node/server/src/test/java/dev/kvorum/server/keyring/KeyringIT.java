@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyringIT {
 
-    private static final Credential EXPIRED = Issuer.signed(
-            KeysDirectory.CA, List.of("localhost"), Instant.EPOCH, Duration.ofDays(1));
+    private static final Credential EXPIRED =
+            Issuer.signed(KeysDirectory.CA, List.of("localhost"), Instant.EPOCH, Duration.ofDays(1));
 
     private final KeysDirectory keys;
 
