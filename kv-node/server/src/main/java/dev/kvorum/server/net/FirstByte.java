@@ -5,7 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.function.BooleanSupplier;
 
-/** Tells by the first byte of an accepted connection whether it speaks TLS, which no other protocol here begins with. */
+/** Tells by the first byte of an accepted connection whether it speaks TLS. No other protocol here begins so. */
 final class FirstByte extends ChannelInboundHandlerAdapter {
 
     private static final int TLS_HANDSHAKE = 0x16;
@@ -13,7 +13,7 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
     private final BooleanSupplier onTls;
     private final BooleanSupplier onPlain;
 
-    /** One of the two is called. It may add handlers at the pipeline's head, or return false to close the connection. */
+    /** One of the two runs. It may add handlers at the pipeline's head, or return false to close the connection. */
     FirstByte(BooleanSupplier onTls, BooleanSupplier onPlain) {
         this.onTls = onTls;
         this.onPlain = onPlain;

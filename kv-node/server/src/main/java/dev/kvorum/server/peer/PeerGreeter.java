@@ -101,7 +101,7 @@ final class PeerGreeter {
         }
     }
 
-    /** Starts the handshake on a socket that was dialled as a link's successor. Completes when it is over, either way. */
+    /** Starts the handshake on a socket dialled as a link's successor. Completes when it is over, either way. */
     Future<Void> greetAsSuccessor(LinkSocket next, PeerLink moving) {
         var talk = new Conversation(next, moving.peer, moving);
         talk.listen();

@@ -151,7 +151,7 @@ public final class PeerLink {
     }
 
     /**
-     * Runs the task when no loop is still writing to the former connection, and each has taken the messages from it. The
+     * Runs the task when no loop still writes to the former connection, and each has taken the messages from it. The
      * successor may belong to another loop, from which later messages would otherwise reach their lane first.
      */
     private void afterAllLoops(Runnable task) {

@@ -32,7 +32,7 @@ final class HostNames {
     }
 
     /**
-     * Maps each host name to its address, or to itself if it cannot be resolved. A TLS client gets no addresses, because
+     * Maps each host name to its address, or to itself if it cannot be resolved. A TLS client gets none, because
      * it checks the certificate against what it is told here. Completes on the calling loop.
      */
     Future<Map<String, String>> addresses(RespConnection asking, Collection<String> hosts) {
