@@ -2,12 +2,17 @@ package dev.kvorum.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.keys.KeyFiles;
+import dev.kvorum.keys.Keys;
+import dev.kvorum.keys.Policy;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -25,19 +30,42 @@ class MainIT {
 
     @Test
     void aNodeThatIsAskedToStopEndsWithoutAFailure() throws Exception {
-        assertStopsWithoutAFailure(() -> output().contains("node alone is up"));
+        assertStopsWithoutAFailure(() -> output().contains("node alone is up"), Map.of());
         assertThat(output()).contains("this node is draining");
     }
 
     @Test
     void aNodeThatIsAskedToStopWhileItStartsEndsWithoutAFailure() throws Exception {
-        assertStopsWithoutAFailure(MainIT::isStarted);
+        assertStopsWithoutAFailure(MainIT::isStarted, Map.of());
         assertThat(output()).doesNotContain("ERROR");
     }
 
-    private void assertStopsWithoutAFailure(Callable<Boolean> isTime) throws Exception {
-        Process node = start("name: alone\ndataDir: " + directory.resolve("data") + "\nbindHost: " + HOST
-                + "\nobjectCacheBytes: 16777216\n");
+    @Test
+    void aVolumeThatWasClosedDoesNotStartWithoutKeys() throws Exception {
+        Path keys = directory.resolve("keys");
+        var closed = new Policy(List.of(Policy.PLAIN), Policy.PLAIN, Policy.Tls.OPTIONAL, false);
+        KeyFiles.write(keys, new Keys(closed, new TreeMap<>(), null, List.of()).files());
+        assertStopsWithoutAFailure(
+                () -> Files.exists(directory.resolve("data/.closed")), Map.of("KV_NODE_KEYS", keys.toString()));
+
+        Process node = start(alone(), Map.of());
+        try {
+            assertThat(node.waitFor(WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(node.exitValue()).isEqualTo(2);
+            assertThat(output()).contains("closed cluster, but KV_NODE_KEYS is not set");
+        } finally {
+            node.destroyForcibly();
+        }
+    }
+
+    private String alone() {
+        return "name: alone\ndataDir: " + directory.resolve("data") + "\nbindHost: " + HOST
+                + "\nobjectCacheBytes: 16777216\n";
+    }
+
+    private void assertStopsWithoutAFailure(Callable<Boolean> isTime, Map<String, String> environment)
+            throws Exception {
+        Process node = start(alone(), environment);
         try {
             long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
             while (node.isAlive() && !isTime.call() && System.nanoTime() < deadlineNs) {
@@ -53,13 +81,13 @@ class MainIT {
 
     @Test
     void aKeyThatIsUnknownStopsTheStart() throws Exception {
-        Process node = start("name: alone\ndataDri: /tmp\n");
+        Process node = start("name: alone\ndataDri: /tmp\n", Map.of());
         assertThat(node.waitFor(WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(node.exitValue()).isEqualTo(2);
         assertThat(output()).startsWith("kv-node: ").contains("dataDri");
     }
 
-    private Process start(String configuration) throws IOException {
+    private Process start(String configuration, Map<String, String> environment) throws IOException {
         Path file = Files.writeString(directory.resolve("kv-node.yaml"), configuration);
         ProcessBuilder builder = new ProcessBuilder(List.of(
                 ProcessHandle.current().info().command().orElseThrow(),
@@ -72,6 +100,7 @@ class MainIT {
                 "dev.kvorum.server.Main",
                 "--config",
                 file.toString()));
+        builder.environment().putAll(environment);
         return builder.redirectErrorStream(true)
                 .redirectOutput(directory.resolve("output").toFile())
                 .start();

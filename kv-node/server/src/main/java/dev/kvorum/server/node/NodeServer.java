@@ -15,6 +15,7 @@ import dev.kvorum.server.resp.RespDoor;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.server.thread.Workers;
+import dev.kvorum.server.volume.ClosedMark;
 import io.netty.channel.epoll.Epoll;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -26,7 +27,6 @@ import io.vertx.micrometer.MicrometerMetricsFactory;
 import io.vertx.micrometer.MicrometerMetricsOptions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -130,8 +130,12 @@ public final class NodeServer {
     private void keepRereadingKeys() {
         vertx.setPeriodic(REREAD_MS, due -> {
             if (rereading.isComplete()) {
-                rereading =
-                        Workers.call(vertx, Executors.callable(config.doors().keyring()::reread, true));
+                rereading = Workers.call(vertx, () -> {
+                    config.doors().keyring().reread();
+                    new ClosedMark(config.node().dataDir())
+                            .follow(config.doors().policy());
+                    return true;
+                });
             }
         });
     }

@@ -33,6 +33,7 @@ public final class StoreOpening {
     private final Vertx vertx;
     private final StorageConfig store;
     private final Consumer<String> waits;
+    private final boolean hasKeys;
 
     /**
      * A store that has just been opened.
@@ -51,6 +52,7 @@ public final class StoreOpening {
     public StoreOpening(Vertx vertx, ServerConfig config, Consumer<String> waits) {
         this.vertx = vertx;
         this.waits = waits;
+        this.hasKeys = config.doors().keyring().hasDirectory();
         Memory memory = Memory.ofThisProcess();
         this.store = StorageConfig.of(config.node().dataDir(), config.node().name())
                 .with(new StorageConfig.Memory(
@@ -62,7 +64,14 @@ public final class StoreOpening {
      * a {@link SetUpException} if a person has to change something.
      */
     public Future<Opened> open() {
-        return Workers.call(vertx, () -> NodeStorage.open(store)).compose(this::judge);
+        return Workers.call(vertx, this::openUnlessClosed).compose(this::judge);
+    }
+
+    private Recovery openUnlessClosed() {
+        if (!hasKeys) {
+            new ClosedMark(store.dataDir()).requireAbsent();
+        }
+        return NodeStorage.open(store);
     }
 
     private Future<Opened> judge(Recovery recovery) {
