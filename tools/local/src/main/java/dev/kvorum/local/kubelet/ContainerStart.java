@@ -55,6 +55,15 @@ final class ContainerStart {
         return builder.start();
     }
 
+    void refreshSecrets(ObjectNode pod) {
+        try {
+            volumes.refresh(pod);
+        } catch (CannotStartException | IOException e) {
+            System.getLogger(ContainerStart.class.getName())
+                    .log(System.Logger.Level.WARNING, "a Secret is not refreshed: " + e.getMessage());
+        }
+    }
+
     private List<String> command(JsonNode pod, JsonNode container, @org.jspecify.annotations.Nullable Path temporary)
             throws CannotStartException {
         if (!container.path("command").isEmpty() || !container.path("args").isEmpty()) {

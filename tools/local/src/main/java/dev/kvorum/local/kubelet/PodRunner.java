@@ -40,6 +40,7 @@ final class PodRunner {
     }
 
     private static final Duration TICK = Duration.ofMillis(100);
+    private static final int TICKS_BETWEEN_REFRESHES = 10;
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(300);
 
     private final Agent agent;
@@ -173,7 +174,10 @@ final class PodRunner {
         Health known = Health.STARTING;
         status.running(pod, process.toHandle(), started, known);
         agent.reportNormal(pod, "Started", "Started container " + Json.text(container, "name"));
-        while (process.isAlive() && !ending.isDone()) {
+        for (int tick = 1; process.isAlive() && !ending.isDone(); tick++) {
+            if (tick % TICKS_BETWEEN_REFRESHES == 0) {
+                starts.refreshSecrets(pod);
+            }
             Health health = probes.tick(agent.now());
             if (health == Health.FAILED) {
                 agent.reportWarning(pod, "Unhealthy", probes.failure());

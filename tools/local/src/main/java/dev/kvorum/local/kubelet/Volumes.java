@@ -11,12 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Provides the volumes of a pod as directories on this computer. */
 final class Volumes {
@@ -48,6 +50,17 @@ final class Volumes {
             byMountPath.put(Json.text(mount, "mountPath"), within.isEmpty() ? directory : directory.resolve(within));
         }
         return byMountPath;
+    }
+
+    /** Brings the files from Secrets up to date in a running pod. Those of a deleted Secret stay as they are. */
+    void refresh(ObjectNode pod) throws CannotStartException, IOException {
+        for (JsonNode volume : pod.at("/spec/volumes")) {
+            if (volume.has("secret")
+                    && agent.find("secrets", Meta.namespace(pod), Json.text(volume, "secret", "secretName"))
+                            .isPresent()) {
+                directory(pod, volume);
+            }
+        }
     }
 
     private Path directory(ObjectNode pod, JsonNode volume) throws CannotStartException, IOException {
@@ -122,10 +135,20 @@ final class Volumes {
         for (Map.Entry<String, byte[]> file : wanted.entrySet()) {
             write(directory.resolve(file.getKey()), file.getValue());
         }
+        try (Stream<Path> present = Files.walk(directory)) {
+            for (Path file : present.filter(Files::isRegularFile).toList()) {
+                if (!wanted.containsKey(directory.relativize(file).toString())) {
+                    Files.delete(file);
+                }
+            }
+        }
     }
 
     /** Writes a file from a ConfigMap or Secret. Only the user may read it, because it may hold a token. */
     private static void write(Path file, byte[] content) throws IOException {
+        if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content)) {
+            return;
+        }
         Files.createDirectories(file.getParent());
         Path next = file.resolveSibling(file.getFileName() + ".next");
         Files.deleteIfExists(next);

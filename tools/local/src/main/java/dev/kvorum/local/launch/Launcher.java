@@ -46,6 +46,7 @@ public final class Launcher {
             case Command.Get(String key) -> new Keys(home).get(key);
             case Command.Put(String key, String value) -> new Keys(home).put(key, value);
             case Command.Delete(String key) -> new Keys(home).delete(key);
+            case Command.WriteKeys asked -> KeysCommand.run(asked);
             case Command.Serve() -> Serve.run(home);
             case Command.Prepare() -> {
                 Builds.find(home).prepare();

@@ -1,6 +1,10 @@
 package dev.kvorum.local.launch;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.kvorum.keys.InvalidKeys;
+import dev.kvorum.keys.Pem;
+import dev.kvorum.keys.PinnedTrust;
+import dev.kvorum.keys.Policy;
 import dev.kvorum.local.json.Json;
 import dev.kvorum.local.launch.command.Command;
 import dev.kvorum.local.launch.command.FailedException;
@@ -13,12 +17,16 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /** Client of the nodes' admin API for commands such as {@code ./kvorum ring}. It uses the first node that answers. */
 final class NodeDoor {
@@ -27,8 +35,6 @@ final class NodeDoor {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final ApiClient api;
-    private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
 
     NodeDoor(Home home) {
         this.api = new ApiClient(home);
@@ -61,7 +67,7 @@ final class NodeDoor {
         for (JsonNode pod : pods()) {
             String name = Json.text(pod, "metadata", "name");
             try {
-                HttpResponse<String> answer = http.send(request(pod, "ring").build(), BodyHandlers.ofString());
+                HttpResponse<String> answer = ask(pod, "GET", "ring", "");
                 if (answer.statusCode() == 200) {
                     rings.put(name, Json.parseObject(answer.body()));
                     pods.put(name, pod);
@@ -80,8 +86,7 @@ final class NodeDoor {
 
     private int begin(RecoveryPlan plan, JsonNode pod) throws FailedException, IOException, InterruptedException {
         String body = "{\"clusterId\":\"" + plan.clusterId() + "\",\"generation\":" + plan.generation() + "}";
-        HttpResponse<String> answer = http.send(
-                request(pod, "recover").POST(BodyPublishers.ofString(body)).build(), BodyHandlers.ofString());
+        HttpResponse<String> answer = ask(pod, "POST", "recover", body);
         if (answer.statusCode() != 200) {
             throw new FailedException(plan.pod() + " refused: " + answer.body());
         }
@@ -111,11 +116,7 @@ final class NodeDoor {
         for (JsonNode pod : pods()) {
             String name = Json.text(pod, "metadata", "name");
             try {
-                HttpResponse<String> answer = http.send(
-                        request(pod, path)
-                                .method(method, BodyPublishers.ofString(body))
-                                .build(),
-                        BodyHandlers.ofString());
+                HttpResponse<String> answer = ask(pod, method, path, body);
                 if (answer.statusCode() == 200) {
                     return Json.parseObject(answer.body());
                 }
@@ -130,6 +131,26 @@ final class NodeDoor {
         throw new FailedException(last);
     }
 
+    /** The numbers of plain and of anonymous clients, summed over all nodes; empty if one does not tell. */
+    Optional<String> clients() throws InterruptedException {
+        int plain = 0;
+        int anonymous = 0;
+        try {
+            for (JsonNode pod : pods()) {
+                JsonNode clients =
+                        Json.parseObject(ask(pod, "GET", "node", "").body()).path("clients");
+                if (clients.isMissingNode()) {
+                    return Optional.empty();
+                }
+                plain += clients.path("plain").asInt();
+                anonymous += clients.path("anonymous").asInt();
+            }
+        } catch (IOException | IllegalArgumentException silent) {
+            return Optional.empty();
+        }
+        return Optional.of(plain + " plain, " + anonymous + " anonymous");
+    }
+
     /** The pods that have an address: first those that are ready, then the others, both sorted by name. */
     private List<JsonNode> pods() throws IOException, InterruptedException {
         return api.list("/api/v1/pods").stream()
@@ -139,17 +160,44 @@ final class NodeDoor {
                 .toList();
     }
 
-    private HttpRequest.Builder request(JsonNode pod, String path) throws IOException, InterruptedException {
-        URI uri = URI.create("http://" + Json.text(pod, "status", "podIP") + ":" + PORT + "/admin/v1/" + path);
-        return HttpRequest.newBuilder(uri).timeout(TIMEOUT).header("Authorization", "Bearer " + token(pod));
+    /** Asks over TLS if the cluster is closed. The nodes of an open one may have no keys yet. */
+    private HttpResponse<String> ask(JsonNode pod, String method, String path, String body)
+            throws IOException, InterruptedException {
+        byte[] policy = secret(pod, "-keys", "policy.yaml");
+        boolean isClosed = policy.length > 0 && Policy.parse(policy).isClosed();
+        String address = (isClosed ? "https://" : "http://") + Json.text(pod, "status", "podIP") + ":" + PORT;
+        String token = new String(secret(pod, "-admin", "token"), StandardCharsets.UTF_8);
+        HttpRequest request = HttpRequest.newBuilder(URI.create(address + "/admin/v1/" + path))
+                .timeout(TIMEOUT)
+                .header("Authorization", "Bearer " + token)
+                .method(method, BodyPublishers.ofString(body))
+                .build();
+        HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(TIMEOUT);
+        if (isClosed) {
+            client.sslContext(trusting(secret(pod, "-admin", "ca.crt")));
+        }
+        try (HttpClient http = client.build()) {
+            return http.send(request, BodyHandlers.ofString());
+        }
     }
 
-    private String token(JsonNode pod) throws IOException, InterruptedException {
+    private static SSLContext trusting(byte[] certificates) throws IOException {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[] {new PinnedTrust(Pem.certificates(certificates))}, null);
+            return context;
+        } catch (GeneralSecurityException | InvalidKeys e) {
+            throw new IOException("ca.crt of the admin Secret: " + e.getMessage(), e);
+        }
+    }
+
+    /** One entry of a Secret of the pod's cluster; empty if there is none. */
+    private byte[] secret(JsonNode pod, String suffix, String key) throws IOException, InterruptedException {
         String secret = "/api/v1/namespaces/" + Json.text(pod, "metadata", "namespace") + "/secrets/"
-                + Json.text(pod, "metadata", "labels", "kvorum.dev/cluster") + "-admin";
-        return api.get(secret)
-                .map(found -> Json.text(found, "data", "token"))
-                .map(coded -> new String(Base64.getDecoder().decode(coded), StandardCharsets.UTF_8))
-                .orElse("");
+                + Json.text(pod, "metadata", "labels", "kvorum.dev/cluster") + suffix;
+        return Base64.getDecoder()
+                .decode(api.get(secret)
+                        .map(found -> Json.text(found, "data", key))
+                        .orElse(""));
     }
 }

@@ -36,6 +36,10 @@ final class Status {
             case TABLE -> printTable(lines);
             case JSON -> System.out.println(Json.pretty(json(lines, ready)));
         }
+        if (ready && output == Command.Output.TABLE) {
+            // Not on the standard output, where scripts expect only the table.
+            System.err.println("Clients: " + new NodeDoor(home).clients().orElse("not all nodes tell"));
+        }
         return ready ? 0 : 1;
     }
 

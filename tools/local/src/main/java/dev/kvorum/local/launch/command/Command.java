@@ -59,6 +59,15 @@ public sealed interface Command {
     /** Show, follow or cancel the running ring change, or list the past ones. */
     record Transitions(Action action, Output output) implements Command {}
 
+    /** Make or change the keys of a cluster that runs without Kubernetes. */
+    record WriteKeys(KeysChange change, String directory, List<String> hosts) implements Command {}
+
+    enum KeysChange {
+        INIT,
+        ROTATE,
+        RENEW
+    }
+
     enum Action {
         SHOW,
         WATCH,

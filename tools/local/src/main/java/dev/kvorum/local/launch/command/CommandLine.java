@@ -5,6 +5,7 @@ import dev.kvorum.local.launch.command.Command.Volumes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 
 /** Parses the arguments of {@code ./kvorum}. */
 public final class CommandLine {
@@ -18,7 +19,7 @@ public final class CommandLine {
         if (words.isEmpty()) {
             throw new MisuseException("which command? up, down [--purge], status [--output json], logs [NAME],"
                     + " ring [--output json], members [--output json], recover [--yes],"
-                    + " plan, transitions, get KEY, put KEY VALUE, del KEY");
+                    + " plan, transitions, keys, get KEY, put KEY VALUE, del KEY");
         }
         List<String> rest = words.subList(1, words.size());
         return switch (words.getFirst()) {
@@ -32,6 +33,7 @@ public final class CommandLine {
             case "recover" -> recover(rest);
             case "plan" -> plan(rest);
             case "transitions" -> transitions(rest);
+            case "keys" -> keys(rest);
             case "logs" -> logs(rest);
             case "get" -> new Command.Get(exactly(1, rest, "get KEY").getFirst());
             case "put" -> new Command.Put(exactly(2, rest, "put KEY VALUE").getFirst(), rest.getLast());
@@ -48,6 +50,18 @@ public final class CommandLine {
     private static Command down(List<String> rest) throws MisuseException {
         expect(rest.isEmpty() || rest.equals(List.of("--purge")), "down [--purge]");
         return new Command.Down(rest.isEmpty() ? Volumes.KEEP : Volumes.PURGE);
+    }
+
+    private static Command keys(List<String> rest) throws MisuseException {
+        String usage = "keys init DIRECTORY HOST… | keys renew DIRECTORY HOST… | keys rotate DIRECTORY";
+        expect(rest.size() >= 2 && !rest.get(1).startsWith("-"), usage);
+        List<String> hosts = rest.subList(2, rest.size());
+        expect(rest.getFirst().matches(hosts.isEmpty() ? "rotate" : "init|renew"), usage);
+        expect(
+                hosts.stream().allMatch(host -> host.matches("[*:A-Za-z0-9][-.:A-Za-z0-9]*")),
+                usage + " (a HOST is a DNS name or an IP address)");
+        return new Command.WriteKeys(
+                Command.KeysChange.valueOf(rest.getFirst().toUpperCase(Locale.ROOT)), rest.get(1), hosts);
     }
 
     private static Command recover(List<String> rest) throws MisuseException {
