@@ -1,0 +1,79 @@
+package dev.kvorum.server.resp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.access.Users;
+import dev.kvorum.keys.Credential;
+import dev.kvorum.server.door.DoorFixture;
+import dev.kvorum.server.door.FakeUsers;
+import dev.kvorum.server.door.RawSocket;
+import dev.kvorum.server.keyring.KeysDirectory;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RespCertificatesIT {
+
+    private static final Credential SHOP = KeysDirectory.signed("shop.example", "spiffe://test/shop");
+    private static final String WHO = "ACL WHOAMI\r\n";
+    private static final String AS_BOSS = "AUTH " + FakeUsers.password("boss") + "\r\n";
+
+    private final DoorFixture fixture = new DoorFixture();
+    private final int port;
+
+    RespCertificatesIT(@TempDir Path directory) {
+        var config = DoorFixture.config(new KeysDirectory(directory).write(0, 0).variables("boringssl"));
+        var door = new RespDoor(
+                fixture.vertx, config.doors(), fixture.gated(Map.of()), fixture.node, fixture.metrics.meter("resp"));
+        port = fixture.on(() -> door.listen("127.0.0.1", 0));
+        fixture.node.policy(FakeUsers.NO_PLAIN);
+        fixture.node.users(FakeUsers.of(FakeUsers.user("shop", "orders"), FakeUsers.user("boss", "default")));
+    }
+
+    @AfterEach
+    void close() {
+        fixture.close();
+    }
+
+    @Test
+    void aCertificateLogsInUnlessAPasswordDoes() throws Exception {
+        assertThat(talk(SHOP, WHO + AS_BOSS + WHO + "RESET\r\n" + WHO))
+                .containsSubsequence("shop", "boss", "+RESET", "shop");
+    }
+
+    @Test
+    void aCertificateOfNoUserIsNotAnonymous() throws Exception {
+        assertThat(talk(null, WHO)).contains("default");
+        assertThat(talk(KeysDirectory.signed("other.example"), WHO + AS_BOSS + WHO))
+                .startsWith("-NOAUTH ")
+                .contains("boss");
+
+        fixture.node.users(null);
+        assertThat(talk(SHOP, WHO)).startsWith("-LOADING ");
+    }
+
+    @Test
+    void deletingTheUserClosesItsConnection() throws Exception {
+        try (RawSocket socket = connect(SHOP)) {
+            assertThat(socket.send(WHO).read(10)).contains("shop");
+            fixture.node.users(Users.NONE);
+
+            assertThat(socket.readUntilGone()).isTrue();
+        }
+    }
+
+    private String talk(@Nullable Credential own, String sent) throws Exception {
+        try (RawSocket socket = connect(own)) {
+            return socket.send(sent + "QUIT\r\n").readAll();
+        }
+    }
+
+    private RawSocket connect(@Nullable Credential own) throws Exception {
+        var sockets = KeysDirectory.client(KeysDirectory.DOORS, own).getSocketFactory();
+        return new RawSocket(sockets.createSocket(InetAddress.getLoopbackAddress(), port));
+    }
+}
