@@ -11,12 +11,17 @@ import dev.kvorum.core.access.Users;
 import dev.kvorum.server.door.AuditLines;
 import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.door.WebUsers;
+import dev.kvorum.server.keyring.KeysDirectory;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -24,6 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class HttpLoginsIT extends HttpTalk {
 
@@ -144,5 +150,26 @@ class HttpLoginsIT extends HttpTalk {
     void aForeignPageCannotUseThePasswordThatABrowserRemembers() {
         String[] headers = {"Authorization", basic("shop", password("shop")), "Origin", "https://other.example"};
         assertProblem(send(client, request("POST", "/api/v1/put", "{}", headers)), 403, "bad_request", "a POST from");
+    }
+
+    @Test
+    void aCertificateLogsInAndOneOfNoUserIsNotAnonymous(@TempDir Path directory) throws Exception {
+        int tls = opened(new KeysDirectory(directory).write(0, 0).variables("boringssl"));
+        fixture.node.policy(WebUsers.ONLY_TLS);
+        var ask = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + tls + "/v1/buckets/default/keys/k"));
+        try (HttpClient shop = showing("spiffe://shop");
+                HttpClient other = showing("spiffe://other")) {
+            assertProblem(send(shop, ask.build()), 403, "forbidden", "user shop");
+            assertProblem(send(other, ask.build()), 401, "unauthenticated", "send");
+            assertProblem(send(shop, ask.copy().headers(bearer("wrong")).build()), 401, "unauthenticated", "the user");
+            assertProblem(send(shop, ask.build()), 403, "forbidden", "user shop");
+            assertProblem(send(other, ask.headers(bearer("shop")).build()), 403, "forbidden", "user shop");
+        }
+    }
+
+    private static HttpClient showing(String name) throws Exception {
+        return HttpClient.newBuilder()
+                .sslContext(KeysDirectory.client(KeysDirectory.DOORS, KeysDirectory.signed(name)))
+                .build();
     }
 }
