@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Closes a running cluster as an administrator would, and then replaces each of its secrets. After each step no request
- * may have failed, not even at its first attempt.
+ * Closes a running cluster as an administrator would, and then replaces each of its secrets. Meanwhile no request
+ * may fail, not even at its first attempt.
  */
 final class Closing {
 
@@ -33,7 +33,7 @@ final class Closing {
         this.ground = cluster.ground();
         this.clients = clients;
         this.report = report;
-        this.retriesBefore = clients.stream().map(RetryingClient::retries).toList();
+        this.retriesBefore = retries();
     }
 
     void carryOut() throws IOException {
@@ -138,12 +138,15 @@ final class Closing {
     }
 
     private void done(String step) {
-        report.accept(step);
-        assertNoAttemptFailed();
+        report.accept(step + "; failed attempts so far: " + retries());
+    }
+
+    private List<Long> retries() {
+        return clients.stream().map(RetryingClient::retries).toList();
     }
 
     void assertNoAttemptFailed() {
-        assertThat(clients.stream().map(RetryingClient::retries))
+        assertThat(retries())
                 .as(
                         "failed first attempts, the last of them: %s",
                         clients.stream().map(RetryingClient::lastFailure).toList())

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
@@ -30,6 +31,7 @@ final class RetryingClient implements AutoCloseable {
     private final LongAdder retries = new LongAdder();
     private final Map<Thread, Long> firstTrySinceNs = new ConcurrentHashMap<>();
     private final AtomicInteger retrying = new AtomicInteger();
+    private final Semaphore handshake = new Semaphore(1, true);
     private volatile @Nullable Binding binding;
     private volatile boolean keepsConnections = true;
     private volatile String lastFailure = "";
@@ -135,6 +137,22 @@ final class RetryingClient implements AutoCloseable {
 
     private RespClient connection(String host, ConcurrentLinkedDeque<RespClient> pool) throws IOException {
         Binding wanted = binding;
+        RespClient pooled = reusable(pool, wanted);
+        if (pooled != null || wanted == null) {
+            return pooled != null ? pooled : new RespClient(host, TIMEOUT);
+        }
+        // One at a time, or each slow handshake would let more requests begin one, until this JVM finishes none.
+        handshake.acquireUninterruptibly();
+        try {
+            pooled = reusable(pool, wanted);
+            return pooled != null ? pooled : RespClient.logIn(host, TIMEOUT, wanted);
+        } finally {
+            handshake.release();
+        }
+    }
+
+    private @Nullable RespClient reusable(ConcurrentLinkedDeque<RespClient> pool, @Nullable Binding wanted)
+            throws IOException {
         // With a binding the oldest goes first, so that no connection with a former one stays open unused.
         Supplier<@Nullable RespClient> next = wanted == null ? pool::pollFirst : pool::pollLast;
         for (RespClient pooled = next.get(); pooled != null; pooled = next.get()) {
@@ -143,7 +161,7 @@ final class RetryingClient implements AutoCloseable {
             }
             pooled.close();
         }
-        return wanted == null ? new RespClient(host, TIMEOUT) : RespClient.logIn(host, TIMEOUT, wanted);
+        return null;
     }
 
     /** Sends further requests over TLS, on connections that have logged in with this binding. */

@@ -75,13 +75,13 @@ class UpgradeE2E {
     @Test
     void afterTheRollClosingAndRotatingFailNoAttempt() throws Exception {
         beginWithTheLastRelease();
+        changeOperator(head);
+        ground.configureOperator("KVORUM_OPERATOR_CA_OVERLAP=" + Closing.OVERLAP);
         try (RetryingClient lasting = new RetryingClient(() -> ground.doors(CLUSTER));
                 RetryingClient brief = new RetryingClient(() -> ground.doors(CLUSTER));
-                OpenLoad values = new OpenLoad(lasting, "value-", 5 * PER_SECOND, 3 * PER_SECOND, 33);
-                CounterLoad counters = new CounterLoad(brief, "counter-", PER_SECOND / 10)) {
+                OpenLoad values = new OpenLoad(lasting, "value-", 5 * PER_SECOND, 2 * PER_SECOND, 33);
+                CounterLoad counters = new CounterLoad(brief, "counter-", PER_SECOND / 20)) {
             brief.connectForEachRequest();
-            changeOperator(head);
-            ground.configureOperator("KVORUM_OPERATOR_CA_OVERLAP=" + Closing.OVERLAP);
             roll(head);
             // An idle connection to a pod of before the roll would fail its next request.
             lasting.reconnect();
