@@ -67,7 +67,7 @@ public final class StoreOpening {
         return Workers.call(vertx, this::openUnlessClosed).compose(this::judge);
     }
 
-    private Recovery openUnlessClosed() {
+    private Recovery openUnlessClosed() throws IOException {
         if (!hasKeys) {
             new ClosedMark(store.dataDir()).requireAbsent();
         }
