@@ -143,9 +143,7 @@ class ClosedClusterE2E {
             capture.stop();
 
             assertThat(capture.contains(CARD)).as("a value in the capture").isFalse();
-            assertThat(capture.contains(binding.password()))
-                    .as("the password in the capture")
-                    .isFalse();
+            assertThat(capture.contains(binding.password())).as("the password").isFalse();
             assertThat(capture.count("tcp port 7600 and greater 1000"))
                     .as("replicated values")
                     .isGreaterThan(CARDS);

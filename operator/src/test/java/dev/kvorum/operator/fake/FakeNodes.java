@@ -129,7 +129,6 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     public NodeReport node(Door door) {
         Volume volume = reach(door);
         BootstrapDocument document = volume.document;
-
         return new NodeReport(
                 volume.id,
                 volume.pod,

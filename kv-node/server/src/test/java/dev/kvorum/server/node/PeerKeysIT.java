@@ -172,14 +172,8 @@ class PeerKeysIT {
 
     private void greetAsStrangers(int node) throws Exception {
         var volume = new VolumeId(9, 9);
-        var stranger = new Greeting(
-                "it",
-                1,
-                0,
-                0,
-                new NodeId(9, 0, 9),
-                new VolumeStart(volume, 1, 1, 0),
-                new Greeting.Witnessed(volume, 0));
+        var start = new VolumeStart(volume, 1, 1, 0);
+        var stranger = new Greeting("it", 1, 0, 0, new NodeId(9, 0, 9), start, new Greeting.Witnessed(volume, 0));
         byte[] control = Buffer.buffer()
                 .appendInt(ControlLinks.MAGIC)
                 .appendBytes(Frames.frame(new ControlMessage.Hello(stranger)::write))

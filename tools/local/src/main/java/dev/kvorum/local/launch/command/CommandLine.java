@@ -13,13 +13,15 @@ public final class CommandLine {
     private static final List<List<String>> AS_JSON =
             List.of(List.of("--output", "json"), List.of("--output=json"), List.of("-o", "json"), List.of("-ojson"));
 
+    private static final String COMMANDS = "up, down [--purge], status [--output json], logs [NAME],"
+            + " ring [--output json], members [--output json], recover [--yes],"
+            + " plan, transitions, keys, get KEY, put KEY VALUE, del KEY";
+
     private CommandLine() {}
 
     public static Command parse(List<String> words) throws MisuseException {
         if (words.isEmpty()) {
-            throw new MisuseException("which command? up, down [--purge], status [--output json], logs [NAME],"
-                    + " ring [--output json], members [--output json], recover [--yes],"
-                    + " plan, transitions, keys, get KEY, put KEY VALUE, del KEY");
+            throw new MisuseException("which command? " + COMMANDS);
         }
         List<String> rest = words.subList(1, words.size());
         return switch (words.getFirst()) {
