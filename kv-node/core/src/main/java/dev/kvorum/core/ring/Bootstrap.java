@@ -148,5 +148,6 @@ public record Bootstrap(
         Checks.require(names.contains(DEFAULT_BUCKET), "buckets", names, "add the bucket \"default\"");
         Checks.require(names.stream().distinct().count() == names.size(), "buckets", names, "use each name once");
         buckets.forEach(bucket -> bucket.requireWithin(factor));
+        buckets.forEach(bucket -> bucket.requireOwnDatabase(buckets));
     }
 }

@@ -2,6 +2,7 @@ package dev.kvorum.core.ring;
 
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import java.util.List;
 
 /**
  * A bucket: a named key space with settings of its own.
@@ -11,8 +12,18 @@ import dev.kvorum.core.wire.WireWriter;
  * @param write how many replicas a write waits for unless the request says otherwise
  * @param sloppy whether a hint that a fallback stores for an unreachable replica counts as one of the required
  *     acknowledgements
+ * @param database the number by which {@code SELECT} chooses the bucket, or {@link #NO_DATABASE}
  */
-public record BucketSettings(String name, Mode mode, Conflict conflict, Level read, Level write, boolean sloppy) {
+public record BucketSettings(
+        String name, Mode mode, Conflict conflict, Level read, Level write, boolean sloppy, int database) {
+
+    public static final int NO_DATABASE = -1;
+
+    /** How many database numbers there are, as in Redis. */
+    public static final int DATABASES = 16;
+
+    /** Ends the mode field of the binary form if a database number follows the other fields. */
+    private static final String WITH_DATABASE = " with database";
     /**
      * Written into the mode field of the binary form to mark a bucket that uses sloppy quorums. A separate field for
      * this flag would make all buckets unreadable for older builds.
@@ -22,11 +33,25 @@ public record BucketSettings(String name, Mode mode, Conflict conflict, Level re
     /** How the replicas of a shard agree on a value. */
     public enum Mode {
         /** Reads wait for R replicas and writes for W; replicas elect no leader. */
-        QUORUM;
+        QUORUM,
+
+        /** The home of each shard wins a term and orders all its requests, which makes them linearizable. */
+        LEADER;
 
         public static Mode parse(String text) {
-            Checks.require(text.equals("quorum"), "mode", text, "use quorum, the only mode of this release");
-            return QUORUM;
+            return switch (text) {
+                case "quorum" -> QUORUM;
+                case "leader" -> LEADER;
+                default -> throw new IllegalArgumentException("mode is \"" + text + "\"; use quorum or leader");
+            };
+        }
+
+        @Override
+        public String toString() {
+            return switch (this) {
+                case QUORUM -> "quorum";
+                case LEADER -> "leader";
+            };
         }
     }
 
@@ -65,6 +90,44 @@ public record BucketSettings(String name, Mode mode, Conflict conflict, Level re
                 "sloppy of bucket " + name,
                 sloppy,
                 "use false, lww needs each write on more than half of the replicas");
+        if (database != NO_DATABASE) {
+            Checks.requireRange("database of bucket " + name, database, 0, DATABASES - 1);
+        }
+        if (mode == Mode.LEADER) {
+            String of = " of leader bucket " + name;
+            Checks.require(conflict != Conflict.LWW, "conflict" + of, conflict, "use siblings, none will arise");
+            Checks.require(!sloppy, "sloppy" + of, sloppy, "use false, only replicas can decide a write");
+            Checks.require(read.equals(Level.QUORUM), "read" + of, read, "use quorum");
+            Checks.require(write.equals(Level.QUORUM), "write" + of, write, "use quorum");
+        }
+    }
+
+    /** A bucket without a database number. */
+    public BucketSettings(String name, Mode mode, Conflict conflict, Level read, Level write, boolean sloppy) {
+        this(name, mode, conflict, read, write, sloppy, NO_DATABASE);
+    }
+
+    /** A leader bucket of this name. */
+    public static BucketSettings led(String name) {
+        return new BucketSettings(name, Mode.LEADER, Conflict.SIBLINGS, Level.QUORUM, Level.QUORUM, false);
+    }
+
+    public BucketSettings withDatabase(int number) {
+        Checks.requireRange("database of bucket " + name, number, 0, DATABASES - 1);
+        return new BucketSettings(name, mode, conflict, read, write, sloppy, number);
+    }
+
+    public boolean isLed() {
+        return mode == Mode.LEADER;
+    }
+
+    public boolean hasDatabase() {
+        return database != NO_DATABASE;
+    }
+
+    /** Whether only builds that know {@link Feature#LEADERS} can read the binary form. */
+    public boolean needsLeadersLevel() {
+        return isLed() || hasDatabase();
     }
 
     /**
@@ -77,20 +140,27 @@ public record BucketSettings(String name, Mode mode, Conflict conflict, Level re
 
     public static BucketSettings read(WireReader in) {
         String name = in.getText();
-        String mode = in.getText();
+        String field = in.getText();
+        boolean hasDatabase = field.endsWith(WITH_DATABASE);
+        String mode = hasDatabase ? field.substring(0, field.length() - WITH_DATABASE.length()) : field;
         boolean sloppy = mode.equals(SLOPPY_QUORUM);
-        return new BucketSettings(
+        var settings = new BucketSettings(
                 name,
                 sloppy ? Mode.QUORUM : Mode.parse(mode),
                 Conflict.parse(in.getText()),
                 Level.parse(in.getText()),
                 Level.parse(in.getText()),
                 sloppy);
+        return hasDatabase ? settings.withDatabase(in.getByte()) : settings;
     }
 
     public void write(WireWriter out) {
-        out.putText(name).putText(sloppy ? SLOPPY_QUORUM : "quorum").putText(conflict.toString());
+        String field = (sloppy ? SLOPPY_QUORUM : mode.toString()) + (hasDatabase() ? WITH_DATABASE : "");
+        out.putText(name).putText(field).putText(conflict.toString());
         out.putText(read.toString()).putText(write.toString());
+        if (hasDatabase()) {
+            out.putByte(database);
+        }
     }
 
     /**
@@ -105,5 +175,13 @@ public record BucketSettings(String name, Mode mode, Conflict conflict, Level re
         boolean ordered = conflict != Conflict.LWW || 2 * write.of(factor) > factor;
         Checks.require(
                 ordered, "write of bucket " + name, write, "lww needs more than half of " + factor + " replicas");
+    }
+
+    /** Throws {@link IllegalArgumentException} if another of these buckets has this bucket's database number. */
+    public void requireOwnDatabase(List<BucketSettings> buckets) {
+        for (BucketSettings other : buckets) {
+            boolean isTaken = hasDatabase() && other.database == database && !other.name.equals(name);
+            Checks.require(!isTaken, "database of bucket " + name, database, "bucket " + other.name + " has it");
+        }
     }
 }

@@ -21,10 +21,13 @@ public enum Feature {
     /** A missing shard is copied as a stream into table files, and many shards move at once. */
     STREAMS(7),
     /** The authority holds users, and nodes can use TLS with each other. */
-    SECURITY(8);
+    SECURITY(8),
+
+    /** Leader buckets, database numbers, programs, idempotency keys, explanations, and homes that move by load. */
+    LEADERS(9);
 
     /** The highest feature level that this build supports. */
-    public static final int KNOWN_LEVEL = 8;
+    public static final int KNOWN_LEVEL = 9;
 
     /** The first level at which a node can report that it has finished copying or deleting a shard's data. */
     public static final int REBUILDS_LEVEL = 2;

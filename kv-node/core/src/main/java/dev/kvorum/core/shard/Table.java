@@ -34,6 +34,7 @@ public final class Table {
     private final BitSet read = new BitSet();
     private final List<Integer> lacking = new ArrayList<>(0);
     private final int weakestWrite;
+    private final boolean hasLeaderBucket;
     private final EnumSet<Feature> features;
     private final Map<Place, List<NodeId>> fallbacks = new HashMap<>();
 
@@ -56,6 +57,7 @@ public final class Table {
             }
         }
         this.weakestWrite = weakest(buckets, ring.factor());
+        this.hasLeaderBucket = buckets.stream().anyMatch(BucketSettings::isLed);
     }
 
     private static int weakest(List<BucketSettings> buckets, int factor) {
@@ -84,6 +86,16 @@ public final class Table {
         return has(Feature.FALLBACKS)
                 ? fallbacks.computeIfAbsent(new Place(shard, replica), first -> ring.fallbacksFor(shard, replica))
                 : List.of();
+    }
+
+    /** Whether the cluster has a leader bucket. Without one, it holds no elections. */
+    public boolean hasLeaderBucket() {
+        return hasLeaderBucket;
+    }
+
+    /** Whether the key is in a leader bucket. */
+    public boolean isLed(Key key) {
+        return hasLeaderBucket && knowsBucket(key) && buckets.get(key.bucket()).isLed();
     }
 
     public boolean isSloppy(Key key) {

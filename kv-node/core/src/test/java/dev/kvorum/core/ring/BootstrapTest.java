@@ -82,7 +82,7 @@ class BootstrapTest {
         refused(() -> new Ports(1, 2, 3, 4, 0), "ports.admin is 0; use 1 to 65535");
         refused(() -> new Ports(1, 2, 3, 4, 2), "ports.admin is 2; that is ports.resp, use another");
         refused(() -> Level.parse("most"), "level is \"most\"; use one, quorum, all or a number");
-        refused(() -> Mode.parse("leader"), "mode is \"leader\"; use quorum, the only mode of this release");
+        refused(() -> Mode.parse("raft"), "mode is \"raft\"; use quorum or leader");
         refused(() -> Conflict.parse("merge"), "conflict is \"merge\"; use siblings or lww");
     }
 

@@ -6,6 +6,7 @@ import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.change.Row;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ public final class CurrentRing {
     private final AuthorityState state;
     private final Ring ring;
     private final Map<String, Bucket> byName = new HashMap<>();
+    private final @Nullable Bucket[] byDatabase = new Bucket[BucketSettings.DATABASES];
     private final Bucket defaultBucket;
     private final Durability durability;
 
@@ -36,6 +38,10 @@ public final class CurrentRing {
         public String name() {
             return settings.name();
         }
+
+        public boolean isLed() {
+            return settings.isLed();
+        }
     }
 
     public CurrentRing(AuthorityState state, Ring ring) {
@@ -49,7 +55,11 @@ public final class CurrentRing {
         List<BucketSettings> buckets = state.buckets();
         for (int number = 0; number < buckets.size(); number++) {
             BucketSettings settings = buckets.get(number);
-            byName.put(settings.name(), new Bucket(number, settings, levels(settings)));
+            Bucket bucket = new Bucket(number, settings, levels(settings));
+            byName.put(settings.name(), bucket);
+            if (settings.hasDatabase()) {
+                byDatabase[settings.database()] = bucket;
+            }
         }
         Bucket found = byName.get(Bootstrap.DEFAULT_BUCKET);
         if (found == null) {
@@ -89,6 +99,17 @@ public final class CurrentRing {
     /** The bucket of this name; null if there is none. */
     public @Nullable Bucket bucket(String name) {
         return byName.get(name);
+    }
+
+    /** The bucket with this database number, or null. Number 0 is {@code default} unless another bucket has it. */
+    public @Nullable Bucket database(long number) {
+        Bucket named = number >= 0 && number < byDatabase.length ? byDatabase[(int) number] : null;
+        return named == null && number == 0 ? defaultBucket : named;
+    }
+
+    /** Whether the cluster's feature level allows the feature. */
+    public boolean has(Feature feature) {
+        return state.featureLevel() >= feature.level();
     }
 
     /**

@@ -12,7 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Reads and writes the JSON of the bootstrap document. Every field is required, exactly once, and no other is allowed.
+ * Reads and writes the JSON of the bootstrap document. Every field but a bucket's {@code database} is required,
+ * exactly once, and no other is allowed.
  */
 public final class BootstrapJson {
 
@@ -78,13 +79,14 @@ public final class BootstrapJson {
 
     /** Reads the fields of a bucket. */
     static BucketSettings bucketFields(JsonFields fields) {
-        return new BucketSettings(
+        var bucket = new BucketSettings(
                 fields.text("name"),
                 fields.parsed("mode", BucketSettings.Mode::parse),
                 fields.parsed("conflict", BucketSettings.Conflict::parse),
                 fields.parsed("read", Level::parse),
                 fields.parsed("write", Level::parse),
                 fields.bool("sloppy"));
+        return fields.has("database") ? bucket.withDatabase(fields.integer("database")) : bucket;
     }
 
     /** Writes a bootstrap document as the JSON that {@link #read} parses. */

@@ -56,11 +56,14 @@ public final class RingJson {
         for (BucketSettings bucket : buckets) {
             json.beginObject();
             json.field("name", bucket.name());
-            json.field("mode", "quorum");
+            json.field("mode", bucket.mode().toString());
             json.field("conflict", bucket.conflict().toString());
             json.field("read", bucket.read().toString());
             json.field("write", bucket.write().toString());
             json.name("sloppy").value(bucket.sloppy());
+            if (bucket.hasDatabase()) {
+                json.field("database", bucket.database());
+            }
             json.endObject();
         }
         json.endArray();

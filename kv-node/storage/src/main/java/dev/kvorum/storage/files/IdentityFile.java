@@ -21,8 +21,11 @@ public final class IdentityFile {
     /** The format of a cluster that may have users or closed doors, which an older release would open. */
     public static final int SECURITY = 4;
 
+    /** The format that may hold leader buckets with their promises and journals, and objects with receipts. */
+    public static final int LEADERS = 5;
+
     /** The newest format of the volume that this release knows. */
-    public static final int FORMAT = SECURITY;
+    public static final int FORMAT = LEADERS;
 
     /** The format of a new volume. It is raised only when the cluster uses features that need a later one. */
     private static final int FIRST = 1;

@@ -8,6 +8,7 @@ import dev.kvorum.core.authority.state.Draft;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for creating and altering buckets. A bucket keeps its number, name, mode and conflict handling for ever.
@@ -15,6 +16,12 @@ import java.util.List;
  * loss would assume more copies than earlier writes have.
  */
 final class Buckets {
+
+    private final Shards shards;
+
+    Buckets(Shards shards) {
+        this.shards = shards;
+    }
 
     static int weakestWrite(int factor, List<BucketSettings> buckets) {
         return buckets.stream()
@@ -63,10 +70,10 @@ final class Buckets {
         return keep(draft, known, settings);
     }
 
-    private static Answer keep(Draft draft, int number, BucketSettings settings) {
-        int factor = draft.charter.factor();
+    private static @Nullable Answer refusal(Draft draft, BucketSettings settings) {
         try {
-            settings.requireWithin(factor);
+            settings.requireWithin(draft.charter.factor());
+            settings.requireOwnDatabase(draft.buckets);
         } catch (IllegalArgumentException unfit) {
             return refuse(RefusalCode.BAD_REQUEST, String.valueOf(unfit.getMessage()));
         }
@@ -76,12 +83,30 @@ final class Buckets {
                     "sloppy of bucket " + settings.name() + " needs feature level " + Feature.FALLBACKS.level()
                             + ", which begins an hour after all nodes were updated; ask again then");
         }
+        if (settings.needsLeadersLevel() && draft.featureLevel < Feature.LEADERS.level()) {
+            return refuse(
+                    RefusalCode.BUILD_TOO_OLD,
+                    "mode leader and database need feature level " + Feature.LEADERS.level() + "; update all nodes");
+        }
+        return null;
+    }
+
+    private Answer keep(Draft draft, int number, BucketSettings settings) {
+        Answer refusal = refusal(draft, settings);
+        if (refusal != null) {
+            return refusal;
+        }
+        if (settings.isLed() && draft.buckets.stream().noneMatch(BucketSettings::isLed)) {
+            // New epochs abort the running sweeps. Those began without a flush, so their horizon could refuse a
+            // decided write.
+            shards.renewAll(draft);
+        }
         if (number == draft.buckets.size()) {
             draft.buckets.add(settings);
         } else {
             draft.buckets.set(number, settings);
         }
-        draft.weakestWrite = Math.min(draft.weakestWrite, settings.write().of(factor));
+        draft.weakestWrite = Math.min(draft.weakestWrite, settings.write().of(draft.charter.factor()));
         return draft.done();
     }
 
@@ -95,7 +120,10 @@ final class Buckets {
     }
 
     private static String shown(BucketSettings bucket) {
-        return "conflict " + bucket.conflict() + ", read " + bucket.read() + ", write " + bucket.write();
+        String rules = bucket.isLed()
+                ? "mode leader"
+                : "conflict " + bucket.conflict() + ", read " + bucket.read() + ", write " + bucket.write();
+        return rules + (bucket.hasDatabase() ? ", database " + bucket.database() : "");
     }
 
     private static Answer refuse(RefusalCode code, String detail) {

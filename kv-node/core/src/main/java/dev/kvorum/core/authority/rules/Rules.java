@@ -40,6 +40,7 @@ import dev.kvorum.core.authority.state.Recents;
 import dev.kvorum.core.authority.state.ShardState;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import java.util.List;
@@ -60,7 +61,7 @@ public final class Rules {
 
     private final Shards shards = new Shards();
     private final RegistrationRules registrations = new RegistrationRules(shards);
-    private final Buckets buckets = new Buckets();
+    private final Buckets buckets = new Buckets(shards);
 
     private Rules() {}
 
@@ -193,6 +194,10 @@ public final class Rules {
         draft.voters = document.voters();
         draft.buckets.addAll(document.buckets());
         draft.weakestWrite = Buckets.weakestWrite(document.factor(), document.buckets());
+        if (document.buckets().stream().anyMatch(BucketSettings::needsLeadersLevel)) {
+            // No older build can read this document, so the level shuts none out.
+            draft.featureLevel = Feature.LEADERS.level();
+        }
         return draft.done();
     }
 
