@@ -1,5 +1,6 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.command.OlderNodes;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationMessage.Detour;
 import dev.kvorum.core.lane.ReplicationMessage.Forward;
@@ -11,6 +12,7 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LongMap;
@@ -92,7 +94,7 @@ final class Forwards {
 
     void onForwarded(NodeId from, Forwarded message) {
         if (operations.get(message.id()) instanceof ForwardOperation forward && from.equals(forward.target)) {
-            end(forward, message.reply());
+            end(forward, OlderNodes.completed(forward.request, message.reply()));
         }
     }
 
@@ -207,14 +209,14 @@ final class Forwards {
     }
 
     private void send(ForwardOperation forward) {
-        ClientRequest request = forward.request;
-        var left = new ClientRequest(
-                request.key(),
-                request.operation(),
-                request.levels(),
-                request.context(),
-                request.contextHlc(),
-                here.remainingMs(forward.deadlineMs));
+        ClientRequest left = forward.request.withTimeoutMs(here.remainingMs(forward.deadlineMs));
+        if (!here.table().has(Feature.LEADERS)) {
+            if (!OlderNodes.understand(left)) {
+                end(forward, OlderNodes.TOO_OLD);
+                return;
+            }
+            left = OlderNodes.asked(left);
+        }
         long number = numbers.merge(forward.target, 1L, Long::sum);
         here.send(forward.target, new Forward(forward.id, here.session(), number, forward.detour, left));
     }

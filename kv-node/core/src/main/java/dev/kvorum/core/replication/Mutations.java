@@ -1,20 +1,23 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.command.Edit;
+import dev.kvorum.core.command.Meaning;
+import dev.kvorum.core.command.OlderNodes;
 import dev.kvorum.core.request.Achieved;
-import dev.kvorum.core.request.Change;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
-import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
+import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Limits;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.version.Version;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +35,6 @@ final class Mutations {
         record Refused(Failed failed) implements Result {}
     }
 
-    private static final byte[] NOTHING = new byte[0];
     private static final Result CONDITION_FAILED = new Result.ConditionFailed();
 
     /**
@@ -49,13 +51,7 @@ final class Mutations {
 
     /** Whether the result of the write is the same whatever object the key has now. */
     static boolean isUnconditional(Operation.Write operation) {
-        return operation.condition() instanceof Condition.None
-                && switch (operation) {
-                    case Operation.Put put -> !(put.expiry() instanceof Expiry.Keep);
-                    case Operation.Delete ignored -> true;
-                    case Operation.Expire ignored -> false;
-                    case Operation.Modify ignored -> false;
-                };
+        return Meaning.isUnconditional(operation);
     }
 
     /** Whether the time of the write's context is hours ahead, and neither the key nor the horizon has reached it. */
@@ -77,58 +73,26 @@ final class Mutations {
         }
         long nowMs = here.wallMs();
         write.judgedByMs = nowMs;
-        Sibling current = write.base.newest(nowMs);
-        if (!holds(write.operation.condition(), write.base, current, nowMs)) {
+        if (!OlderNodes.understand(write.request)) {
+            return new Result.Refused(OlderNodes.TOO_OLD);
+        }
+        Edit edit = Meaning.of(write.operation, write.key(), write.base, nowMs);
+        if (edit == null) {
             return CONDITION_FAILED;
         }
         Stamps stamps = Stamps.of(here, write);
-        long hlc = stamps.now();
-        return switch (write.operation) {
-            case Operation.Put put -> put(write, put, current, hlc);
-            case Operation.Delete ignored ->
-                written(write, Sibling.tombstone(nextDot(write), hlc, NOTHING), write.request.context());
-            case Operation.Expire expire -> expire(write, expire, current, stamps);
-            case Operation.Modify modify -> modify(write, modify, current, stamps.derived());
-        };
-    }
-
-    private Result put(WriteOperation write, Operation.Put put, @Nullable Sibling current, long hlc) {
-        long expiresAtMs = expiresAtMs(put.expiry(), current, write.judgedByMs);
-        Dot dot = nextDot(write);
-        var fresh = new Sibling(dot, put.kind(), put.contentType(), expiresAtMs, hlc, NOTHING, put.value());
-        return written(write, fresh, write.request.context());
-    }
-
-    /**
-     * Changes the expiry of the newest value, and replaces only that value. If the new expiry has passed already, the
-     * key is deleted.
-     */
-    private Result expire(WriteOperation write, Operation.Expire expire, @Nullable Sibling current, Stamps stamps) {
-        long hlc = stamps.now();
-        if (current == null) {
-            return CONDITION_FAILED;
-        }
-        long expiresAtMs = expiresAtMs(expire.expiry(), current, write.judgedByMs);
-        if (!expire.rule().allows(current.expiresAtMs(), expiresAtMs)) {
-            return CONDITION_FAILED;
-        }
-        Dot dot = nextDot(write);
-        if (expiresAtMs != 0 && expiresAtMs <= write.judgedByMs) {
-            return written(write, Sibling.tombstone(dot, hlc, NOTHING), withRead(write, current));
-        }
-        var fresh = new Sibling(
-                dot, current.kind(), current.contentType(), expiresAtMs, stamps.derived(), NOTHING, current.value());
-        return written(write, fresh, Version.EMPTY.withDot(current.dot()));
-    }
-
-    private Result modify(WriteOperation write, Operation.Modify modify, @Nullable Sibling current, long hlc) {
-        if (!(Change.of(modify, write.key().bytes().length, current) instanceof Change.Made made)) {
-            return CONDITION_FAILED;
-        }
-        long expiresAtMs = current == null ? 0 : current.expiresAtMs();
-        Dot dot = nextDot(write);
-        var fresh = new Sibling(dot, made.kind(), made.contentType(), expiresAtMs, hlc, NOTHING, made.value());
-        return written(write, fresh, withRead(write, current));
+        boolean isDerived = edit.basis() != Edit.Basis.NONE && edit.kind() != Kind.TOMBSTONE;
+        Sibling current = write.base.newest(nowMs);
+        return written(
+                write,
+                edit,
+                edit.sibling(nextDot(write), isDerived ? stamps.derived() : stamps.now()),
+                switch (edit.basis()) {
+                    case NONE -> write.request.context();
+                    case VALUE -> withRead(write, current);
+                    case COPY ->
+                        Version.EMPTY.withDot(Objects.requireNonNull(current).dot());
+                });
     }
 
     /**
@@ -154,29 +118,6 @@ final class Mutations {
         return dot;
     }
 
-    private static boolean holds(Condition condition, KvObject base, @Nullable Sibling current, long nowMs) {
-        return switch (condition) {
-            case Condition.None() -> true;
-            case Condition.Absent() -> current == null;
-            case Condition.Present() -> current != null;
-            case Condition.Matches(long digest) ->
-                base.digest() == digest && !base.live(nowMs).isEmpty();
-        };
-    }
-
-    /**
-     * When the new value expires, in milliseconds since 1970; 0 for never. A time that has passed already is kept, so
-     * that the value counts as deleted from the start.
-     */
-    private static long expiresAtMs(Expiry expiry, @Nullable Sibling current, long nowMs) {
-        return switch (expiry) {
-            case Expiry.Never() -> 0;
-            case Expiry.After(long ttlMs) -> Math.max(1, nowMs + Math.min(ttlMs, Expiry.MOST_MS));
-            case Expiry.At(long epochMs) -> Math.max(1, epochMs);
-            case Expiry.Keep() -> current == null ? 0 : current.expiresAtMs();
-        };
-    }
-
     /**
      * Builds the object and the reply for a write of the value {@code fresh}, or refuses it if the object exceeds a
      * limit.
@@ -184,13 +125,13 @@ final class Mutations {
      * @param context the version whose values are replaced; null to replace all values that this node has seen of the
      *     key
      */
-    private Result written(WriteOperation write, Sibling fresh, @Nullable Version context) {
+    private Result written(WriteOperation write, Edit edit, Sibling fresh, @Nullable Version context) {
         Version replaced = context != null && here.table().keepsLastWrite(write.key())
                 ? context.merge(write.base.version())
                 : context;
         KvObject object = replaced == null ? write.base.overwriteAll(fresh) : write.base.write(replaced, fresh);
         Failed overLimit = overLimit(write, object);
-        return overLimit != null ? new Result.Refused(overLimit) : written(write, object, fresh);
+        return overLimit != null ? new Result.Refused(overLimit) : written(write, edit, object, fresh);
     }
 
     /**
@@ -212,7 +153,7 @@ final class Mutations {
         return null;
     }
 
-    private Result written(WriteOperation write, KvObject object, Sibling fresh) {
+    private Result written(WriteOperation write, Edit edit, KvObject object, Sibling fresh) {
         Version sent = write.request.context() == null ? Version.EMPTY : write.request.context();
         Version context = object.contextAfterWrite(sent, fresh.dot());
         return new Result.Written(
@@ -221,14 +162,10 @@ final class Mutations {
                         context,
                         Math.max(fresh.hlc(), write.request.contextHlc()),
                         object.digest(),
-                        write.base,
+                        Meaning.result(write.operation, edit, write.base, write.judgedByMs),
                         write.judgedByMs,
-                        new Achieved(
-                                0,
-                                0,
-                                write.request.levels().durability(),
-                                here.entry(write.shard).epoch(),
-                                Achieved.Repair.NONE_NEEDED)));
+                        Achieved.NOTHING,
+                        here.table().has(Feature.LEADERS) ? null : write.base));
     }
 
     private static Result refused(ErrorCode code, String detail) {

@@ -12,6 +12,9 @@ import dev.kvorum.core.ring.Durability;
  */
 public record Achieved(int replicas, int zones, Durability durability, long epoch, Repair repair) {
 
+    /** Stands in a reply until the replicas have been counted. */
+    public static final Achieved NOTHING = new Achieved(0, 0, Durability.FSYNC, 0, Repair.NONE_NEEDED);
+
     /**
      * Whether the replicas that a read found in different states were brought to the same state before the client was
      * answered.

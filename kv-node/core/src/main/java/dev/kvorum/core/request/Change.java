@@ -8,9 +8,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of an {@link Operation.Modify}, such as {@code INCR}, applied to the newest live value of a key. It is
- * computed twice. The home computes it to write the new value, and answers with the object from before the write. The
- * node to which the client is connected computes it again from that object, to report the new number or length.
+ * The result of an {@link Operation.Modify}, such as {@code INCR}, applied to the newest live value of a key. The
+ * home computes it. After a failure, the door learns the reason by applying it to the object in the answer.
  */
 public sealed interface Change {
 

@@ -2,6 +2,7 @@ package dev.kvorum.core.request;
 
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Version;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The answer to a {@link ClientRequest}. */
@@ -10,8 +11,14 @@ public sealed interface ClientReply {
     /**
      * The answer to a read: the merged object of R replicas. If it has no live sibling, the client is told that the key
      * is absent.
+     *
+     * @param decidedHlc in a leader bucket, the time of the shard's last decided round; otherwise 0
      */
-    record Value(KvObject object, long nowHlcMs, Achieved achieved) implements ClientReply {}
+    record Value(KvObject object, long nowHlcMs, Achieved achieved, long decidedHlc) implements ClientReply {
+        public Value(KvObject object, long nowHlcMs, Achieved achieved) {
+            this(object, nowHlcMs, achieved, 0);
+        }
+    }
 
     /**
      * The answer to a write that W replicas hold.
@@ -19,14 +26,44 @@ public sealed interface ClientReply {
      * @param context what the client sends with its next write, to say which values that write replaces
      * @param contextHlc the timestamp to hand back with that context
      * @param digest the ETag of the state that the write left at the home
-     * @param previous the object before this write, as the home had it
-     * @param nowHlcMs the time, in milliseconds since 1970, at which values in {@code previous} count as live or
-     *     expired
+     * @param nowHlcMs the time, in milliseconds since 1970, at which the former values counted as live or expired
+     * @param before only below feature level 9: the object before this write, which nodes then send for the result
      */
-    record Written(Version context, long contextHlc, long digest, KvObject previous, long nowHlcMs, Achieved achieved)
+    record Written(
+            Version context,
+            long contextHlc,
+            long digest,
+            Result result,
+            long nowHlcMs,
+            Achieved achieved,
+            @Nullable KvObject before)
             implements ClientReply {
-        public Written with(Achieved reached) {
-            return new Written(context, contextHlc, digest, previous, nowHlcMs, reached);
+
+        /** An answer as it arrives below feature level 9. Its result is still to be computed. */
+        public Written(
+                Version context, long contextHlc, long digest, KvObject before, long nowHlcMs, Achieved achieved) {
+            this(context, contextHlc, digest, Result.NOTHING, nowHlcMs, achieved, before);
+        }
+    }
+
+    /**
+     * The answer to a {@link Operation.Program}.
+     *
+     * @param steps for each step the answer that it would get alone. If the program was aborted, only that of the step
+     *     that failed; if a watched key had changed, none
+     * @param failedStep the index of the step that aborted the program; otherwise -1
+     */
+    record Ran(End end, List<ClientReply> steps, int failedStep, Achieved achieved) implements ClientReply {
+
+        /** How a program ended. Only after {@link #DONE} has any step taken effect. */
+        public enum End {
+            DONE,
+            ABORTED,
+            WATCH_BROKEN
+        }
+
+        public Ran(End end, List<ClientReply> steps, Achieved achieved) {
+            this(end, steps, -1, achieved);
         }
     }
 
@@ -62,6 +99,7 @@ public sealed interface ClientReply {
                 case STORAGE_FULL, FENCED, POSSIBLE_LOSS -> 1_000;
                 case BAD_REQUEST, KEY_TOO_LARGE, VALUE_TOO_LARGE, BUCKET_UNKNOWN, SIBLING_LIMIT, WRONG_KIND, TIMEOUT ->
                     0;
+                case IDEMPOTENCY_MISMATCH, CROSS_SLOT, NODES_TOO_OLD -> 0;
             };
         }
     }
@@ -69,5 +107,34 @@ public sealed interface ClientReply {
     /** The failure, or null when the request succeeded. */
     default @Nullable Failed failure() {
         return this instanceof Failed failed ? failed : null;
+    }
+
+    /** In a leader bucket: the revision of the write, or of the last change of what was read; 0 if there is none. */
+    default long revision() {
+        return switch (this) {
+            case Value value -> value.object.highestHlc();
+            case Written written -> written.contextHlc;
+            case ConditionFailed unmet -> unmet.object.highestHlc();
+            case Ran ran ->
+                ran.steps.stream().mapToLong(ClientReply::revision).max().orElse(0);
+            case Failed _ -> 0;
+        };
+    }
+
+    /** This answer with the replicas that were counted for it. */
+    default ClientReply with(Achieved reached) {
+        return switch (this) {
+            case Value it -> new Value(it.object, it.nowHlcMs, reached, it.decidedHlc);
+            case Written it ->
+                new Written(it.context, it.contextHlc, it.digest, it.result, it.nowHlcMs, reached, it.before);
+            case ConditionFailed it -> new ConditionFailed(it.object, it.nowHlcMs, reached);
+            case Ran it ->
+                new Ran(
+                        it.end,
+                        it.steps.stream().map(step -> step.with(reached)).toList(),
+                        it.failedStep,
+                        reached);
+            case Failed it -> it;
+        };
     }
 }

@@ -5,11 +5,13 @@ import dev.kvorum.core.version.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation on one key, as a client asked for it.
+ * One operation, as a client asked for it. The key of a program is its first key.
  *
  * @param context the version that the client has seen of this key; null when it sent none
  * @param contextHlc the highest timestamp that the client has seen with that context, 0 without one
  * @param timeoutMs how many milliseconds are left from now until the client gives up
+ * @param id by which the home recognises a repeated write; null when the client sent none. Reads ignore it
+ * @param explain whether the client wants to know how the request was carried out
  */
 public record ClientRequest(
         Key key,
@@ -17,10 +19,25 @@ public record ClientRequest(
         Levels levels,
         @Nullable Version context,
         long contextHlc,
-        int timeoutMs) {
+        int timeoutMs,
+        @Nullable RequestId id,
+        boolean explain) {
+
+    public ClientRequest(
+            Key key, Operation operation, Levels levels, @Nullable Version context, long contextHlc, int timeoutMs) {
+        this(key, operation, levels, context, contextHlc, timeoutMs, null, false);
+    }
+
+    public ClientRequest withId(@Nullable RequestId given) {
+        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, given, explain);
+    }
+
+    public ClientRequest explained() {
+        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, id, true);
+    }
 
     /** A copy of this request with {@code leftMs} as its remaining timeout. */
     public ClientRequest withTimeoutMs(int leftMs) {
-        return new ClientRequest(key, operation, levels, context, contextHlc, leftMs);
+        return new ClientRequest(key, operation, levels, context, contextHlc, leftMs, id, explain);
     }
 }

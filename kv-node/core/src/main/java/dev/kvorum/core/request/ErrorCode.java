@@ -18,7 +18,10 @@ public enum ErrorCode {
     STORAGE_FULL("storage_full"),
     FENCED("fenced"),
     STARTING("starting"),
-    POSSIBLE_LOSS("possible_loss");
+    POSSIBLE_LOSS("possible_loss"),
+    IDEMPOTENCY_MISMATCH("idempotency_mismatch"),
+    CROSS_SLOT("cross_slot"),
+    NODES_TOO_OLD("nodes_too_old");
 
     private final String word;
 

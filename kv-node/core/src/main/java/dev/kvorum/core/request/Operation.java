@@ -1,9 +1,18 @@
 package dev.kvorum.core.request;
 
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 
-/** What to do with one key. */
+/** What to do with one key, or as a {@link Program} with several. */
 public sealed interface Operation {
+
+    /** This operation without a {@link WithPrevious} around it. */
+    default Operation plain() {
+        return this;
+    }
 
     /** Reads all siblings of the key and their version. */
     record Read() implements Operation {}
@@ -59,4 +68,53 @@ public sealed interface Operation {
      */
     @SuppressWarnings("ArrayRecordComponent") // the array is shared for speed; its identity-based equals() is unused
     record Append(byte[] tail) implements Modify {}
+
+    /** A write whose {@link Result} also carries the value that the key had, as for {@code GETSET}. */
+    record WithPrevious(Write write) implements Write {
+
+        public WithPrevious {
+            if (write instanceof WithPrevious || write instanceof Program) {
+                throw new IllegalArgumentException("only a plain write has a previous value");
+            }
+        }
+
+        @Override
+        public Condition condition() {
+            return write.condition();
+        }
+
+        @Override
+        public Operation plain() {
+            return write;
+        }
+    }
+
+    /**
+     * Steps that the home runs at once, each on the results of those before. All keys must be of one slot in a leader
+     * bucket, and the same key in a quorum bucket. It goes to the home even if it only reads, and is answered with
+     * {@link ClientReply.Ran}.
+     */
+    record Program(List<Step> steps, List<Watched> watched, OnUnmet onUnmet) implements Write {
+
+        /** What happens when the condition of a step fails. */
+        public enum OnUnmet {
+            /** The other steps take effect, as in {@code EXEC}. */
+            GO_ON,
+            /** No step takes effect. */
+            ABORT
+        }
+
+        @Override
+        public Condition condition() {
+            return Condition.NONE;
+        }
+
+        /** The keys of the steps, then the watched keys, each once. */
+        public Set<Key> keys() {
+            Set<Key> keys = new LinkedHashSet<>();
+            steps.forEach(step -> keys.add(step.key()));
+            watched.forEach(each -> keys.add(each.key()));
+            return keys;
+        }
+    }
 }

@@ -8,6 +8,8 @@ import dev.kvorum.core.version.Version;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The binary form of requests and replies, for requests that one node forwards to the node that coordinates them. */
@@ -19,11 +21,23 @@ public final class RequestCodec {
     private static final int EXPIRE = 4;
     private static final int ADD = 5;
     private static final int APPEND = 6;
+    private static final int PROGRAM = 7;
+
+    /** Marks a write that does not ask for the previous value. Below feature level 9, all writes ask for it. */
+    private static final int RESULT_ONLY = 0x80;
+
+    /** These two may stand before the operation, in this order. */
+    private static final int ID = 0x7E;
+
+    private static final int EXPLAIN = 0x7F;
 
     private static final int VALUE = 1;
     private static final int WRITTEN = 2;
     private static final int CONDITION_FAILED = 3;
     private static final int FAILED = 4;
+    private static final int DECIDED_VALUE = 5;
+    private static final int RESULT = 6;
+    private static final int RAN = 7;
 
     private RequestCodec() {}
 
@@ -32,31 +46,65 @@ public final class RequestCodec {
         request.levels().write(out);
         out.putVar(request.timeoutMs());
         writeContext(request.context(), request.contextHlc(), out);
-        writeOperation(request.operation(), out);
+        RequestId id = request.id();
+        if (id != null) {
+            id.write(out.putByte(ID));
+        }
+        if (request.explain()) {
+            out.putByte(EXPLAIN);
+        }
+        writeOperation(request.operation(), RESULT_ONLY, out);
     }
 
-    private static void writeOperation(Operation operation, WireWriter out) {
+    /**
+     * A hash of what the request does. It leaves out what may differ in a retry: levels, timeout, the context, and what
+     * {@code WATCH} saw.
+     */
+    public static long fingerprint(ClientRequest request) {
+        WireWriter out = new WireWriter();
+        request.key().write(out);
+        Operation operation = request.operation() instanceof Operation.Program program
+                ? new Operation.Program(program.steps(), List.of(), program.onUnmet())
+                : request.operation();
+        writeOperation(operation, RESULT_ONLY, out);
+        return RequestId.hash(out).getLong();
+    }
+
+    private static void writeOperation(Operation operation, int mark, WireWriter out) {
         switch (operation) {
             case Operation.Read() -> out.putByte(READ);
             case Operation.Put put -> {
-                out.putByte(PUT).putByte(put.kind().code()).putText(put.contentType());
+                out.putByte(PUT | mark).putByte(put.kind().code()).putText(put.contentType());
                 writeExpiry(put.expiry(), out);
                 writeCondition(put.condition(), out);
                 out.putBytes(put.value());
             }
-            case Operation.Delete delete -> {
-                out.putByte(DELETE);
-                writeCondition(delete.condition(), out);
-            }
+            case Operation.Delete delete -> writeCondition(delete.condition(), out.putByte(DELETE | mark));
             case Operation.Expire expire -> {
-                out.putByte(EXPIRE);
+                out.putByte(EXPIRE | mark);
                 writeExpiry(expire.expiry(), out);
                 writeCondition(expire.condition(), out);
                 expire.rule().write(out);
             }
-            case Operation.Add(long amount) -> out.putByte(ADD).putLong(amount);
-            case Operation.Append(byte[] tail) -> out.putByte(APPEND).putBytes(tail);
+            case Operation.Add(long amount) -> out.putByte(ADD | mark).putLong(amount);
+            case Operation.Append(byte[] tail) -> out.putByte(APPEND | mark).putBytes(tail);
+            case Operation.WithPrevious(Operation.Write write) -> writeOperation(write, 0, out);
+            case Operation.Program program -> writeProgram(program, out.putByte(PROGRAM));
         }
+    }
+
+    private static void writeProgram(Operation.Program program, WireWriter out) {
+        out.putVar(program.steps().size());
+        for (Step step : program.steps()) {
+            step.key().write(out);
+            writeOperation(step.operation(), RESULT_ONLY, out);
+        }
+        out.putVar(program.watched().size());
+        for (Watched watched : program.watched()) {
+            watched.key().write(out);
+            out.putLong(watched.digest()).putByte(watched.wasLive() ? 1 : 0).putVar(watched.sinceMs());
+        }
+        out.putEnum(program.onUnmet());
     }
 
     public static ClientRequest readRequest(WireReader in) {
@@ -65,13 +113,37 @@ public final class RequestCodec {
         int timeoutMs = (int) in.getVar();
         Version context = in.getByte() == 0 ? null : Version.read(in);
         long contextHlc = in.getLong();
-        return new ClientRequest(key, readOperation(in), levels, context, contextHlc, timeoutMs);
+        int tag = in.getByte();
+        RequestId id = tag == ID ? RequestId.read(in) : null;
+        tag = id == null ? tag : in.getByte();
+        boolean explain = tag == EXPLAIN;
+        tag = explain ? in.getByte() : tag;
+        Operation operation = tag == PROGRAM ? readProgram(in) : readOperation(tag, in);
+        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, id, explain);
     }
 
-    private static Operation readOperation(WireReader in) {
-        int tag = in.getByte();
+    private static Operation.Program readProgram(WireReader in) {
+        List<Step> steps = new ArrayList<>();
+        for (int left = in.getCount(4); left > 0; left--) {
+            steps.add(new Step(Key.read(in), readOperation(in.getByte(), in)));
+        }
+        List<Watched> watched = new ArrayList<>();
+        for (int left = in.getCount(4); left > 0; left--) {
+            watched.add(new Watched(Key.read(in), in.getLong(), in.getByte() != 0, in.getVar()));
+        }
+        return new Operation.Program(steps, watched, in.getEnum(Operation.Program.OnUnmet.values()));
+    }
+
+    private static Operation readOperation(int tag, WireReader in) {
+        if (tag == READ) {
+            return new Operation.Read();
+        }
+        Operation.Write write = readWrite(tag & ~RESULT_ONLY, in);
+        return (tag & RESULT_ONLY) == 0 ? new Operation.WithPrevious(write) : write;
+    }
+
+    private static Operation.Write readWrite(int tag, WireReader in) {
         return switch (tag) {
-            case READ -> new Operation.Read();
             case PUT -> {
                 Kind kind = Kind.of(in.getByte());
                 String contentType = in.getText();
@@ -93,18 +165,12 @@ public final class RequestCodec {
 
     public static void write(ClientReply reply, WireWriter out) {
         switch (reply) {
-            case ClientReply.Value value -> {
-                out.putByte(VALUE).putBytes(value.object().encode()).putLong(value.nowHlcMs());
-                writeAchieved(value.achieved(), out);
-            }
-            case ClientReply.Written written -> {
-                out.putByte(WRITTEN);
-                written.context().write(out);
-                out.putLong(written.contextHlc())
-                        .putLong(written.digest())
-                        .putBytes(written.previous().encode())
-                        .putLong(written.nowHlcMs());
-                writeAchieved(written.achieved(), out);
+            case ClientReply.Value value -> writeValue(value, out);
+            case ClientReply.Written written -> writeWritten(written, out);
+            case ClientReply.Ran ran -> {
+                out.putByte(RAN).putEnum(ran.end()).putVar(ran.steps().size());
+                ran.steps().forEach(step -> write(step, out));
+                writeAchieved(ran.achieved(), out.putVar(ran.failedStep() + 1L));
             }
             case ClientReply.ConditionFailed failed -> {
                 out.putByte(CONDITION_FAILED).putBytes(failed.object().encode()).putLong(failed.nowHlcMs());
@@ -119,22 +185,56 @@ public final class RequestCodec {
         }
     }
 
+    private static void writeValue(ClientReply.Value value, WireWriter out) {
+        out.putByte(value.decidedHlc() == 0 ? VALUE : DECIDED_VALUE);
+        writeAchieved(value.achieved(), out.putBytes(value.object().encode()).putLong(value.nowHlcMs()));
+        if (value.decidedHlc() != 0) {
+            out.putLong(value.decidedHlc());
+        }
+    }
+
+    private static void writeWritten(ClientReply.Written written, WireWriter out) {
+        KvObject before = written.before();
+        written.context().write(out.putByte(before == null ? RESULT : WRITTEN));
+        out.putLong(written.contextHlc()).putLong(written.digest());
+        if (before == null) {
+            written.result().write(out);
+        } else {
+            out.putBytes(before.encode());
+        }
+        writeAchieved(written.achieved(), out.putLong(written.nowHlcMs()));
+    }
+
+    private static ClientReply readWritten(int tag, WireReader in) {
+        Version context = Version.read(in);
+        long contextHlc = in.getLong();
+        long digest = in.getLong();
+        KvObject before = tag == WRITTEN ? KvObject.decode(in.getBytes()) : null;
+        Result result = before == null ? Result.read(in) : Result.NOTHING;
+        return new ClientReply.Written(context, contextHlc, digest, result, in.getLong(), readAchieved(in), before);
+    }
+
     public static ClientReply readReply(WireReader in) {
         int tag = in.getByte();
+        if (tag != RAN) {
+            return readReply(tag, in);
+        }
+        ClientReply.Ran.End end = in.getEnum(ClientReply.Ran.End.values());
+        List<ClientReply> steps = new ArrayList<>();
+        for (int left = in.getCount(4); left > 0; left--) {
+            steps.add(readReply(in.getByte(), in));
+        }
+        return new ClientReply.Ran(end, steps, (int) in.getVar() - 1, readAchieved(in));
+    }
+
+    private static ClientReply readReply(int tag, WireReader in) {
         return switch (tag) {
-            case VALUE -> {
+            case VALUE, DECIDED_VALUE -> {
                 KvObject object = KvObject.decode(in.getBytes());
                 long nowHlcMs = in.getLong();
-                yield new ClientReply.Value(object, nowHlcMs, readAchieved(in));
+                yield new ClientReply.Value(object, nowHlcMs, readAchieved(in), tag == VALUE ? 0 : in.getLong());
             }
-            case WRITTEN -> {
-                Version context = Version.read(in);
-                long contextHlc = in.getLong();
-                long digest = in.getLong();
-                KvObject previous = KvObject.decode(in.getBytes());
-                long nowHlcMs = in.getLong();
-                yield new ClientReply.Written(context, contextHlc, digest, previous, nowHlcMs, readAchieved(in));
-            }
+            case WRITTEN, RESULT -> readWritten(tag, in);
             case CONDITION_FAILED -> {
                 KvObject object = KvObject.decode(in.getBytes());
                 long nowHlcMs = in.getLong();

@@ -21,6 +21,12 @@ public final class Key {
             .thenComparingInt(Key::bucket)
             .thenComparing(Key::bytes, Arrays::compareUnsigned);
 
+    /** In a bucket number: bits 16 to 29 hold the slot, which then does not depend on the key's bytes. */
+    private static final int HAS_SLOT = 1 << 30;
+
+    private static final int SLOT_SHIFT = 16;
+    private static final int HIDDEN = 1 << 15;
+
     private final int bucket;
     private final byte[] bytes;
     private final int slot;
@@ -37,7 +43,7 @@ public final class Key {
         }
         this.bucket = bucket;
         this.bytes = bytes;
-        this.slot = Slots.slotOf(bytes);
+        this.slot = (bucket & HAS_SLOT) == 0 ? Slots.slotOf(bytes) : (bucket >>> SLOT_SHIFT) % Slots.COUNT;
         this.hash = 31 * Arrays.hashCode(bytes) + bucket;
     }
 
@@ -54,6 +60,21 @@ public final class Key {
         out.putVar(bucket).putBytes(bytes);
     }
 
+    /** A key in the same bucket and slot that no client can name or list, such as that of a receipt. */
+    public Key hidden(byte[] name) {
+        return new Key(HAS_SLOT | (slot << SLOT_SHIFT) | HIDDEN | baseBucket(), name);
+    }
+
+    public boolean isHidden() {
+        return (bucket & (HAS_SLOT | HIDDEN)) == (HAS_SLOT | HIDDEN);
+    }
+
+    /** The number of the bucket whose settings apply to this key. */
+    public int baseBucket() {
+        return (bucket & HAS_SLOT) == 0 ? bucket : bucket & (HIDDEN - 1);
+    }
+
+    /** The bucket number as it is stored and sent. That of a hidden key also holds its slot. */
     public int bucket() {
         return bucket;
     }

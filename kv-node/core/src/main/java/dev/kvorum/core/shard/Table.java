@@ -95,11 +95,13 @@ public final class Table {
 
     /** Whether the key is in a leader bucket. */
     public boolean isLed(Key key) {
-        return hasLeaderBucket && knowsBucket(key) && buckets.get(key.bucket()).isLed();
+        return hasLeaderBucket
+                && knowsBucket(key)
+                && buckets.get(key.baseBucket()).isLed();
     }
 
     public boolean isSloppy(Key key) {
-        return knowsBucket(key) && buckets.get(key.bucket()).sloppy();
+        return knowsBucket(key) && buckets.get(key.baseBucket()).sloppy();
     }
 
     /** Whether a shard with this number exists. Used to validate shard numbers in messages from other nodes. */
@@ -130,12 +132,12 @@ public final class Table {
     }
 
     public boolean knowsBucket(Key key) {
-        return key.bucket() >= 0 && key.bucket() < buckets.size();
+        return key.baseBucket() >= 0 && key.baseBucket() < buckets.size();
     }
 
     /** Whether the key's bucket keeps only the last of concurrent writes. */
     public boolean keepsLastWrite(Key key) {
-        return knowsBucket(key) && buckets.get(key.bucket()).conflict() == BucketSettings.Conflict.LWW;
+        return knowsBucket(key) && buckets.get(key.baseBucket()).conflict() == BucketSettings.Conflict.LWW;
     }
 
     /**
@@ -144,7 +146,8 @@ public final class Table {
      */
     public int takeOverReads(Key key, int shard) {
         return row(shard)
-                .toSeeAll(knowsBucket(key) ? buckets.get(key.bucket()).write().of(ring.factor()) : 1);
+                .toSeeAll(
+                        knowsBucket(key) ? buckets.get(key.baseBucket()).write().of(ring.factor()) : 1);
     }
 
     /**

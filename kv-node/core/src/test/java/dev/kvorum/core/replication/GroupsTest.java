@@ -99,7 +99,7 @@ class GroupsTest {
         home.acknowledgeWrites();
         assertThat(text(home.stored())).isEqualTo("15");
         for (int i = 0; i < 5; i++) {
-            assertThat(text(reply(asked.get(i), Written.class).previous())).isEqualTo("" + (10 + i));
+            assertThat(reply(asked.get(i), Written.class).result().number()).isEqualTo(11L + i);
         }
     }
 
@@ -164,7 +164,7 @@ class GroupsTest {
         home.run(200);
         assertThat(reply(hasty, ClientReply.Failed.class).outcome()).isEqualTo(Outcome.UNKNOWN);
         home.acknowledgeWrites();
-        assertThat(text(reply(patient, Written.class).previous())).isEqualTo("11");
+        assertThat(reply(patient, Written.class).result().number()).isEqualTo(12);
         home.finishOne();
         home.put("next", null);
         assertThat(text(home.stored())).isEqualTo("next");
@@ -192,7 +192,7 @@ class GroupsTest {
         home.finishOne();
         home.answerReads(home.stored());
         home.acknowledgeWrites();
-        assertThat(text(reply(third, Written.class).previous())).isEqualTo("12");
+        assertThat(reply(third, Written.class).result().number()).isEqualTo(13);
     }
 
     @Test

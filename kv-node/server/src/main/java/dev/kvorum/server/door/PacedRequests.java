@@ -68,7 +68,8 @@ public final class PacedRequests implements Requests {
     private void note(ClientReply reply) {
         switch (reply) {
             case ClientReply.Value value -> objects.note(value.object().valueBytes());
-            case ClientReply.Written written -> objects.note(written.previous().valueBytes());
+            case ClientReply.Written written -> objects.note(written.result().loadedBytes());
+            case ClientReply.Ran ran -> ran.steps().forEach(this::note);
             case ClientReply.ConditionFailed failed ->
                 objects.note(failed.object().valueBytes());
             case ClientReply.Failed failed -> {}

@@ -69,6 +69,7 @@ final class KeyExchange implements ReplySink {
         switch (reply) {
             case ClientReply.Value value -> onValue(value);
             case ClientReply.Written written -> onWritten(written);
+            case ClientReply.Ran _ -> throw new IllegalStateException("no program was sent");
             case ClientReply.ConditionFailed failed -> onConditionFailed(failed);
             case ClientReply.Failed failed -> Answers.problem(request, Problem.of(failed));
         }
@@ -124,7 +125,7 @@ final class KeyExchange implements ReplySink {
         if (puts && target.isReadable()) {
             header(ETAG, Etag.of(written.digest()));
         }
-        boolean isNew = puts && written.previous().newest(written.nowHlcMs()) == null;
+        boolean isNew = puts && !written.result().existed();
         if (isNew) {
             header(HttpHeaders.CONTENT_LENGTH, "0");
         }

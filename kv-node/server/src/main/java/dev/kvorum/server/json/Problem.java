@@ -54,7 +54,9 @@ public record Problem(int status, String code, String detail, Outcome outcome, i
         return switch (code) {
             case BAD_REQUEST -> 400;
             case BUCKET_UNKNOWN -> 404;
-            case SIBLING_LIMIT, WRONG_KIND -> 409;
+            case SIBLING_LIMIT, WRONG_KIND, NODES_TOO_OLD -> 409;
+            case IDEMPOTENCY_MISMATCH -> 422;
+            case CROSS_SLOT -> 400;
             case KEY_TOO_LARGE, VALUE_TOO_LARGE -> 413;
             case QUORUM_UNAVAILABLE, SESSION_BEHIND, POSSIBLE_LOSS, OVERLOADED, STORAGE_FULL, FENCED, STARTING -> 503;
             case TIMEOUT -> 504;

@@ -43,7 +43,8 @@ public final class RequestMeter {
                 case Operation.Put put -> PUT;
                 case Operation.Delete delete -> DELETE;
                 case Operation.Expire expire -> EXPIRE;
-                case Operation.Modify modify -> PUT;
+                case Operation.Modify _, Operation.Program _ -> PUT;
+                case Operation.WithPrevious asking -> of(asking.write());
             };
         }
     }
@@ -71,6 +72,7 @@ public final class RequestMeter {
             return switch (reply) {
                 case ClientReply.Value value -> OK;
                 case ClientReply.Written written -> OK;
+                case ClientReply.Ran ran -> ran.end() == ClientReply.Ran.End.DONE ? OK : CONDITION_FAILED;
                 case ClientReply.ConditionFailed failed -> CONDITION_FAILED;
                 case ClientReply.Failed failed -> failed.outcome() == Outcome.UNKNOWN ? UNKNOWN : NOT_APPLIED;
             };
@@ -143,7 +145,7 @@ public final class RequestMeter {
         add(ends, verb * ENDS + End.of(reply).column, 1);
         add(buckets, verb * BUCKETS + bucketOf(tookNs), 1);
         add(sumsNs, verb, tookNs);
-        if (operation instanceof Operation.Put put) {
+        if (operation.plain() instanceof Operation.Put put) {
             add(bytes, WRITTEN, put.value().length);
         } else if (operation instanceof Operation.Append append) {
             add(bytes, WRITTEN, append.tail().length);

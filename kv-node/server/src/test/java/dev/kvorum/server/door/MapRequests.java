@@ -1,11 +1,10 @@
 package dev.kvorum.server.door;
 
+import dev.kvorum.core.command.Edit;
+import dev.kvorum.core.command.Meaning;
 import dev.kvorum.core.request.Achieved;
-import dev.kvorum.core.request.Change;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.core.request.Condition;
-import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Dot;
@@ -17,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * first, so that replies come out of order.
  */
 public final class MapRequests implements Requests {
-
-    private static final byte[] NO_ID = {};
 
     private final Map<Key, KvObject> objects = new HashMap<>();
     private final Deque<Runnable> heldBack = new ArrayDeque<>();
@@ -84,16 +82,9 @@ public final class MapRequests implements Requests {
      * a sibling.
      */
     public void putConcurrently(Key key, Operation.Put put) {
-        Sibling ours = sibling(put, nowMs(), KvObject.ABSENT);
-        Dot another = new Dot(ours.dot().sequence() << 32, 1);
-        Sibling theirs = new Sibling(
-                another,
-                ours.kind(),
-                ours.contentType(),
-                ours.expiresAtMs(),
-                ours.hlc(),
-                ours.requestId(),
-                ours.value());
+        Edit edit = Objects.requireNonNull(Meaning.of(put, key, KvObject.ABSENT, nowMs()));
+        Sibling ours = sibling(edit, nowMs());
+        Sibling theirs = edit.sibling(new Dot(ours.dot().sequence() << 32, 1), ours.hlc());
         objects.merge(key, KvObject.ABSENT.write(Version.EMPTY, theirs), KvObject::merge);
     }
 
@@ -113,7 +104,7 @@ public final class MapRequests implements Requests {
         return switch (request.operation()) {
             case Operation.Read read -> new ClientReply.Value(before, nowMs, achieved);
             case Operation.Write write
-            when !holds(write, request.key(), before, nowMs) ->
+            when Meaning.of(write, request.key(), before, nowMs) == null ->
                 new ClientReply.ConditionFailed(before, nowMs, achieved);
             case Operation.Write write -> written(request, write, before, nowMs, achieved);
         };
@@ -121,73 +112,19 @@ public final class MapRequests implements Requests {
 
     private ClientReply written(
             ClientRequest request, Operation.Write write, KvObject before, long nowMs, Achieved achieved) {
-        Sibling fresh = sibling(write, nowMs, before);
+        Edit edit = Objects.requireNonNull(Meaning.of(write, request.key(), before, nowMs));
+        Sibling fresh = sibling(edit, nowMs);
         Version context = request.context();
         KvObject after = context == null ? before.overwriteAll(fresh) : before.write(context, fresh);
         objects.put(request.key(), after);
         Version shown = after.contextAfterWrite(context == null ? Version.EMPTY : context, fresh.dot());
-        return new ClientReply.Written(shown, fresh.hlc(), after.digest(), before, nowMs, achieved);
+        return new ClientReply.Written(
+                shown, fresh.hlc(), after.digest(), Meaning.result(write, edit, before, nowMs), nowMs, achieved, null);
     }
 
-    private static boolean holds(Operation.Write write, Key key, KvObject object, long nowMs) {
-        Sibling newest = object.newest(nowMs);
-        boolean possible = switch (write) {
-            case Operation.Modify modify -> Change.of(modify, key.bytes().length, newest) instanceof Change.Made;
-            case Operation.Expire expire ->
-                newest != null
-                        && expire.rule().allows(newest.expiresAtMs(), expiresAtMs(expire.expiry(), nowMs, newest));
-            case Operation.Put put -> true;
-            case Operation.Delete delete -> true;
-        };
-        return possible && holds(write.condition(), object, nowMs);
-    }
-
-    private static boolean holds(Condition condition, KvObject object, long nowMs) {
-        return switch (condition) {
-            case Condition.None none -> true;
-            case Condition.Absent absent -> object.newest(nowMs) == null;
-            case Condition.Present present -> object.newest(nowMs) != null;
-            case Condition.Matches matches -> !object.live(nowMs).isEmpty() && object.digest() == matches.digest();
-        };
-    }
-
-    private Sibling sibling(Operation.Write write, long nowMs, KvObject before) {
-        Dot dot = new Dot(7, ++sequence);
+    private Sibling sibling(Edit edit, long nowMs) {
         lastHlc = Hlc.next(nowMs, lastHlc);
-        Sibling newest = before.newest(nowMs);
-        return switch (write) {
-            case Operation.Delete delete -> Sibling.tombstone(dot, lastHlc, NO_ID);
-            case Operation.Put put -> {
-                long expiresAtMs = expiresAtMs(put.expiry(), nowMs, newest);
-                yield new Sibling(dot, put.kind(), put.contentType(), expiresAtMs, lastHlc, NO_ID, put.value());
-            }
-            case Operation.Expire expire
-            when newest == null || hasPassed(expire.expiry(), nowMs) -> Sibling.tombstone(dot, lastHlc, NO_ID);
-            case Operation.Expire expire -> {
-                long expiresAtMs = expiresAtMs(expire.expiry(), nowMs, newest);
-                yield new Sibling(
-                        dot, newest.kind(), newest.contentType(), expiresAtMs, lastHlc, NO_ID, newest.value());
-            }
-            case Operation.Modify modify -> {
-                // The key length 0 only affects the value's size limit, which holds() checked with the real length.
-                var made = (Change.Made) Change.of(modify, 0, newest);
-                long expiresAtMs = newest == null ? 0 : newest.expiresAtMs();
-                yield new Sibling(dot, made.kind(), made.contentType(), expiresAtMs, lastHlc, NO_ID, made.value());
-            }
-        };
-    }
-
-    private static boolean hasPassed(Expiry expiry, long nowMs) {
-        return !(expiry instanceof Expiry.Never) && expiresAtMs(expiry, nowMs, null) <= nowMs;
-    }
-
-    private static long expiresAtMs(Expiry expiry, long nowMs, @Nullable Sibling before) {
-        return switch (expiry) {
-            case Expiry.Never never -> 0;
-            case Expiry.After after -> nowMs + after.ttlMs();
-            case Expiry.At at -> at.epochMs();
-            case Expiry.Keep keep -> before == null ? 0 : before.expiresAtMs();
-        };
+        return edit.sibling(new Dot(7, ++sequence), lastHlc);
     }
 
     private long nowMs() {

@@ -1,7 +1,6 @@
 package dev.kvorum.sim.check;
 
 import dev.kvorum.core.request.Achieved;
-import dev.kvorum.core.request.Change;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Durability;
@@ -12,7 +11,6 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.version.Version;
 import dev.kvorum.sim.engine.Violation;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -175,7 +173,9 @@ public final class DotChecker {
         KeyLedger ledger = ledger(attempt.key());
         Issued written = find(ledger, attempt, reply);
         requireContext(attempt, reply.context(), written);
-        ledger.recognize(reply.previous());
+        if (reply.before() instanceof KvObject before) {
+            ledger.recognize(before);
+        }
         if (attempt.request().operation() instanceof Operation.Modify modify) {
             requireTold(attempt, modify, reply, written.sibling);
         }
@@ -255,14 +255,12 @@ public final class DotChecker {
     }
 
     /**
-     * Checks the answer to an increment or append. The answer carries the key's object from before the change. Applying
-     * the change to that object must give the value that the coordinator stored.
+     * Checks the answer to an increment or append. It must name the number or length that was stored.
      */
     private void requireTold(Attempt attempt, Operation.Modify modify, ClientReply.Written reply, Sibling written) {
-        Sibling newest = reply.previous().newest(reply.nowHlcMs());
-        Change told = Change.of(modify, attempt.key().bytes().length, newest);
+        long told = reply.result().number();
         Violation.unless(
-                told instanceof Change.Made made && Arrays.equals(made.value(), written.value()),
+                told == (modify instanceof Operation.Add ? Values.countOf(written.value()) : written.value().length),
                 "I15: %s wrote %s, but its client is told %s",
                 attempt,
                 written,

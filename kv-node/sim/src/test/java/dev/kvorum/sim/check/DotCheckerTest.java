@@ -3,6 +3,7 @@ package dev.kvorum.sim.check;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kvorum.core.command.OlderNodes;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -104,7 +105,8 @@ class DotCheckerTest {
     private KvObject counted(Attempt attempt, String count, long actor, KvObject base) {
         KvObject object = unanswered(attempt, count, actor, base);
         var reply = new ClientReply.Written(object.version(), 100 + attempt.number(), 0, base, 0, byTwo());
-        checker.onWritten(attempt, reply, attempt.number());
+        checker.onWritten(
+                attempt, (ClientReply.Written) OlderNodes.completed(attempt.request(), reply), attempt.number());
         return object;
     }
 

@@ -48,17 +48,15 @@ final class CounterCommands {
         modify(connection, arguments, new Operation.Add(number));
     }
 
-    /**
-     * Submits an increment or append. The key's home applies it, but answers with the previous value. This method then
-     * repeats the computation on that value, to get the result or the error for the client.
-     */
+    /** If the home cannot apply the change, it answers with the value, which tells why. */
     private void modify(RespConnection connection, Arguments arguments, Operation.Modify modify) {
         int keyBytes = arguments.key(1).length;
         keys.one(
                 connection,
                 arguments,
                 modify,
-                (object, nowMs, met) -> reply(Change.of(modify, keyBytes, object.newest(nowMs))));
+                (newest, nowMs, result) ->
+                        result != null ? Reply.number(result.number()) : reply(Change.of(modify, keyBytes, newest)));
     }
 
     private static Reply reply(Change change) {

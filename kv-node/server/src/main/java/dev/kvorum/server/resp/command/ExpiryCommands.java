@@ -72,8 +72,7 @@ final class ExpiryCommands {
             expiry = Expiries.named(option, arguments.number(3), "getex");
         } catch (Refusal refusal) {
             // Like Redis, report an invalid expiry time in GETEX only if the key has a value.
-            KeyShape shape =
-                    (object, nowMs, met) -> object.newest(nowMs) == null ? Reply.NOTHING : Reply.error(refusal.line());
+            KeyShape shape = (newest, nowMs, result) -> newest == null ? Reply.NOTHING : Reply.error(refusal.line());
             keys.one(connection, arguments, KeyCommands.READ, shape);
             return;
         }

@@ -141,7 +141,13 @@ final class KeyCommands {
 
     void one(RespConnection connection, Arguments arguments, Operation operation, KeyShape shape) {
         CurrentRing.Bucket bucket = bucket(connection);
-        connection.submit(bucket, arguments.key(1), operation, shape);
+        connection.submit(bucket, arguments.key(1), shownAs(shape, operation), shape);
+    }
+
+    private static Operation shownAs(KeyShape shape, Operation operation) {
+        return operation instanceof Operation.Write write && shape.equals(KeyShape.VALUE)
+                ? new Operation.WithPrevious(write)
+                : operation;
     }
 
     private void put(
@@ -155,7 +161,7 @@ final class KeyCommands {
         byte[] key = arguments.key(1);
         byte[] value = arguments.value(valueAt, key.length);
         Operation put = new Operation.Put(Kind.BYTES, CONTENT_TYPE, value, expiry, condition);
-        connection.submit(bucket, key, put, shape);
+        connection.submit(bucket, key, shownAs(shape, put), shape);
     }
 
     private void many(RespConnection connection, Arguments arguments, Operation operation, ManyKeysReply.Total total) {

@@ -52,9 +52,12 @@ final class KeyReply implements ReplySink {
     private Reply shaped(ClientReply answer) {
         return switch (answer) {
             case ClientReply.Failed failed -> Reply.error(ErrorLines.of(failed));
-            case ClientReply.Value value -> shape.of(value.object(), value.nowHlcMs(), KeyShape.Met.YES);
-            case ClientReply.Written written -> shape.of(written.previous(), written.nowHlcMs(), KeyShape.Met.YES);
-            case ClientReply.ConditionFailed failed -> shape.of(failed.object(), failed.nowHlcMs(), KeyShape.Met.NO);
+            case ClientReply.Value value -> shape.of(value.object().newest(value.nowHlcMs()), value.nowHlcMs(), null);
+            case ClientReply.Written written ->
+                shape.of(written.result().previous(), written.nowHlcMs(), written.result());
+            case ClientReply.ConditionFailed failed ->
+                shape.of(failed.object().newest(failed.nowHlcMs()), failed.nowHlcMs(), null);
+            case ClientReply.Ran _ -> throw new IllegalStateException("no program was sent");
         };
     }
 }

@@ -147,7 +147,11 @@ public final class ManyKeysReply extends PendingReply {
             holding.release();
         }
         Sibling newest = newest(reply);
-        live += newest == null ? 0 : 1;
+        live += newest != null
+                        || (reply instanceof ClientReply.Written it
+                                && it.result().existed())
+                ? 1
+                : 0;
         if (total == Total.VALUES) {
             values[place] = newest;
             connection.output().arrived(bytes(newest));
@@ -235,11 +239,6 @@ public final class ManyKeysReply extends PendingReply {
     }
 
     private static @Nullable Sibling newest(ClientReply reply) {
-        return switch (reply) {
-            case ClientReply.Value value -> value.object().newest(value.nowHlcMs());
-            case ClientReply.Written written -> written.previous().newest(written.nowHlcMs());
-            case ClientReply.ConditionFailed failed -> failed.object().newest(failed.nowHlcMs());
-            case ClientReply.Failed failed -> null;
-        };
+        return reply instanceof ClientReply.Value value ? value.object().newest(value.nowHlcMs()) : null;
     }
 }

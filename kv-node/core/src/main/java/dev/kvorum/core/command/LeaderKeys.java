@@ -1,0 +1,62 @@
+package dev.kvorum.core.command;
+
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Dot;
+import dev.kvorum.core.version.Hlc;
+import dev.kvorum.core.version.Kind;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of one request in a leader bucket. Each object has one sibling, whose dot is its revision, so that a merge
+ * keeps the newer of two. An expired value is deleted when it is found, or a leader with a slower clock would show it.
+ */
+final class LeaderKeys implements Draft.Keys {
+
+    final long nowMs;
+    final List<Key> missing = new ArrayList<>();
+
+    /** The tombstones of the expired values that the request has found. They are stored even if it is aborted. */
+    final Map<Key, KvObject> expired = new LinkedHashMap<>();
+
+    private final Function<Key, @Nullable KvObject> loaded;
+    private final long revision;
+
+    LeaderKeys(Function<Key, @Nullable KvObject> loaded, long revision) {
+        this.loaded = loaded;
+        this.revision = revision;
+        this.nowMs = Hlc.millis(revision);
+    }
+
+    void require(Key key) {
+        if (loaded.apply(key) == null) {
+            missing.add(key);
+        }
+    }
+
+    @Override
+    public KvObject object(Key key) {
+        KvObject object = Objects.requireNonNull(loaded.apply(key));
+        Sibling value = object.latest();
+        boolean hasExpired = value != null && value.kind() != Kind.TOMBSTONE && !value.isLive(nowMs);
+        return hasExpired ? expired.computeIfAbsent(key, _ -> holding(stamped(Edit.DELETION))) : object;
+    }
+
+    @Override
+    public Sibling stamped(Edit edit) {
+        boolean isPast = edit.expiresAtMs() != 0 && edit.expiresAtMs() <= nowMs;
+        return (isPast ? Edit.DELETION : edit).sibling(new Dot(0, revision), revision);
+    }
+
+    @Override
+    public KvObject holding(Sibling fresh) {
+        return KvObject.ABSENT.overwriteAll(fresh);
+    }
+}

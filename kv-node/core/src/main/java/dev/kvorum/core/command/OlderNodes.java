@@ -1,0 +1,55 @@
+package dev.kvorum.core.command;
+
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Result;
+import dev.kvorum.core.version.KvObject;
+
+/**
+ * Forwarding below feature level 9. There a home answers each write with the previous object, and the node that has
+ * forwarded the write computes the result from it.
+ */
+public final class OlderNodes {
+
+    /** The answer to a request for which {@link #understand} is false. */
+    public static final Failed TOO_OLD = Failed.notApplied(
+            ErrorCode.NODES_TOO_OLD, "idempotency keys and transactions need feature level 9: update all nodes");
+
+    private OlderNodes() {}
+
+    public static boolean understand(ClientRequest request) {
+        return request.operation() instanceof Operation.Read
+                || (request.id() == null && !(request.operation() instanceof Operation.Program));
+    }
+
+    /** A request that they {@link #understand}, in the form that they read. */
+    public static ClientRequest asked(ClientRequest request) {
+        Operation operation = request.operation().plain() instanceof Operation.Write write
+                ? new Operation.WithPrevious(write)
+                : request.operation();
+        return new ClientRequest(
+                request.key(),
+                operation,
+                request.levels(),
+                request.context(),
+                request.contextHlc(),
+                request.timeoutMs());
+    }
+
+    /** The reply with its result, if it has come without one. */
+    public static ClientReply completed(ClientRequest request, ClientReply reply) {
+        if (reply instanceof ClientReply.Written it
+                && it.before() instanceof KvObject before
+                && request.operation() instanceof Operation.Write write
+                && understand(request)
+                && Meaning.of(write, request.key(), before, it.nowHlcMs()) instanceof Edit edit) {
+            Result result = Meaning.result(write, edit, before, it.nowHlcMs());
+            return new ClientReply.Written(
+                    it.context(), it.contextHlc(), it.digest(), result, it.nowHlcMs(), it.achieved(), before);
+        }
+        return reply;
+    }
+}
