@@ -63,6 +63,8 @@ public record ZoneSettings(
      */
     private static final int RENDERING = 5;
 
+    private static final int KEYS_RENDERING = 5;
+
     private static final Pattern WITHOUT_ENDPOINT = Pattern.compile(".*:0\\.1\\.0(@.*)?");
 
     private static final int CLAIMS = 2;
@@ -73,8 +75,17 @@ public record ZoneSettings(
     }
 
     public static ZoneSettings of(KVClusterSpec spec, String standardImage, Users users) {
+        return of(RENDERING, spec, standardImage, users);
+    }
+
+    /** Like {@link #of}, for pods that do not mount the keys. */
+    public static ZoneSettings withoutKeys(KVClusterSpec spec, String standardImage, Users users) {
+        return of(KEYS_RENDERING - 1, spec, standardImage, users);
+    }
+
+    private static ZoneSettings of(int rendering, KVClusterSpec spec, String standardImage, Users users) {
         return new ZoneSettings(
-                RENDERING,
+                rendering,
                 Objects.requireNonNullElse(spec.image(), standardImage),
                 spec.resources(),
                 spec.config(),
@@ -214,7 +225,7 @@ public record ZoneSettings(
 
     /** Whether pods mount the Secret with the keys. Nodes that are too old for it ignore the mount. */
     public boolean mountsKeys() {
-        return rendering >= 5;
+        return rendering >= KEYS_RENDERING;
     }
 
     /** Whether pods declare the port of the single endpoint. Nodes of release 0.1.0 do not listen there. */

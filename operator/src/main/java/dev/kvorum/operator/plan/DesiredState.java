@@ -9,9 +9,11 @@ import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
+import dev.kvorum.operator.plan.keys.KeysPlan;
 import dev.kvorum.operator.plan.spec.Founding;
 import dev.kvorum.operator.plan.spec.Identity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +49,7 @@ record DesiredState(
         Identity identity = Identity.of(seen);
         var roster = new Roster(seen);
         Topology running = running(seen, identity, roster);
-        ZoneSettings wantedSettings = ZoneSettings.of(spec, site.nodeImage(), site.users());
+        ZoneSettings wantedSettings = wantedSettings(seen, site);
         Optional<BootstrapDocument> document = document(seen, identity, running, site);
         LiveSettings live = LiveSettings.of(seen, document);
         SortedMap<String, ZoneSettings> zoneSettings =
@@ -62,8 +64,23 @@ record DesiredState(
                 document.map(founding -> text(seen, founding)),
                 live.accepted(),
                 site.site());
-        return new DesiredState(
-                identity, roster, wantedSettings, document, live, blueprint, ClusterObjects.of(blueprint));
+        return new DesiredState(identity, roster, wantedSettings, document, live, blueprint, objects(seen, blueprint));
+    }
+
+    private static ZoneSettings wantedSettings(Observed seen, Site site) {
+        return KeysPlan.goesWithoutKeys(seen)
+                ? ZoneSettings.withoutKeys(seen.spec(), site.nodeImage(), site.users())
+                : ZoneSettings.of(seen.spec(), site.nodeImage(), site.users());
+    }
+
+    private static List<HasMetadata> objects(Observed seen, Blueprint blueprint) {
+        boolean needsKeys = !KeysPlan.goesWithoutKeys(seen)
+                || blueprint.zoneSettings().values().stream().anyMatch(ZoneSettings::mountsKeys);
+        return ClusterObjects.of(blueprint).stream()
+                .filter(object -> needsKeys
+                        || !(object instanceof Secret)
+                        || object.getMetadata().getName().equals(seen.cluster().adminSecret()))
+                .toList();
     }
 
     Topology running() {

@@ -5,8 +5,10 @@ import dev.kvorum.keys.Keys;
 import dev.kvorum.keys.Policy;
 import dev.kvorum.operator.desired.ClusterSecrets;
 import dev.kvorum.operator.desired.KeySet;
+import dev.kvorum.operator.observe.ClaimSeen;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
+import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
 import dev.kvorum.operator.plan.step.Reason;
@@ -35,7 +37,7 @@ public record KeysPlan(Step step, Finding finding, Optional<Duration> lookAgain)
         if (taken.isPresent()) {
             String why = "keys are neither made nor renewed while Secret " + taken.get() + " belongs to somebody else";
             return new KeysPlan(
-                    Step.done(NAME), new Finding(ConditionType.SECURE, Reason.NAME_TAKEN, why), Optional.empty());
+                    onlyTheToken(seen), new Finding(ConditionType.SECURE, Reason.NAME_TAKEN, why), Optional.empty());
         }
         var doors = new DoorCertificate(seen, lifetimes, now);
         var supplied = new UserSecrets(seen, now);
@@ -58,6 +60,26 @@ public record KeysPlan(Step step, Finding finding, Optional<Duration> lookAgain)
     public static boolean isTooOld(Observed seen, PodSeen pod) {
         Security security = Security.of(seen.spec());
         return pod.answer().lacksKeys() && (security.tls() == Security.Tls.REQUIRED || !security.anonymous());
+    }
+
+    /**
+     * Whether the cluster runs without keys, because somebody else's Secret has a name that they need. That is only for
+     * a cluster that neither asks for security nor ever had keys.
+     */
+    public static boolean goesWithoutKeys(Observed seen) {
+        return takenName(seen)
+                        .filter(name -> !name.equals(seen.cluster().adminSecret()))
+                        .isPresent()
+                && seen.spec().security() == null
+                && seen.keys().stored().isEmpty()
+                && seen.claims().stream().noneMatch(ClaimSeen::isSecured);
+    }
+
+    private static Step onlyTheToken(Observed seen) {
+        String name = seen.cluster().adminSecret();
+        return seen.secret(name).isPresent()
+                ? Step.done(NAME)
+                : Step.proceed(NAME, List.of(new Action.CreateSecret(ClusterSecrets.named(seen.cluster(), name))));
     }
 
     private static Optional<String> takenName(Observed seen) {

@@ -15,6 +15,8 @@ import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -42,6 +44,48 @@ class PeerKeysTest {
         assertThat(ground.api.get(Secret.class, "demo-keys").getData())
                 .containsOnlyKeys("policy.yaml", "peer-1.crt", "peer-1.key", "tls.crt", "tls.key", "ca.crt");
         assertReady();
+    }
+
+    @Test
+    void openClusterRunsWithoutKeysWhileTheirNameIsTaken() {
+        for (String name : List.of("demo-ca", "demo-keys")) {
+            ground = Ground.ofThree();
+            ground.api.put(somebodysSecret(name));
+            ground.runUntilIdle();
+            ground.change("image: other:1");
+            ground.runUntilIdle();
+
+            assertReady();
+            assertSecure("Unknown", "NameTaken");
+            assertThat(ground.api.all(StatefulSet.class).map(StatefulSet::toString))
+                    .hasSize(3)
+                    .allMatch(set -> set.contains("other:1") && !set.contains("demo-keys"));
+
+            ground.api.delete(Secret.class, name);
+            ground.change(NEW);
+            ground.runUntilIdle();
+            ground.nodes.keys.raiseFeatureLevel();
+            ground.runUntilIdle();
+            assertPeers(1, 1);
+        }
+    }
+
+    @Test
+    void closedClusterGetsNoPodsWhileTheNameOfItsKeysIsTaken() {
+        ground.api.put(somebodysSecret("demo-keys"));
+        ground.change(CLOSED);
+        ground.runUntilIdle();
+
+        assertThat(ground.api.all(StatefulSet.class)).isEmpty();
+    }
+
+    private static Secret somebodysSecret(String name) {
+        return new SecretBuilder()
+                .withNewMetadata()
+                .withNamespace("default")
+                .withName(name)
+                .endMetadata()
+                .build();
     }
 
     @Test
