@@ -7,7 +7,9 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.server.memory.Allowance;
 import dev.kvorum.server.thread.Clock;
+import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -203,7 +205,10 @@ public final class PeerLink {
     void write(byte[] frame, Allowance all) {
         all.add(frame.length);
         waitingBytes.addAndGet(frame.length);
-        writing.socket().write(Buffer.buffer(frame)).onComplete(written -> {
+        var socket = (NetSocketInternal) writing.socket();
+        // TLS and the kernel both need direct memory, and would copy a buffer of Vert.x once more.
+        ByteBuf direct = socket.channelHandlerContext().alloc().directBuffer(frame.length);
+        socket.writeMessage(direct.writeBytes(frame)).onComplete(written -> {
             waitingBytes.addAndGet(-frame.length);
             all.add(-frame.length);
         });
