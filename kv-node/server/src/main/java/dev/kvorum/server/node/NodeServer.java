@@ -128,12 +128,12 @@ public final class NodeServer {
     }
 
     private void keepRereadingKeys() {
+        var mark = new ClosedMark(config.node().dataDir());
         vertx.setPeriodic(REREAD_MS, due -> {
             if (rereading.isComplete()) {
                 rereading = Workers.call(vertx, () -> {
                     config.doors().keyring().reread();
-                    new ClosedMark(config.node().dataDir())
-                            .follow(config.doors().policy());
+                    mark.follow(config.doors().policy());
                     return true;
                 });
             }

@@ -6,12 +6,23 @@ import dev.kvorum.storage.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A file in the data directory that exists while the policy is closed. A node that has lost its keys directory, for
  * example under an older operator, would serve its replicas to everybody; with the mark it does not start.
  */
-public record ClosedMark(Path dataDir) {
+public final class ClosedMark {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClosedMark.class);
+
+    private final Path dataDir;
+    private volatile boolean hasFailed;
+
+    public ClosedMark(Path dataDir) {
+        this.dataDir = dataDir;
+    }
 
     /** Throws {@link SetUpException} if the volume is marked. For a node without a keys directory. */
     public void requireAbsent() {
@@ -21,8 +32,22 @@ public record ClosedMark(Path dataDir) {
         }
     }
 
-    /** Sets or removes the mark. Blocks; fails while the data directory is not made yet. */
-    public void follow(Policy policy) throws IOException {
+    /** Sets or removes the mark, once the data directory is made. Blocks. */
+    public void follow(Policy policy) {
+        try {
+            if (Files.isDirectory(dataDir)) {
+                write(policy);
+            }
+            hasFailed = false;
+        } catch (IOException failed) {
+            if (!hasFailed) {
+                LOG.warn("{} cannot be changed, and is tried again: {}", file(), failed.toString());
+            }
+            hasFailed = true;
+        }
+    }
+
+    private void write(Policy policy) throws IOException {
         if (!policy.isClosed()) {
             Files.deleteIfExists(file());
         } else if (!Files.exists(file())) {
