@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Comparator;
@@ -56,7 +57,9 @@ public final class KeyFiles {
                     .sorted(Comparator.comparing(Keys.POLICY::equals))
                     .toList()) {
                 Path written = Files.write(
-                        Files.createTempFile(directory, ".new", ""), Objects.requireNonNull(files.get(name)));
+                        Files.createTempFile(directory, ".new", ""),
+                        Objects.requireNonNull(files.get(name)),
+                        StandardOpenOption.SYNC);
                 Files.move(written, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
             }
             for (Path file : used(directory)) {
