@@ -56,7 +56,7 @@ class UpgradeE2E {
         try (RetryingClient client = new RetryingClient(() -> ground.doors(CLUSTER));
                 OpenLoad values = new OpenLoad(client, "value-", 5 * PER_SECOND, PER_SECOND, 30);
                 CounterLoad counters = new CounterLoad(client, "counter-", PER_SECOND / 5);
-                KeyLives lives = new KeyLives(client, ground.doors(CLUSTER).getFirst(), PER_SECOND / 20)) {
+                KeyLives lives = new KeyLives(client, ground.doors(CLUSTER).getFirst(), PER_SECOND / 10)) {
             for (Release next : IS_LARGE ? List.of(head, last) : List.of(head)) {
                 changeOperator(next);
                 roll(head);
@@ -79,7 +79,7 @@ class UpgradeE2E {
         ground.configureOperator("KVORUM_OPERATOR_CA_OVERLAP=" + Closing.OVERLAP);
         try (RetryingClient lasting = new RetryingClient(() -> ground.doors(CLUSTER));
                 RetryingClient brief = new RetryingClient(() -> ground.doors(CLUSTER));
-                OpenLoad values = new OpenLoad(lasting, "value-", 5 * PER_SECOND, 2 * PER_SECOND, 33);
+                OpenLoad values = new OpenLoad(lasting, "value-", 5 * PER_SECOND, 3 * PER_SECOND, 33);
                 CounterLoad counters = new CounterLoad(brief, "counter-", PER_SECOND / 20)) {
             brief.connectForEachRequest();
             roll(head);
