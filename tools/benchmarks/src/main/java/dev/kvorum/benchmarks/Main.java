@@ -57,7 +57,11 @@ public final class Main implements Callable<Integer> {
     @Mixin
     private CopyOptions copy = new CopyOptions();
 
-    @Option(names = "--ops", split = ",", defaultValue = "put,get,mixed", description = "put, get, mixed")
+    @Option(
+            names = "--ops",
+            split = ",",
+            defaultValue = "put,get,mixed",
+            description = "put, get, mixed, or hot: reads, half of them of one key")
     private List<String> operations = List.of();
 
     @Option(names = "--outstanding", split = ",", defaultValue = "256", description = "requests on their way at once")

@@ -25,6 +25,8 @@ final class Subject {
 
     private static final String VALKEY = "valkey";
     private static final String OPEN = "open";
+    private static final String QUORUM = "quorum";
+    private static final String ETCD = "etcd";
     private static final List<String> TARGETS = List.of("kvorum", "redis", "redis-fsync", "etcd", "cassandra", VALKEY);
     private static final List<String> LIBRARIES = List.of("vertx-redis", "jedis", "jedis-pipeline");
     private static final int LEAST_NODES = 3;
@@ -67,6 +69,9 @@ final class Subject {
     @Option(names = "--closed", description = "uses TLS between the nodes, and requires TLS and a user at the doors")
     private boolean isClosed;
 
+    @Option(names = "--leader", description = "sends the load to a leader bucket")
+    private boolean isLeader;
+
     @Option(names = "--read", description = "replicas that a read consults: quorum (default) or one")
     private String read = "quorum";
 
@@ -83,10 +88,10 @@ final class Subject {
 
     @Option(
             names = "--against",
-            paramLabel = "JAR|valkey|open",
+            paramLabel = "JAR|valkey|etcd|open|quorum",
             description =
-                    "also starts a cluster from this server jar of another build, or Valkey, measures both in turn,"
-                            + " and prints the ratios; open compares --closed with an open cluster of the same build")
+                    "also starts a cluster from this server jar of another build, Valkey or etcd, measures both in"
+                            + " turn, and prints the ratios; open and quorum are this build without --closed or --leader")
     private @Nullable Path against;
 
     @Option(
@@ -110,9 +115,14 @@ final class Subject {
                 "--read one needs a cluster that the bench starts: kvorum, etcd or cassandra");
         checkCluster();
         checkClient();
-        require(isClosed || !isAgainstOpen(), "--against open needs --closed");
+        require(isClosed || !isAgainst(OPEN), "--against open needs --closed");
         require(!isClosed || startsKvorum(), "--closed is only for Kvorum nodes that the bench starts");
         require(!isClosed || (library == null && !isCold), "--closed takes neither --library nor --cold");
+        require(isLeader || !isAgainst(QUORUM), "--against quorum needs --leader");
+        require(!isLeader || startsKvorum(), "--leader is only for Kvorum nodes that the bench starts");
+        require(
+                !isLeader || (!isClosed && !isCold && readLevel() == ReadLevel.QUORUM),
+                "--leader takes no --closed, --cold or --read one");
     }
 
     private void checkCluster() {
@@ -121,7 +131,7 @@ final class Subject {
                 "--nodes, --loops and --jar take neither --server nor another --target than kvorum");
         require(startsKvorum() || !hasDefaultJit, "--default-jit is only for Kvorum nodes that the bench starts");
         require(startsKvorum() || against == null, "--against is only for Kvorum nodes that the bench starts");
-        require(!isCold || (startsKvorum() && !isAgainstValkey()), "--cold compares only builds of Kvorum");
+        require(!isCold || (startsKvorum() && !isAgainstOtherStore()), "--cold compares only builds of Kvorum");
         require(nodes == null || (nodes >= LEAST_NODES && nodes <= MOST_NODES), "--nodes is 3 to 30");
         require(loops == null || (loops >= 1 && loops <= MOST_LOOPS), "--loops is 1 to 64");
     }
@@ -151,7 +161,10 @@ final class Subject {
 
     void checkCopy() {
         require(!isClosed, "--copy takes no --closed");
-        require(startsKvorum() && !isAgainstValkey(), "--copy compares only builds of Kvorum that the bench starts");
+        require(!isLeader, "--copy takes no --leader");
+        require(
+                startsKvorum() && !isAgainstOtherStore(),
+                "--copy compares only builds of Kvorum that the bench starts");
         require(
                 nodes == null && client == null && library == null && !isHttp && !isCold,
                 "--copy takes no --nodes, --client, --library, --http or --cold");
@@ -161,8 +174,8 @@ final class Subject {
     /** Fails at once if {@code --against} names no file, which would otherwise show only after a long run. */
     void checkOtherJar() {
         require(
-                against == null || isAgainstValkey() || isAgainstOpen() || Files.isRegularFile(against),
-                "--against takes valkey, open or a server's jar, and there is no file at " + against);
+                against == null || !isAgainstJar() || Files.isRegularFile(against),
+                "--against takes valkey, etcd, open, quorum or a server's jar, and there is no file at " + against);
     }
 
     void checkFailingLogins() {
@@ -183,8 +196,15 @@ final class Subject {
             case "etcd" -> EtcdCluster.start();
             case "cassandra" -> CassandraCluster.start(home(), cassandraJava);
             case VALKEY -> ValkeyCluster.start();
-            default -> isClosed ? KvorumCluster.startClosed(shape(home())) : startOwnBuild();
+            default -> startKvorum();
         };
+    }
+
+    private Servers startKvorum() {
+        if (isLeader) {
+            return KvorumCluster.startLed(shape(home()));
+        }
+        return isClosed ? KvorumCluster.startClosed(shape(home())) : startOwnBuild();
     }
 
     KvorumCluster startOwnBuild() {
@@ -203,7 +223,7 @@ final class Subject {
                 Objects.requireNonNullElse(nodes, LEAST_NODES),
                 loops,
                 read,
-                hasDefaultJit && (against == null || isAgainstValkey() || isAgainstOpen()));
+                hasDefaultJit && !isAgainstJar());
     }
 
     boolean hasOtherBuild() {
@@ -217,11 +237,14 @@ final class Subject {
     /** Starts what the option {@code --against} names, as a second cluster. Returns null without that option. */
     @Nullable
     Servers startOther() {
-        return against == null ? null : isAgainstValkey() ? ValkeyCluster.start() : startOtherBuild();
+        if (isAgainst(ETCD)) {
+            return EtcdCluster.start();
+        }
+        return against == null ? null : isAgainst(VALKEY) ? ValkeyCluster.start() : startOtherBuild();
     }
 
     KvorumCluster startOtherBuild() {
-        if (isAgainstOpen()) {
+        if (!isAgainstJar()) {
             return KvorumCluster.startSecond(shape(home()));
         }
         int size = Objects.requireNonNullElse(nodes, LEAST_NODES);
@@ -230,12 +253,15 @@ final class Subject {
     }
 
     String otherName() {
-        return isAgainstValkey() ? VALKEY : isAgainstOpen() ? OPEN : Comparison.OTHER_BUILD;
+        return isAgainstJar() ? Comparison.OTHER_BUILD : String.valueOf(against);
     }
 
     /** The client for {@link #startOther}. Valkey gets as many connections as Kvorum's client has to all nodes. */
     Client otherClient(Clients clients, int outstanding) {
-        if (!isAgainstValkey()) {
+        if (isAgainst(ETCD)) {
+            return clients.etcd(readLevel());
+        }
+        if (!isAgainst(VALKEY)) {
             return client(clients, outstanding);
         }
         return clients.valkey(
@@ -300,12 +326,16 @@ final class Subject {
         return server == null && target.equals(VALKEY);
     }
 
-    private boolean isAgainstValkey() {
-        return Path.of(VALKEY).equals(against);
+    private boolean isAgainst(String name) {
+        return Path.of(name).equals(against);
     }
 
-    private boolean isAgainstOpen() {
-        return Path.of(OPEN).equals(against);
+    private boolean isAgainstOtherStore() {
+        return isAgainst(VALKEY) || isAgainst(ETCD);
+    }
+
+    private boolean isAgainstJar() {
+        return against != null && !isAgainstOtherStore() && !isAgainst(OPEN) && !isAgainst(QUORUM);
     }
 
     /** The connections of the Java client to each node; 0 if it is not used. */

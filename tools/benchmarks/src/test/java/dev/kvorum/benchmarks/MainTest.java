@@ -86,6 +86,8 @@ class MainTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --against open                              | --against open needs --closed
+            --against quorum                            | --against quorum needs --leader
+            --closed --leader                           | --leader takes no --closed
             --closed --server 127.0.0.1:1               | --closed is only for Kvorum nodes that the bench starts
             --closed --library jedis                    | --closed takes neither
             --closed --cold                             | --closed takes neither

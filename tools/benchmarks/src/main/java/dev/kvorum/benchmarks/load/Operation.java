@@ -7,14 +7,17 @@ public enum Operation {
     PUT,
     GET,
     /** Half writes and half reads, drawn at random. */
-    MIXED;
+    MIXED,
+    /** Reads, half of them of one key. */
+    HOT;
 
     public static Operation parse(String word) {
         return switch (word) {
             case "put" -> PUT;
             case "get" -> GET;
             case "mixed" -> MIXED;
-            default -> throw new IllegalArgumentException("--ops takes get, put and mixed, not \"" + word + '"');
+            case "hot" -> HOT;
+            default -> throw new IllegalArgumentException("--ops takes get, put, mixed and hot, not \"" + word + '"');
         };
     }
 

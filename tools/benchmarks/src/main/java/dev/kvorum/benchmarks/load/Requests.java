@@ -36,7 +36,7 @@ public final class Requests {
     /** Appends the next request of the workload to the buffer. Returns whether the request is a read. */
     boolean next() {
         boolean read = drawIsRead();
-        int key = random.nextInt(workload.keys());
+        int key = drawNumber();
         if (read) {
             get(key);
         } else {
@@ -47,7 +47,7 @@ public final class Requests {
 
     public boolean drawIsRead() {
         return switch (workload.operation()) {
-            case GET -> true;
+            case GET, HOT -> true;
             case PUT -> false;
             case MIXED -> random.nextBoolean();
         };
@@ -55,7 +55,11 @@ public final class Requests {
 
     /** A random key, for a client that encodes its own commands. */
     public byte[] drawKey() {
-        return key(random.nextInt(workload.keys()));
+        return key(drawNumber());
+    }
+
+    private int drawNumber() {
+        return workload.operation() == Operation.HOT && random.nextBoolean() ? 0 : random.nextInt(workload.keys());
     }
 
     public static byte[] key(int number) {

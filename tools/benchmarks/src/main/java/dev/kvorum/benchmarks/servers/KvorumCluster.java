@@ -73,6 +73,11 @@ public final class KvorumCluster implements Servers {
         return start(shape, "127.8.0.", KvorumCluster::foundClosed);
     }
 
+    /** Like {@link #start(Shape)}, but the default bucket is a leader bucket. */
+    public static Servers startLed(Shape shape) {
+        return start(shape, "127.8.0.", cluster -> cluster.foundIn("leader"));
+    }
+
     /** Starts a cluster on other addresses than {@link #start(Shape)}, so that both can run at the same time. */
     public static KvorumCluster startSecond(Shape shape) {
         return start(shape, "127.8.4.", KvorumCluster::found);
@@ -87,10 +92,15 @@ public final class KvorumCluster implements Servers {
     }
 
     private KvorumCluster found() {
+        return foundIn("quorum");
+    }
+
+    private KvorumCluster foundIn(String mode) {
         IntStream.range(0, shape.nodes()).forEach(this::startNode);
         List<JsonObject> nodes =
                 IntStream.range(0, shape.nodes()).mapToObj(this::awaitIdentity).toList();
         document = document(nodes, shape.read());
+        document.getJsonArray("buckets").getJsonObject(0).put("mode", mode);
         IntStream.range(0, shape.nodes()).forEach(node -> admin.found(node, document));
         int level = FeatureLevel.knownTo(shape.jar());
         for (int node = 0; node < shape.nodes(); node++) {
