@@ -1,0 +1,56 @@
+package dev.kvorum.core.lane;
+
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/** What the other protocols of a lane need of leader mode. All calls, in both directions, happen within a step. */
+public interface Leading {
+    /** A client request for a leader bucket. Its coordinator answers it at the deadline, if the leader has not. */
+    interface Call {
+        ClientRequest request();
+
+        boolean isAnswered();
+
+        /** From now on the request may take effect, so a timeout is {@code unknown}. */
+        void onJournaled();
+
+        /** Does nothing if the request has its answer. */
+        void answer(ClientReply reply);
+
+        /** Lets a request that has had no effect, and will have none, begin again at the present home. */
+        void routeAnew();
+    }
+
+    /** Hears what this node decides as a leader. It may call {@link #flush}. */
+    interface Listener {
+        /**
+         * The newest object of each key that has changed since the last call, hidden keys included, in no order. The
+         * first call of a term has the adopted objects. All later changes have revisions above {@code time}.
+         */
+        void onDecided(int shard, long time, List<StoredObject> objects);
+
+        void onTermEnded(int shard);
+    }
+
+    /** Whether this node leads the shard, or stands for election. Another node may have won a later term. */
+    boolean leads(int shard);
+
+    /** Carries out a request for a shard that this node {@link #leads}. */
+    void take(int shard, Call call);
+
+    /**
+     * Gets a round decided and its objects published, and then tells that round's time. Each write up to that revision,
+     * or a newer one of its key, is then in the stores of a majority. Writes of earlier terms need not be in this
+     * node's. The result is empty if this node does not lead the shard, stops leading it, or needs over five seconds.
+     */
+    void flush(int shard, Consumer<OptionalLong> done);
+
+    void listen(Listener listener);
+
+    /** Whether this replica must still get a journal of the shard's present epoch before it may become complete. */
+    boolean lacksJournal(int shard);
+}
