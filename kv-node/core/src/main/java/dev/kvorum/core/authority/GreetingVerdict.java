@@ -28,4 +28,9 @@ public sealed interface GreetingVerdict {
      * give up its vote and its data, and start over on a new volume.
      */
     record OwnAmnesia(String detail) implements GreetingVerdict {}
+
+    /** Whether this node relies on the other's messages. */
+    default boolean isAccepted() {
+        return this instanceof Welcome || this instanceof Behind;
+    }
 }

@@ -88,6 +88,7 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
             case Registered(Answer.Registered answer) -> onRegistered(answer.node(), out);
             case Waits(RefusalCode code, String reason) -> onWaits(code, reason, out);
             case Refused(RefusalCode code, String detail) -> onRefused(code, detail, out);
+            case EnrolmentInput.Retired(NodeId node) -> onRetired(node, out);
             case Forgotten(String what) -> end(what, new Forsake(what), out);
             case WordOfOthers(GreetingVerdict verdict) -> onWordOfOthers(verdict, out);
             case Recovered(long next) -> end("becomes the first of generation " + next, new Supersede(next), out);
@@ -95,6 +96,10 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
     }
 
     private void onDecided(Ring ring, AuthorityState state, Consumer<? super EnrolmentEffect> out) {
+        if (state.isRetired(self)) {
+            onRetired(self, out);
+            return;
+        }
         boolean ofThisGroup = state.charter().generation() == generation;
         if (!ofThisGroup || (volume == Volume.ANEW && !state.isCurrent(self, volumeId))) {
             return;
@@ -102,6 +107,7 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
         if (!joined && !past.states().isEmpty() && endsForLeftovers(ring, state, out)) {
             return;
         }
+        out.accept(new ToNode(new NodeInput.Rebuilds(state.rebuilds(self))));
         out.accept(joined ? new Adopt(ring, state) : new Join(ring, state));
         if (!joined && registered && volume == Volume.ANEW) {
             out.accept(new Known());
@@ -166,10 +172,21 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
     }
 
     private void onRefused(RefusalCode code, String detail, Consumer<? super EnrolmentEffect> out) {
-        if (code == RefusalCode.OLD_COPY || code == RefusalCode.VOLUME_LOST) {
+        if (code == RefusalCode.NODE_RETIRED) {
+            onRetired(self, out);
+        } else if (code == RefusalCode.OLD_COPY || code == RefusalCode.VOLUME_LOST) {
             end(detail, new Forsake(detail), out);
         } else {
             end(code.word() + ": " + detail, new Stay(), out);
+        }
+    }
+
+    private void onRetired(NodeId node, Consumer<? super EnrolmentEffect> out) {
+        if (node.equals(self)) {
+            out.accept(new ToNode(new NodeInput.Retired()));
+            out.accept(new EnrolmentEffect.FallSilent());
+            End end = registered ? new EnrolmentEffect.KeepRetirement() : new EnrolmentEffect.StartOver();
+            end(RefusalCode.NODE_RETIRED.word() + ": it has left the cluster, and can be stopped", end, out);
         }
     }
 

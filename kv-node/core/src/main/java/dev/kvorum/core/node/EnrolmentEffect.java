@@ -28,6 +28,9 @@ public sealed interface EnrolmentEffect {
      */
     record Known() implements EnrolmentEffect {}
 
+    /** The node is retired: stop gossiping, and close the links once the requests in flight have had time to end. */
+    record FallSilent() implements EnrolmentEffect {}
+
     /** Propose the command that records the new generation after a recovery by force. */
     record ProposeRecovery(long generation) implements EnrolmentEffect {}
 
@@ -41,8 +44,8 @@ public sealed interface EnrolmentEffect {
     record KeepLeftovers(Leftovers leftovers, String why) implements End {}
 
     /**
-     * The process no longer takes part in the authority. Except after {@link Stay}, it exits once the reason is written
-     * to disk.
+     * The process no longer takes part in the authority. Except after {@link Stay} and {@link KeepRetirement}, it exits
+     * once the reason is written to disk.
      */
     sealed interface End extends EnrolmentEffect {}
 
@@ -63,4 +66,10 @@ public sealed interface EnrolmentEffect {
      * process keeps running, so that its API can report the reason.
      */
     record Stay() implements End {}
+
+    /** Record the retirement, so that the next process begins as a new node. This one runs until it is stopped. */
+    record KeepRetirement() implements End {}
+
+    /** The node was retired before this process registered. Record that and exit, to begin as a new node. */
+    record StartOver() implements End {}
 }

@@ -4,6 +4,7 @@ import dev.kvorum.core.authority.GreetingVerdict;
 import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 
 /** The inputs of {@link Enrolment}. They come from the authority, from other nodes, and from the local disk. */
@@ -47,4 +48,7 @@ public sealed interface EnrolmentInput {
      * @param generation the one that the recovery has begun
      */
     record Recovered(long generation) implements EnrolmentInput {}
+
+    /** An accepted peer says that this node is retired. It may mean a former node at this address. */
+    record Retired(NodeId node) implements EnrolmentInput {}
 }

@@ -1,8 +1,12 @@
 package dev.kvorum.core.node;
 
+import dev.kvorum.core.authority.command.Start;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.RingNode;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The information that an empty node needs to join a running cluster. It holds no ring: the node gets that from the
@@ -18,5 +22,16 @@ public record Invitation(Bootstrap document, long generation, List<RingNode> nod
         if (nodes.isEmpty() || generation < document.generation()) {
             throw new IllegalArgumentException("the invitation has no nodes or a wrong generation; send it unchanged");
         }
+    }
+
+    /** The invitation that this process can give; null unless its state lists it as a member. */
+    public static @Nullable Invitation by(Start self, Bootstrap document, AuthorityState state) {
+        List<RingNode> nodes = state.nodes().values().stream()
+                .filter(NodeEntry::isCurrent)
+                .map(NodeEntry::node)
+                .toList();
+        return state.isCurrent(self.node().id(), self.volume().volume())
+                ? new Invitation(document, self.generation(), nodes)
+                : null;
     }
 }

@@ -21,9 +21,11 @@ final class MemberSteps {
 
     /**
      * The next change to the Raft group's members. First the future voters are added as learners. Then members whose
-     * node has a new volume are removed, because their Raft log is gone, and the future voters are promoted. Then
-     * unwanted nodes are removed, and after them the voters that should become learners. Last, the missing learners are
-     * added. A voter thus becomes a learner by leaving and joining again, because there is no change that demotes it.
+     * node has a new volume are removed, because their Raft log is gone, and the missing learners are added. Then the
+     * future voters are promoted, unwanted nodes are removed, and last the voters that should become learners. Such a
+     * voter leaves and joins again, because there is no change that demotes it.
+     *
+     * <p>A promotion waits for as long as its node is down. A learner that came after it would get no ring meanwhile.
      *
      * <p>Unwanted nodes may be dead. They are removed before live voters, because otherwise the remaining voters could
      * lose their majority.
@@ -36,10 +38,10 @@ final class MemberSteps {
         all.addAll(learners);
         ConfigurationChange step = join(now, voters);
         step = step != null ? step : leave(now, id -> isReplaced(id, all));
+        step = step != null ? step : join(now, learners);
         step = step != null ? step : promote(now, voters);
         step = step != null ? step : leave(now, id -> !all.contains(id));
-        step = step != null ? step : leave(now, id -> now.isVoter(id) && !voters.contains(id));
-        return step != null ? step : join(now, learners);
+        return step != null ? step : leave(now, id -> now.isVoter(id) && !voters.contains(id));
     }
 
     private static @Nullable ConfigurationChange join(Configuration now, SortedSet<ReplicaId> wanted) {

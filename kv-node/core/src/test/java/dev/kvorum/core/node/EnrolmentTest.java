@@ -86,6 +86,24 @@ class EnrolmentTest {
         assertThat(effects).isEmpty();
     }
 
+    @Test
+    void aMemberThatIsRetiredFallsSilentAndKeepsRunning() {
+        take(known(SELF));
+        take(new EnrolmentInput.Retired(new NodeId(2, 0, 0)));
+        assertThat(effects).as("news for a former node at this address").isEmpty();
+
+        take(new EnrolmentInput.Retired(SELF));
+        assertThat(effects)
+                .startsWith(new EnrolmentEffect.ToNode(new NodeInput.Retired()), new EnrolmentEffect.FallSilent())
+                .endsWith(new EnrolmentEffect.KeepRetirement());
+    }
+
+    @Test
+    void aNodeThatWasRetiredWhileItWasDownStartsOver() {
+        take(new EnrolmentInput.Refused(RefusalCode.NODE_RETIRED, "long ago"));
+        assertThat(effects).endsWith(new EnrolmentEffect.StartOver());
+    }
+
     private void requireEnd(String why, EnrolmentEffect end) {
         assertThat(effects).containsExactly(new EnrolmentEffect.ToNode(new NodeInput.Fenced(why)), end);
         assertThat(enrolment.hasEnded()).isTrue();

@@ -53,4 +53,10 @@ class MemberStepsTest {
                         new ConfigurationChange.Promote(id(4)),
                         new ConfigurationChange.Remove(id(3)));
     }
+
+    @Test
+    void aLearnerDoesNotWaitForThePromotionOfNodesThatMayBeDown() {
+        assertThat(steps(new Configuration(ids(1), ids(2, 3)), ids(1, 2, 3), ids(4)))
+                .startsWith(new ConfigurationChange.AddLearner(id(4)));
+    }
 }

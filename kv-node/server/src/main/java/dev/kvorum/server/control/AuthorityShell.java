@@ -1,5 +1,6 @@
 package dev.kvorum.server.control;
 
+import dev.kvorum.core.authority.Authority;
 import dev.kvorum.core.authority.AuthorityEffect;
 import dev.kvorum.core.authority.AuthorityInput;
 import dev.kvorum.core.authority.AuthorityMessage;
@@ -8,7 +9,6 @@ import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.state.AuthorityState;
-import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.core.consensus.Role;
 import dev.kvorum.core.consensus.log.Damage;
 import dev.kvorum.core.consensus.log.ReplicaId;
@@ -17,6 +17,7 @@ import dev.kvorum.core.node.AuthorityGroup;
 import dev.kvorum.core.node.AuthorityGroupEffect;
 import dev.kvorum.core.node.AuthorityGroupInput;
 import dev.kvorum.core.node.AuthorityGroupWrite;
+import dev.kvorum.core.node.EnrolmentInput;
 import dev.kvorum.core.node.Leftovers;
 import dev.kvorum.core.node.link.ControlMessage;
 import dev.kvorum.core.request.Outcome;
@@ -56,32 +57,8 @@ final class AuthorityShell implements CommitListener {
      * node's member of it.
      */
     interface Node {
-        /** The authority has committed this new ring and state. The node uses them from now on. */
-        void adopt(Ring ring, AuthorityState state);
-
-        /** This node has become the authority's leader. */
-        void onLeads();
-
-        /**
-         * The authority has accepted the registration that each process sends at startup. The answer says under which
-         * node id.
-         */
-        void onRegistered(Answer.Registered answer);
-
-        /** The authority has rejected this process's request to register as a member. Asking again would not help. */
-        void onRefused(RefusalCode code, String detail);
-
-        /**
-         * This node's disk has lost a Raft vote, log entries or other records of the authority that the node had
-         * acknowledged as stored.
-         */
-        void onForgotten(String what);
-
-        /**
-         * The authority cannot register this process as a member yet, for example because another process uses the same
-         * node id.
-         */
-        void onWaits(RefusalCode code, String reason);
+        /** Passes news of the authority to this process's enrolment. */
+        void step(EnrolmentInput input);
 
         /**
          * The authority's machine on this node has hit a bug, or a write of its records has failed. Its state can no
@@ -143,12 +120,9 @@ final class AuthorityShell implements CommitListener {
         step(new AuthorityGroupInput.Tick());
     }
 
-    /**
-     * The authority's state as far as it is on this node's disk, which is what a restart would find. Called on the
-     * control loop.
-     */
-    StateForm.Snapshot durable() {
-        return group.authority().durable();
+    /** Only for the control loop. */
+    Authority authority() {
+        return group.authority();
     }
 
     AuthorityView view() {
@@ -243,7 +217,7 @@ final class AuthorityShell implements CommitListener {
                 require(records.compact(new Order(NOBODY_WAITS, this), through));
             case AuthorityGroupEffect.Decided(AuthorityEffect decided) -> perform(decided);
             case AuthorityGroupEffect.RoleChanged(Role now, long term) -> onRole(now, term);
-            case AuthorityGroupEffect.LogLost(String what) -> node.onForgotten(what);
+            case AuthorityGroupEffect.LogLost(String what) -> node.step(new EnrolmentInput.Forgotten(what));
             case AuthorityGroupEffect.LogTrace(var event) -> LOG.debug("{}", event);
         }
     }
@@ -266,7 +240,7 @@ final class AuthorityShell implements CommitListener {
         }
         role = now;
         if (now == Role.LEADER) {
-            node.onLeads();
+            node.step(new EnrolmentInput.Leads(authority().durable().state()));
         }
     }
 
@@ -278,11 +252,12 @@ final class AuthorityShell implements CommitListener {
                 links.call(host, ports.membership(), new ControlMessage.Command(message));
             case AuthorityEffect.RingChanged(Ring ring, AuthorityState state) -> {
                 format.before(state.features());
-                node.adopt(ring, state);
+                node.step(new EnrolmentInput.Decided(ring, state));
             }
-            case AuthorityEffect.Registered(Answer.Registered answer) -> node.onRegistered(answer);
-            case AuthorityEffect.RegistrationRefused(RefusalCode code, String detail) -> node.onRefused(code, detail);
-            case AuthorityEffect.RegistrationWaits(RefusalCode code, String reason) -> node.onWaits(code, reason);
+            case AuthorityEffect.Registered(Answer.Registered answer) -> onRegistered(answer);
+            case AuthorityEffect.RegistrationRefused(RefusalCode code, String detail) ->
+                node.step(new EnrolmentInput.Refused(code, detail));
+            case AuthorityEffect.RegistrationWaits(RefusalCode code, String reason) -> onWaits(code, reason);
             case AuthorityEffect.Answered(long ticket, long index, Answer answer) ->
                 answer(ticket, new Decision.Answered(index, answer));
             case AuthorityEffect.Unanswered(long ticket, var trouble, var outcome) ->
@@ -293,6 +268,20 @@ final class AuthorityShell implements CommitListener {
             case AuthorityEffect.Installed inside -> throw inside(inside);
             case AuthorityEffect.Store inside -> throw inside(inside);
         }
+    }
+
+    private void onRegistered(Answer.Registered answer) {
+        LOG.info("registered: {}", answer);
+        node.step(new EnrolmentInput.Registered(answer));
+    }
+
+    private void onWaits(RefusalCode code, String reason) {
+        if (code == RefusalCode.NOT_FOUNDED) {
+            LOG.info("not registered yet: {}", reason);
+        } else {
+            LOG.warn("not registered yet, {}: {}", code.word(), reason);
+        }
+        node.step(new EnrolmentInput.Waits(code, reason));
     }
 
     private static RuntimeException inside(AuthorityEffect effect) {

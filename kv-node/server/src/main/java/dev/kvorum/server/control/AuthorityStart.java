@@ -8,16 +8,13 @@ import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.authority.state.Seat;
 import dev.kvorum.core.authority.state.StateForm;
-import dev.kvorum.core.authority.state.StoreBatch;
 import dev.kvorum.core.consensus.Consensus;
 import dev.kvorum.core.consensus.ConsensusConfig;
 import dev.kvorum.core.consensus.log.Configuration;
-import dev.kvorum.core.consensus.log.HardState;
-import dev.kvorum.core.consensus.log.Mark;
-import dev.kvorum.core.consensus.log.Position;
 import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.core.node.AuthorityGroup;
 import dev.kvorum.core.node.AuthorityGroupWrite;
+import dev.kvorum.core.node.ForcedRecovery;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
@@ -33,7 +30,6 @@ import dev.kvorum.storage.commit.CommitListener;
 import dev.kvorum.storage.commit.Submitted;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
@@ -79,15 +75,6 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
 
     String clusterId() {
         return kept.document().clusterId();
-    }
-
-    /**
-     * Identifies this process to other nodes: its volume id, the count of starts, and a random nonce. Includes the
-     * synced commit number, by which they can detect an old copy of the volume.
-     */
-    VolumeStart volume() {
-        VolumeStarted started = store.start();
-        return new VolumeStart(volumeId(), started.boot(), started.nonce(), store.syncedCommit());
     }
 
     VolumeId volumeId() {
@@ -189,9 +176,7 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
      * @param durable the initial state of the new generation: everything that this node has applied from the old one
      */
     CompletableFuture<Void> beginGeneration(long next, StateForm.Snapshot durable) {
-        Mark mark = new Mark(new Position(durable.index(), durable.term()), Configuration.ofVoters(List.of(replica())));
-        StoreBatch whole = StoreBatch.decode(StateForm.encode(durable));
-        var write = new AuthorityGroupWrite.SnapshotWrite(new HardState(durable.term(), null), mark, whole);
+        AuthorityGroupWrite write = ForcedRecovery.firstWrite(replica(), durable);
         CompletableFuture<Void> synced = new CompletableFuture<>();
         Submitted submitted =
                 GroupWrites.submit(store.group((int) next), new GroupRecords.Order(0, new Awaited(synced)), write);

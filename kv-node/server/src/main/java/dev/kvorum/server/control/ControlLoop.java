@@ -39,7 +39,6 @@ import io.vertx.core.net.SocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -119,9 +118,7 @@ public final class ControlLoop {
     public void adopt(CurrentRing next) {
         if (!nodes.equals(next.state().nodes())) {
             nodes = next.state().nodes();
-            TreeSet<NodeId> retired = new TreeSet<>(nodes.keySet());
-            retired.removeIf(id -> next.ring().node(id) != null);
-            step(new MembershipInput.NodesChanged(seeds(next), retired));
+            step(MemberWatch.nodesOf(next.ring(), next.state()));
         }
     }
 

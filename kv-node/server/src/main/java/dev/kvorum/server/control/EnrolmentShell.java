@@ -1,22 +1,19 @@
 package dev.kvorum.server.control;
 
 import dev.kvorum.core.access.Users;
-import dev.kvorum.core.authority.AuthorityInput;
 import dev.kvorum.core.authority.AuthorityMessage;
 import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.authority.GreetingVerdict;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
-import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.command.RefusalCode;
-import dev.kvorum.core.authority.command.VolumeStart;
+import dev.kvorum.core.authority.command.Start;
 import dev.kvorum.core.authority.state.AuthorityState;
-import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import dev.kvorum.core.node.AuthorityGroupInput;
 import dev.kvorum.core.node.Enrolment;
 import dev.kvorum.core.node.EnrolmentEffect;
 import dev.kvorum.core.node.EnrolmentInput;
+import dev.kvorum.core.node.ForcedRecovery;
 import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.node.Leftovers;
 import dev.kvorum.core.node.NodeInput;
@@ -69,7 +66,7 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
      */
     public interface Node extends NodeView {
         /** The node may now serve as a cluster member: it starts membership and the lanes with this ring and state. */
-        void join(Greetings greetings, CurrentRing founded);
+        void join(SharedGreetings greetings, CurrentRing founded);
 
         /** Makes the node serve requests with this newer ring and state from now on. */
         void adopt(CurrentRing founded);
@@ -81,7 +78,7 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
         void take(NodeInput input);
 
         /** The node is retired: it finishes the requests in flight, and stops talking to other nodes. */
-        void retire();
+        void fallSilent();
 
         /** Passes on a message about scans, because the roll call before a discard uses them too. */
         void onScan(NodeId from, ScanMessage message);
@@ -92,14 +89,13 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
     private final AuthorityStart start;
     private final Node node;
     private final ProcessEnd processEnd;
-    private final Greetings greetings;
+    private final SharedGreetings greetings;
     private final ControlLinks links;
     private final AuthorityShell shell;
     private final Enrolment machine;
     private final Leftovers.Past past;
-    private final VolumeStart process;
+    private final Start process;
     private Future<?> raising = Future.succeededFuture();
-    private volatile boolean registered;
     private volatile boolean retired;
 
     EnrolmentShell(
@@ -108,15 +104,14 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
         this.start = start;
         this.node = node;
         this.processEnd = processEnd;
-        this.process = start.volume();
+        this.process = start.arrival().start();
         this.past = parts.past();
         this.machine = new Enrolment(
                 start.id(),
                 start.volumeId(),
                 start.keepsContent() ? Enrolment.Volume.KEPT : Enrolment.Volume.ANEW,
                 start.generation());
-        this.greetings = new Greetings(
-                start, verdict -> context.runOnContext(here -> step(new EnrolmentInput.WordOfOthers(verdict))));
+        this.greetings = new SharedGreetings(start, input -> context.runOnContext(here -> step(input)));
         this.links = new ControlLinks(
                 context.owner(), new PeerTls(start.config().doors().keyring()), this);
         this.shell = new AuthorityShell(context, parts, links, this);
@@ -140,14 +135,9 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
      */
     @Nullable
     Invitation invitation() {
-        AuthorityState state = shell.view().state();
-        List<RingNode> nodes = state.nodes().values().stream()
-                .filter(NodeEntry::isCurrent)
-                .map(NodeEntry::node)
-                .toList();
-        return retired || !state.isCurrent(start.id(), start.volumeId())
+        return retired
                 ? null
-                : new Invitation(start.kept().document(), start.generation(), nodes);
+                : Invitation.by(process, start.kept().document(), shell.view().state());
     }
 
     /** An older release knows no policy, and would open closed doors. So closing them ends the way back at once. */
@@ -162,7 +152,7 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
     /** May be called on any thread. */
     @Nullable
     Users usersIn(AuthorityState state) {
-        return state.usersKnownTo(start.id(), process);
+        return state.usersKnownTo(start.id(), process.volume());
     }
 
     ControlLinks links() {
@@ -198,7 +188,8 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
 
     // ---- decisions
 
-    private void step(EnrolmentInput input) {
+    @Override
+    public void step(EnrolmentInput input) {
         machine.step(Clock.nowMs(), input, this::perform);
         if (machine.hasEnded()) {
             shell.end();
@@ -218,30 +209,19 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
             case EnrolmentEffect.KeepLeftovers(Leftovers leftovers, String why) ->
                 processEnd.endAfter(() -> new FormerGenerations(start).replaceBy(leftovers, past), why);
             case EnrolmentEffect.Rename(NodeId id) -> processEnd.rename(id);
-            case EnrolmentEffect.Stay() -> stayOut();
-        }
-    }
-
-    /**
-     * Called when the cluster rejects this process for good. There are three cases. If the node was retired while this
-     * process was a member, the process records the retirement and keeps running. If the node was retired before this
-     * process registered, the process exits, to restart as a new, empty node. Any other rejection is logged, and needs
-     * an administrator.
-     */
-    private void stayOut() {
-        if (!retired) {
-            LOG.error("this node stays out of the cluster until a person helps");
-        } else if (registered) {
-            processEnd.retire();
-        } else {
-            processEnd.startOver();
+            case EnrolmentEffect.Stay() -> LOG.error("this node stays out of the cluster until a person helps");
+            case EnrolmentEffect.FallSilent() -> {
+                retired = true;
+                node.fallSilent();
+            }
+            case EnrolmentEffect.KeepRetirement() -> processEnd.retire();
+            case EnrolmentEffect.StartOver() -> processEnd.startOver();
         }
     }
 
     private CurrentRing adopted(Ring ring, AuthorityState state) {
         greetings.adopt(ring, state);
         links.judgeAgain();
-        node.take(new NodeInput.Rebuilds(state.rebuilds(start.id())));
         return new CurrentRing(state, ring);
     }
 
@@ -251,23 +231,6 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
                 .onSuccess(decision -> LOG.info("the recovery came to {}", decision));
     }
 
-    // ---- what the authority says
-
-    @Override
-    public void adopt(Ring ring, AuthorityState state) {
-        NodeEntry own = state.node(start.id());
-        if (own != null && own.state() == NodeState.RETIRED) {
-            onRetired(start.id());
-        } else {
-            step(new EnrolmentInput.Decided(ring, state));
-        }
-    }
-
-    @Override
-    public void onLeads() {
-        step(new EnrolmentInput.Leads(shell.durable().state()));
-    }
-
     /**
      * Begins a new generation of the authority with this node as its only voter, after most of the voters were lost.
      * May be called on any thread. Completes when the new generation is stored, just before this process exits.
@@ -275,13 +238,14 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
     Future<ClusterControl.Recovery> recover(String clusterId, long generation) {
         Promise<ClusterControl.Recovery> answer = Promise.promise();
         context.runOnContext(here -> {
-            String refusal = refusal(clusterId, generation);
+            String refusal = new ForcedRecovery(clusterId, generation).refusal(process, shell.authority());
             if (refusal != null) {
                 answer.complete(new ClusterControl.Recovery.Refused(refusal));
                 return;
             }
-            long applied = shell.durable().index();
-            Future.fromCompletionStage(start.beginGeneration(generation, shell.durable()))
+            long applied = shell.authority().durable().index();
+            Future.fromCompletionStage(
+                            start.beginGeneration(generation, shell.authority().durable()))
                     .onFailure(answer::fail)
                     .onSuccess(synced -> {
                         answer.complete(new ClusterControl.Recovery.Begun(generation, applied));
@@ -289,54 +253,6 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
                     });
         });
         return answer.future();
-    }
-
-    private @Nullable String refusal(String clusterId, long generation) {
-        AuthorityState state = shell.durable().state();
-        if (!clusterId.equals(start.clusterId())) {
-            return "this node belongs to cluster " + start.clusterId() + ", not to " + clusterId;
-        }
-        if (!state.isCurrent(start.id(), start.volumeId())) {
-            return "what this node has applied does not know its volume; recover at another node";
-        }
-        if (generation != start.generation() + 1) {
-            return "this node is of generation " + start.generation() + "; recover to " + (start.generation() + 1)
-                    + ", or wait until it has heard of the later one";
-        }
-        return shell.view().leader() == null
-                ? null
-                : "the authority has a leader, " + shell.view().leader() + "; there is nothing to recover";
-    }
-
-    @Override
-    public void onRegistered(Answer.Registered answer) {
-        LOG.info("registered: {}", answer);
-        registered = true;
-        step(new EnrolmentInput.Registered(answer));
-    }
-
-    @Override
-    public void onWaits(RefusalCode code, String reason) {
-        if (code == RefusalCode.NOT_FOUNDED) {
-            LOG.info("not registered yet: {}", reason);
-        } else {
-            LOG.warn("not registered yet, {}: {}", code.word(), reason);
-        }
-        step(new EnrolmentInput.Waits(code, reason));
-    }
-
-    @Override
-    public void onRefused(RefusalCode code, String detail) {
-        if (code == RefusalCode.NODE_RETIRED) {
-            onRetired(start.id());
-        } else {
-            step(new EnrolmentInput.Refused(code, detail));
-        }
-    }
-
-    @Override
-    public void onForgotten(String what) {
-        step(new EnrolmentInput.Forgotten(what));
     }
 
     @Override
@@ -383,18 +299,12 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
 
     @Override
     public void onRetired(NodeId id) {
-        if (id.equals(start.id()) && !machine.hasEnded()) {
-            retired = true;
-            node.retire();
-            step(new EnrolmentInput.Refused(RefusalCode.NODE_RETIRED, "it has left the cluster, and can be stopped"));
-        }
+        step(new EnrolmentInput.Retired(id));
     }
 
     @Override
     public void onNeighbours(List<RingNode> nodes) {
-        greetings.meet(nodes);
-        shell.step(new AuthorityGroupInput.Introduced(
-                new AuthorityInput.Introduced(nodes.stream().map(RingNode::id).toList())));
+        shell.step(greetings.meet(nodes));
     }
 
     @Override

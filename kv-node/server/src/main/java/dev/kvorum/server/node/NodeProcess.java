@@ -20,10 +20,10 @@ import dev.kvorum.server.access.Doorkeeper;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.control.ControlLoop;
 import dev.kvorum.server.control.EnrolmentShell;
-import dev.kvorum.server.control.Greetings;
 import dev.kvorum.server.control.MemberRows;
 import dev.kvorum.server.control.OwnCluster;
 import dev.kvorum.server.control.ProcessEnd;
+import dev.kvorum.server.control.SharedGreetings;
 import dev.kvorum.server.data.LaneMachines;
 import dev.kvorum.server.data.Loop;
 import dev.kvorum.server.data.Outlooks;
@@ -227,7 +227,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     // ---- what the authority says, on the control context
 
     @Override
-    public void join(Greetings greetings, CurrentRing first) {
+    public void join(SharedGreetings greetings, CurrentRing first) {
         founded = first.with(config.doors().now().durability());
         if (machine.isFenced()) {
             return;
@@ -244,7 +244,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     }
 
     /** Admits requests and peers once every event loop has started replication, as loops pass requests around. */
-    private void onAllBegun(Greetings greetings) {
+    private void onAllBegun(SharedGreetings greetings) {
         tell(new NodeInput.Joined());
         if (store().tree().wasUnknown()) {
             tellLoops(new ReplicationInput.CheckAsked());
@@ -275,8 +275,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     }
 
     @Override
-    public void retire() {
-        take(new NodeInput.Retired());
+    public void fallSilent() {
         control.fallSilent();
         onFirstLoop(links::retire);
     }

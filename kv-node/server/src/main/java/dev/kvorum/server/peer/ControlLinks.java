@@ -235,7 +235,7 @@ public final class ControlLinks {
             link.send(retired);
             return true;
         }
-        link.trust(verdict instanceof GreetingVerdict.Welcome || verdict instanceof GreetingVerdict.Behind);
+        link.trust(verdict.isAccepted());
         if (!(verdict instanceof GreetingVerdict.Refused)) {
             refusals.remove(link.peer());
         }

@@ -1,8 +1,7 @@
 package dev.kvorum.server.peer;
 
 import dev.kvorum.core.authority.Greeting;
-import dev.kvorum.core.authority.GreetingVerdict;
-import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.node.Greetings;
 import dev.kvorum.core.node.data.Lanes;
 import dev.kvorum.core.node.link.FrameReader;
 import dev.kvorum.core.node.link.FrameWriter;
@@ -230,7 +229,7 @@ final class PeerGreeter {
         if (expected != null && !expected.equals(other.node())) {
             return "node " + other.node() + " answered at the address of node " + expected;
         }
-        return refusalBy(other, self.judge(other));
+        return Greetings.refusalOfLink(other, self.judge(other), ring);
     }
 
     /**
@@ -239,18 +238,6 @@ final class PeerGreeter {
      */
     @Nullable
     String refusalNow(Greeting other) {
-        return refusalBy(other, self.judgeAgain(other));
-    }
-
-    private @Nullable String refusalBy(Greeting other, GreetingVerdict verdict) {
-        boolean known = ring.node(other.node()) != null;
-        return switch (verdict) {
-            case GreetingVerdict.Welcome() -> known ? null : other + " is not in the ring";
-            case GreetingVerdict.Behind() -> known ? null : other + " is not in this ring, which is an older one";
-            case GreetingVerdict.Superseded(long generation) ->
-                other + " is of generation " + generation + ", which this node adopts first";
-            case GreetingVerdict.Refused(RefusalCode code, String detail) -> code.word() + ": " + detail;
-            case GreetingVerdict.OwnAmnesia(String detail) -> detail;
-        };
+        return Greetings.refusalOfLink(other, self.judgeAgain(other), ring);
     }
 }

@@ -351,7 +351,10 @@ final class AuthorityNode implements Victim {
             }
             case EnrolmentEffect.Forsake(String why) -> comeAgain(emptyVolume());
             case EnrolmentEffect.Rename(NodeId id) -> comeAgain(volume.of(id));
-            case EnrolmentEffect.Stay() -> throw new Violation(this + " is refused for good");
+            case EnrolmentEffect.Stay(),
+                    EnrolmentEffect.FallSilent(),
+                    EnrolmentEffect.KeepRetirement(),
+                    EnrolmentEffect.StartOver() -> throw new Violation(this + " is refused for good");
             case EnrolmentEffect.Supersede ignored -> throw new Violation(this + " is given up without a recovery");
             case EnrolmentEffect.ForgetPast(), EnrolmentEffect.KeepLeftovers _ ->
                 throw new Violation(this + " was shown no former generation");

@@ -96,6 +96,11 @@ public record AuthorityState(
         return entry != null && entry.isCurrent() && entry.isOn(volume);
     }
 
+    public boolean isRetired(NodeId node) {
+        NodeEntry entry = nodes.get(node);
+        return entry != null && entry.state() == NodeState.RETIRED;
+    }
+
     /** The seats of these nodes. Nodes that have none are left out. */
     public SortedSet<Seat> seats(Collection<NodeId> of) {
         TreeSet<Seat> seats = new TreeSet<>();

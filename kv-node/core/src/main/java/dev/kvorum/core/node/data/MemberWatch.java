@@ -1,10 +1,14 @@
 package dev.kvorum.core.node.data;
 
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.membership.Member;
 import dev.kvorum.core.membership.MembershipEffect;
+import dev.kvorum.core.membership.MembershipInput;
 import dev.kvorum.core.membership.packet.MemberState;
+import dev.kvorum.core.membership.packet.Seed;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ring;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +20,14 @@ public final class MemberWatch {
 
     public MemberWatch(NodeId self) {
         this.self = self;
+    }
+
+    /** Tells membership which nodes belong to the cluster, and which were retired. */
+    public static MembershipInput nodesOf(Ring ring, AuthorityState state) {
+        TreeSet<NodeId> retired = new TreeSet<>(state.nodes().keySet());
+        retired.removeIf(id -> !state.isRetired(id));
+        return new MembershipInput.NodesChanged(
+                ring.nodes().stream().map(Seed::of).toList(), retired);
     }
 
     /** The other nodes that membership considers alive. */
