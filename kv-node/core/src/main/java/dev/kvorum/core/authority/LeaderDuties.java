@@ -102,10 +102,9 @@ public final class LeaderDuties {
             return Submissions.tooLong(sizeBytes);
         }
         Command command = submission.command();
-        boolean changesRing = command instanceof Command.ChangeRing || command instanceof Command.SplitShards;
-        if (changesRing && state.featureLevel() < Feature.RING_CHANGES.level()) {
-            // Some node may still run an older build, which could not decode this command from the Raft log.
-            return new Answer.Refused(RefusalCode.BUILD_TOO_OLD, "ring changes need feature level 5; update all nodes");
+        String tooNew = tooNew(command, state.featureLevel());
+        if (tooNew != null) {
+            return new Answer.Refused(RefusalCode.BUILD_TOO_OLD, tooNew + "; update all nodes");
         }
         if (command instanceof Command.Retire retire && isLosingVote(retire.node(), state, log)) {
             return new Answer.Refused(
@@ -115,6 +114,15 @@ public final class LeaderDuties {
                 ? new Answer.Refused(
                         RefusalCode.NODE_RETIRED, "this node was retired long ago; give it an empty volume")
                 : null;
+    }
+
+    /** Says why a node with an older build could not decode this command from the Raft log; null if all can. */
+    private static @Nullable String tooNew(Command command, int level) {
+        if (command.needsLeadersLevel() && level < Feature.LEADERS.level()) {
+            return "mode leader, database and moving a home need feature level 9";
+        }
+        boolean changesRing = command instanceof Command.ChangeRing || command instanceof Command.SplitShards;
+        return changesRing && level < Feature.RING_CHANGES.level() ? "ring changes need feature level 5" : null;
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.kvorum.core.request;
 
 import dev.kvorum.core.ring.Durability;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How many replicas, in how many zones, took part in a successful request. The client is told this with the answer.
@@ -9,11 +10,26 @@ import dev.kvorum.core.ring.Durability;
  * @param zones in how many zones these replicas are
  * @param epoch the epoch of the shard under which they were counted
  * @param repair whether the replicas that were asked agree by now
+ * @param explanation null unless the request asked for one
  */
-public record Achieved(int replicas, int zones, Durability durability, long epoch, Repair repair) {
+public record Achieved(
+        int replicas,
+        int zones,
+        Durability durability,
+        long epoch,
+        Repair repair,
+        @Nullable Explanation explanation) {
 
     /** Stands in a reply until the replicas have been counted. */
     public static final Achieved NOTHING = new Achieved(0, 0, Durability.FSYNC, 0, Repair.NONE_NEEDED);
+
+    public Achieved(int replicas, int zones, Durability durability, long epoch, Repair repair) {
+        this(replicas, zones, durability, epoch, repair, null);
+    }
+
+    Achieved explainedBy(Explanation given) {
+        return new Achieved(replicas, zones, durability, epoch, repair, given);
+    }
 
     /**
      * Whether the replicas that a read found in different states were brought to the same state before the client was

@@ -81,7 +81,16 @@ public sealed interface ClientReply {
      * @param outcome whether a write may have happened all the same
      * @param retryAfterMs how long to wait before another try, 0 where waiting does not help
      */
-    record Failed(ErrorCode code, Outcome outcome, String detail, int retryAfterMs) implements ClientReply {
+    record Failed(
+            ErrorCode code,
+            Outcome outcome,
+            String detail,
+            int retryAfterMs,
+            @Nullable Explanation explanation) implements ClientReply {
+
+        public Failed(ErrorCode code, Outcome outcome, String detail, int retryAfterMs) {
+            this(code, outcome, detail, retryAfterMs, null);
+        }
 
         /** A failure after which the client can be sure that nothing was written. */
         public static Failed notApplied(ErrorCode code, String detail) {
@@ -135,6 +144,31 @@ public sealed interface ClientReply {
                         it.failedStep,
                         reached);
             case Failed it -> it;
+        };
+    }
+
+    /** Null unless the request asked for an explanation, and reached a lane. */
+    default @Nullable Explanation explanation() {
+        return reached().explanation();
+    }
+
+    /** This reply with an explanation. The steps of a program get none of their own. */
+    default ClientReply explainedBy(Explanation given) {
+        Achieved explained = reached().explainedBy(given);
+        return switch (this) {
+            case Failed it -> new Failed(it.code, it.outcome, it.detail, it.retryAfterMs, given);
+            case Ran it -> new Ran(it.end, it.steps, it.failedStep, explained);
+            case Value _, Written _, ConditionFailed _ -> with(explained);
+        };
+    }
+
+    private Achieved reached() {
+        return switch (this) {
+            case Value it -> it.achieved;
+            case Written it -> it.achieved;
+            case ConditionFailed it -> it.achieved;
+            case Ran it -> it.achieved;
+            case Failed _ -> Achieved.NOTHING;
         };
     }
 }

@@ -38,6 +38,7 @@ public final class RequestCodec {
     private static final int DECIDED_VALUE = 5;
     private static final int RESULT = 6;
     private static final int RAN = 7;
+    private static final int EXPLAINED = 8;
 
     private RequestCodec() {}
 
@@ -164,12 +165,20 @@ public final class RequestCodec {
     }
 
     public static void write(ClientReply reply, WireWriter out) {
+        Explanation explanation = reply.explanation();
+        if (explanation != null) {
+            explanation.write(out.putByte(EXPLAINED));
+        }
+        writeUnexplained(reply, out);
+    }
+
+    private static void writeUnexplained(ClientReply reply, WireWriter out) {
         switch (reply) {
             case ClientReply.Value value -> writeValue(value, out);
             case ClientReply.Written written -> writeWritten(written, out);
             case ClientReply.Ran ran -> {
                 out.putByte(RAN).putEnum(ran.end()).putVar(ran.steps().size());
-                ran.steps().forEach(step -> write(step, out));
+                ran.steps().forEach(step -> writeUnexplained(step, out));
                 writeAchieved(ran.achieved(), out.putVar(ran.failedStep() + 1L));
             }
             case ClientReply.ConditionFailed failed -> {
@@ -216,6 +225,14 @@ public final class RequestCodec {
 
     public static ClientReply readReply(WireReader in) {
         int tag = in.getByte();
+        if (tag != EXPLAINED) {
+            return readUnexplained(tag, in);
+        }
+        Explanation explanation = Explanation.read(in);
+        return readUnexplained(in.getByte(), in).explainedBy(explanation);
+    }
+
+    private static ClientReply readUnexplained(int tag, WireReader in) {
         if (tag != RAN) {
             return readReply(tag, in);
         }

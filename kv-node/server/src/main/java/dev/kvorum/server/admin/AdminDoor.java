@@ -63,7 +63,7 @@ public final class AdminDoor {
                 new NodeRequests(node.control(), documents),
                 new RepairRequests(view, node.control(), node.authority()),
                 new RingRequests(vertx, node.authority()),
-                new AuthorityRequests(node.authority()),
+                new AuthorityRequests(vertx, node.authority()),
                 new UserRequests(vertx, view, node.authority()));
         Router router = new Router(
                 handlers, new AdminAccess(new AdminToken(config.admin().adminTokenFile())));

@@ -2,11 +2,17 @@ package dev.kvorum.server.admin;
 
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.door.AuthorityControl;
+import dev.kvorum.server.door.AuthorityView;
 import dev.kvorum.server.json.CommandJson;
+import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.web.Guard;
 import dev.kvorum.server.web.Refused;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.function.Function;
@@ -15,7 +21,7 @@ import java.util.function.Function;
  * Handles the admin requests that need consensus: they declare or alter buckets, open operator sessions, or confirm
  * that data are lost. Any node accepts them, and forwards them to the authority's leader.
  */
-record AuthorityRequests(AuthorityControl authority) {
+record AuthorityRequests(Vertx vertx, AuthorityControl authority) {
 
     /** The header in which the operator sends the number of its session. Human administrators omit it. */
     static final String SESSION = "Kvorum-Operator-Session";
@@ -38,6 +44,10 @@ record AuthorityRequests(AuthorityControl authority) {
         decide(request, body -> CommandJson.acceptLoss(shard, body));
     }
 
+    void moveHome(HttpServerRequest request, int shard) {
+        decide(request, body -> CommandJson.moveHome(shard, body));
+    }
+
     void declareLost(HttpServerRequest request, NodeId member) {
         Cause cause = session(request) == 0 ? Cause.PERSON : Cause.VOLUME_GONE;
         decide(request, body -> CommandJson.declareLost(member, cause, body));
@@ -45,13 +55,40 @@ record AuthorityRequests(AuthorityControl authority) {
 
     private void decide(HttpServerRequest request, Function<byte[], Command> reader) {
         long session = session(request);
-        NodeRequests.readJson(
-                request,
-                BODY_MOST_BYTES,
-                body -> authority
-                        .decide(session, reader.apply(body))
-                        .onSuccess(new Guard(request).handler(decision -> AuthorityAnswers.send(request, decision)))
-                        .onFailure(failure -> AuthorityAnswers.failed(request, failure)));
+        NodeRequests.readJson(request, BODY_MOST_BYTES, body -> {
+            Command command = reader.apply(body);
+            if (command.needsLeadersLevel()) {
+                RingRequests.answer(request, atLeadersLevel(new Decisions(vertx, authority, session), command));
+                return;
+            }
+            authority
+                    .decide(session, command)
+                    .onSuccess(new Guard(request).handler(decision -> AuthorityAnswers.send(request, decision)))
+                    .onFailure(failure -> AuthorityAnswers.failed(request, failure));
+        });
+    }
+
+    /** The command leaves this node only at its feature level, because an older Raft leader could not read it. */
+    private static Future<byte[]> atLeadersLevel(Decisions decisions, Command command) {
+        return decisions
+                .present()
+                .compose(now -> now.state().features().contains(Feature.LEADERS)
+                        ? Future.succeededFuture()
+                        : raiseFor(command, now, decisions))
+                .compose(ready -> decisions.decide(command))
+                .map(RingOrder::done);
+    }
+
+    /** A raise ends the way back to an older release. A valid bucket is worth that, and another home is not. */
+    private static Future<Void> raiseFor(Command command, AuthorityView now, Decisions decisions) {
+        if (command instanceof Command.MoveHome) {
+            throw new Refused(Problem.of(
+                    409, "nodes_too_old", "homes move from feature level 9, an hour after all nodes were updated"));
+        }
+        Draft raised = new Draft(now.state());
+        raised.featureLevel = Feature.LEADERS.level();
+        Decisions.rehearse(raised.toState(), now.applied(), command);
+        return decisions.raise(Feature.LEADERS).mapEmpty();
     }
 
     static long session(HttpServerRequest request) {

@@ -1,8 +1,15 @@
 package dev.kvorum.server.admin;
 
+import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.command.Submission;
+import dev.kvorum.core.authority.rules.Rules;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.AuthorityControl.Decision;
 import dev.kvorum.server.door.AuthorityView;
@@ -38,6 +45,25 @@ record Decisions(Vertx vertx, AuthorityControl authority, long session) {
      */
     Future<AuthorityView> decide(Command command) {
         return submit(command).compose(this::applied);
+    }
+
+    /** Raises the feature level at once, which ends the way back to an older release. */
+    Future<Decision.Answered> raise(Feature feature) {
+        return submit(new Command.RaiseFeatureLevel(feature.level())).recover(failure -> {
+            if (failure instanceof Refused refused
+                    && refused.problem().code().equals(RefusalCode.BUILD_TOO_OLD.word())) {
+                throw new Refused(
+                        Problem.of(409, "nodes_too_old", refused.problem().detail()));
+            }
+            return Future.failedFuture(failure);
+        });
+    }
+
+    /** Throws {@link Refused} if the authority would refuse the command in this state. Commits nothing. */
+    static void rehearse(AuthorityState state, long applied, Command command) {
+        Submission entry = new Submission(new CommandId(0, 0), applied, 0, command);
+        Answer answer = Rules.standard().apply(state, applied + 1, entry).answer();
+        AuthorityAnswers.accepted(new Decision.Answered(0, answer));
     }
 
     Future<AuthorityView> applied(Decision.Answered answered) {

@@ -2,19 +2,15 @@ package dev.kvorum.server.admin;
 
 import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
-import dev.kvorum.core.authority.command.CommandId;
 import dev.kvorum.core.authority.command.RefusalCode;
-import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.rules.RingPlan;
-import dev.kvorum.core.authority.rules.Rules;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.authority.state.Seat;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.RingChange;
 import dev.kvorum.core.ring.change.Weights;
-import dev.kvorum.server.door.AuthorityControl.Decision;
 import dev.kvorum.server.door.AuthorityView;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.Problem;
@@ -127,13 +123,7 @@ record RingOrder(Vertx vertx, Decisions decisions) {
      */
     private Future<AuthorityView> rehearse(AuthorityView now, List<Command> commands) {
         return onWorker(() -> {
-            for (Command command : commands) {
-                Submission entry = new Submission(new CommandId(0, 0), now.applied(), 0, command);
-                Answer answer = Rules.standard()
-                        .apply(now.state(), now.applied() + 1, entry)
-                        .answer();
-                AuthorityAnswers.accepted(new Decision.Answered(0, answer));
-            }
+            commands.forEach(command -> Decisions.rehearse(now.state(), now.applied(), command));
             return now;
         });
     }

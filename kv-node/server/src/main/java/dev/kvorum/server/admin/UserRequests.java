@@ -2,10 +2,8 @@ package dev.kvorum.server.admin;
 
 import dev.kvorum.core.access.Users;
 import dev.kvorum.core.authority.command.Answer;
-import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Command.DeleteUser;
 import dev.kvorum.core.authority.command.Command.PutUser;
-import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
@@ -44,7 +42,7 @@ record UserRequests(Vertx vertx, NodeView node, AuthorityControl authority) {
         NodeRequests.readJson(request, BODY_MOST_BYTES, body -> {
             // The body is checked first, because a raise ends the way back to an older release.
             PutUser put = UserJson.put(name, body, state.charter().salt(), node.clusterMs());
-            Future<?> raised = holdsUsers(state) ? Future.succeededFuture() : raise(decisions);
+            Future<?> raised = holdsUsers(state) ? Future.succeededFuture() : decisions.raise(Feature.SECURITY);
             RingRequests.answer(request, raised.compose(ready -> keep(decisions, put)));
         });
     }
@@ -61,19 +59,6 @@ record UserRequests(Vertx vertx, NodeView node, AuthorityControl authority) {
 
     private static boolean holdsUsers(AuthorityState state) {
         return state.features().contains(Feature.SECURITY);
-    }
-
-    private static Future<?> raise(Decisions decisions) {
-        return decisions
-                .submit(new Command.RaiseFeatureLevel(Feature.SECURITY.level()))
-                .recover(failure -> {
-                    if (failure instanceof Refused refused
-                            && refused.problem().code().equals(RefusalCode.BUILD_TOO_OLD.word())) {
-                        throw new Refused(Problem.of(
-                                409, "nodes_too_old", refused.problem().detail()));
-                    }
-                    return Future.failedFuture(failure);
-                });
     }
 
     private static Future<byte[]> keep(Decisions decisions, PutUser put) {

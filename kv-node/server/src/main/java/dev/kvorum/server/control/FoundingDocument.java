@@ -2,6 +2,7 @@ package dev.kvorum.server.control;
 
 import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
@@ -16,6 +17,7 @@ import dev.kvorum.server.json.BootstrapJson;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Read;
 import dev.kvorum.storage.files.Identity;
+import dev.kvorum.storage.files.IdentityFile;
 import dev.kvorum.storage.recovery.Arrival;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -110,6 +112,7 @@ final class FoundingDocument {
                         + self.name() + "\" in " + zone);
             }
             Kept accepted = new Kept(document, byId && storage.arrival() instanceof Arrival.Kept, null);
+            raiseFormatFor(document);
             storage.putMeta(NAME, write(accepted));
             kept = accepted;
             return new Accepted(Ring.of(document));
@@ -132,6 +135,7 @@ final class FoundingDocument {
                 // A joining node has no data yet. Record that before its membership, or after a crash in between it
                 // could take its empty store for a full copy of its shards.
                 storage.arriveAnew();
+                raiseFormatFor(invitation.document());
                 storage.putMeta(INVITATION, BootstrapJson.writeInvitation(invitation));
                 // The invitation embeds the bootstrap document. Store that separately too, for a rollback to a release
                 // that reads only the bootstrap document.
@@ -143,6 +147,13 @@ final class FoundingDocument {
                     : new Joining.Conflict(difference(kept.document(), invitation.document()));
         } finally {
             lock.unlock();
+        }
+    }
+
+    /** An older release would take a document with the newer fields of buckets for damage. */
+    private void raiseFormatFor(Bootstrap document) throws IOException {
+        if (document.buckets().stream().anyMatch(BucketSettings::needsLeadersLevel)) {
+            storage.upkeep().raiseFormat(IdentityFile.LEADERS);
         }
     }
 

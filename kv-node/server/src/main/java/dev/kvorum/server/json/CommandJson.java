@@ -5,9 +5,11 @@ import dev.kvorum.core.authority.command.Command.AcceptLoss;
 import dev.kvorum.core.authority.command.Command.AlterBucket;
 import dev.kvorum.core.authority.command.Command.DeclareBucket;
 import dev.kvorum.core.authority.command.Command.DeclareLost;
+import dev.kvorum.core.authority.command.Command.MoveHome;
 import dev.kvorum.core.authority.command.Command.OpenSession;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Checks;
 import dev.kvorum.core.ring.NodeId;
 import java.util.Map;
 import java.util.function.Function;
@@ -63,6 +65,15 @@ public final class CommandJson {
      */
     public static AcceptLoss acceptLoss(int shard, byte[] json) {
         return read(json, fields -> new AcceptLoss(shard, fields.number("epoch")));
+    }
+
+    /** Reads {@code {"node":"…","epoch":12}}, which asks that this replica be the shard's home. */
+    public static MoveHome moveHome(int shard, byte[] json) {
+        return read(json, fields -> {
+            long epoch = fields.number("epoch");
+            Checks.requireRange("epoch", epoch, 0, Long.MAX_VALUE);
+            return new MoveHome(shard, epoch, fields.parsed("node", NodeId::parse));
+        });
     }
 
     /** Reads {@code {"volumeId":"…"}}, which declares that the node's volume with this id is lost for good. */

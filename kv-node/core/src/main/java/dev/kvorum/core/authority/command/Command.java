@@ -42,9 +42,17 @@ public sealed interface Command {
             case RaiseFeatureLevel ignored -> true;
             case ChangeRing ignored -> true;
             case SplitShards ignored -> true;
+            case MoveHome ignored -> true;
             case PutUser ignored -> true;
             case DeleteUser ignored -> true;
         };
+    }
+
+    /** Whether only builds of feature level 9 or higher can read this command. */
+    default boolean needsLeadersLevel() {
+        return this instanceof MoveHome
+                || (this instanceof DeclareBucket(BucketSettings fresh) && fresh.needsLeadersLevel())
+                || (this instanceof AlterBucket(BucketSettings altered) && altered.needsLeadersLevel());
     }
 
     /** Founds a cluster from its bootstrap document. If the same document was applied before, nothing changes. */
@@ -106,6 +114,13 @@ public sealed interface Command {
 
     /** Splits every shard in two; {@code shards} is the resulting number. Needs feature level 5. */
     record SplitShards(int shards) implements Command {}
+
+    /**
+     * Puts one of a shard's replicas first, so that it is preferred as the home. No data move. Needs feature level 9.
+     *
+     * @param epoch of the shard or the ring, as the sender saw it. Refused if the shard has changed since
+     */
+    record MoveHome(int shard, long epoch, NodeId home) implements Command {}
 
     /** Takes a node that holds no shards out of the cluster for good. */
     record Retire(NodeId node, VolumeId volume) implements Command {}

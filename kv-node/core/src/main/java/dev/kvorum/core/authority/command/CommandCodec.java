@@ -10,6 +10,7 @@ import dev.kvorum.core.authority.command.Command.DeclareBucket;
 import dev.kvorum.core.authority.command.Command.DeclareLost;
 import dev.kvorum.core.authority.command.Command.DeleteUser;
 import dev.kvorum.core.authority.command.Command.Found;
+import dev.kvorum.core.authority.command.Command.MoveHome;
 import dev.kvorum.core.authority.command.Command.NewVolume;
 import dev.kvorum.core.authority.command.Command.OpenSession;
 import dev.kvorum.core.authority.command.Command.PutUser;
@@ -52,6 +53,7 @@ final class CommandCodec {
     private static final int SPLIT_SHARDS = 17;
     private static final int PUT_USER = 18;
     private static final int DELETE_USER = 19;
+    private static final int MOVE_HOME = 20;
 
     private static final int NO_PROOF = 0;
     private static final int COUNTER = 1;
@@ -78,10 +80,10 @@ final class CommandCodec {
             case RaiseFeatureLevel(int level) ->
                 out.putByte(RAISE_FEATURE_LEVEL).putVar(level);
             case ChooseVoters choice -> write(choice.voters(), write(choice.from(), out.putByte(CHOOSE_VOTERS)));
-            case Recover recovery ->
-                write(recovery.voters(), out.putByte(RECOVER).putVar(recovery.generation()));
+            case Recover recovery -> write(recovery, out);
             case ChangeRing change -> write(change, out);
             case SplitShards(int shards) -> out.putByte(SPLIT_SHARDS).putVar(shards);
+            case MoveHome move -> write(move, out);
             case PutUser put -> write(put, out);
             case DeleteUser(String name) -> out.putByte(DELETE_USER).putText(name);
         }
@@ -89,6 +91,14 @@ final class CommandCodec {
 
     private static void write(DeclareLost lost, WireWriter out) {
         write(lost.node(), lost.volume(), out.putByte(DECLARE_LOST)).putEnum(lost.cause());
+    }
+
+    private static void write(Recover recovery, WireWriter out) {
+        write(recovery.voters(), out.putByte(RECOVER).putVar(recovery.generation()));
+    }
+
+    private static void write(MoveHome move, WireWriter out) {
+        move.home().write(out.putByte(MOVE_HOME).putVar(move.shard()).putVar(move.epoch()));
     }
 
     private static void write(AcceptLoss loss, WireWriter out) {
@@ -136,6 +146,7 @@ final class CommandCodec {
             case CHOOSE_VOTERS -> new ChooseVoters(readNodes(in), readNodes(in));
             case CHANGE_RING -> new ChangeRing(in.getText(), in.getText(), in.getLong(), RingTarget.read(in));
             case SPLIT_SHARDS -> new SplitShards(Texts.smallNumber(in));
+            case MOVE_HOME -> new MoveHome(Texts.smallNumber(in), in.getVar(), NodeId.read(in));
             case PUT_USER -> new PutUser(User.read(in), in.getLong(), overlap(in.getLong()));
             case DELETE_USER -> new DeleteUser(in.getText());
             case RECOVER -> new Recover(in.getVar(), readNodes(in));

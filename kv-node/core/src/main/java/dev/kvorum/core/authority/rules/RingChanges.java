@@ -14,12 +14,13 @@ import dev.kvorum.core.ring.change.RingChange;
 import dev.kvorum.core.ring.change.RingTarget;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.ring.change.Weights;
+import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for the two commands that reshape the ring: moving the shards to other nodes, and splitting each shard in
- * two.
+ * The rules for the commands that reshape the ring: moving the shards to other nodes, splitting each shard in two, and
+ * giving one shard another home.
  */
 final class RingChanges {
 
@@ -104,6 +105,30 @@ final class RingChanges {
         }
         draft.toState().rows().forEach(draft::announce);
         draft.history = draft.history.split();
+        return draft.done();
+    }
+
+    /** Refused during a ring change, which would put the replicas back into the order that it has planned. */
+    static Answer moveHome(Draft draft, Command.MoveHome move) {
+        RingChange running = draft.history.running();
+        if (running != null) {
+            return busy(running, "cancel it");
+        }
+        ShardState shard = move.shard() < draft.shards.size() ? draft.shards.get(move.shard()) : null;
+        if (shard == null || !shard.row().isComplete(move.home())) {
+            return new Answer.Refused(
+                    RefusalCode.BAD_REQUEST,
+                    "node " + move.home() + " is no complete replica of shard " + move.shard());
+        }
+        if (shard.row().replicas().getFirst().equals(move.home())) {
+            return draft.done();
+        }
+        // A new epoch would restart a rebuild.
+        if (shard.epoch() > move.epoch() || !shard.isSettled() || !shard.row().isWhole()) {
+            return new Answer.Refused(
+                    RefusalCode.STALE, "shard " + move.shard() + " has changed or is being rebuilt; look again");
+        }
+        draft.announce(shard.row().orderedBy(List.of(move.home())));
         return draft.done();
     }
 

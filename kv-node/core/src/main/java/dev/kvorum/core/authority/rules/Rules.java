@@ -15,6 +15,7 @@ import dev.kvorum.core.authority.command.Command.DeclareBucket;
 import dev.kvorum.core.authority.command.Command.DeclareLost;
 import dev.kvorum.core.authority.command.Command.DeleteUser;
 import dev.kvorum.core.authority.command.Command.Found;
+import dev.kvorum.core.authority.command.Command.MoveHome;
 import dev.kvorum.core.authority.command.Command.NewVolume;
 import dev.kvorum.core.authority.command.Command.OpenSession;
 import dev.kvorum.core.authority.command.Command.PutUser;
@@ -164,6 +165,7 @@ public final class Rules {
             case Retire(NodeId node, VolumeId volume) -> shards.retire(draft, node, volume);
             case ChangeRing change -> RingChanges.change(draft, change);
             case SplitShards(int number) -> RingChanges.split(draft, number);
+            case MoveHome move -> RingChanges.moveHome(draft, move);
             case OpenSession(String operator) -> open(draft, operator);
             case DeclareBucket(BucketSettings settings) -> buckets.declare(draft, settings);
             case AlterBucket(BucketSettings settings) -> buckets.alter(draft, settings);

@@ -1,0 +1,135 @@
+package dev.kvorum.core.request;
+
+import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * What was done for one request that asked for an explanation. It holds no value and no digest of one, so it tells
+ * nothing about the data to a user who may only write.
+ *
+ * @param path the names of the nodes that the request passed, from the client's node to the coordinator
+ * @param source where the coordinator found its own copy
+ * @param asked what the coordinator asked of replicas, itself included, in order
+ */
+public record Explanation(List<String> path, int shard, Source source, List<Asked> asked, Times times) {
+
+    public enum Source {
+        /** The request ended before its key was looked up. */
+        NONE,
+        MEMORY,
+        /** Read from the store's files, which the operating system may have cached. */
+        DISK
+    }
+
+    public enum Purpose {
+        READ,
+        WRITE,
+        REPAIR,
+        PROPOSE,
+        CONFIRM
+    }
+
+    public enum State {
+        /** The client was answered first. */
+        PENDING,
+        ANSWERED,
+        REFUSED
+    }
+
+    /**
+     * One request to a replica.
+     *
+     * @param version the version that the replica had, or that it was sent; empty if the messages do not show it
+     * @param tookUs until its answer; 0 while it is pending
+     */
+    public record Asked(String node, Purpose purpose, State state, String version, long tookUs) {
+
+        private Map<String, Object> fields() {
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("node", node);
+            fields.put("for", word(purpose));
+            fields.put("state", word(state));
+            if (!version.isEmpty()) {
+                fields.put("version", version);
+            }
+            if (state != State.PENDING) {
+                fields.put("tookUs", tookUs);
+            }
+            return fields;
+        }
+
+        private static Asked read(WireReader in) {
+            return new Asked(
+                    in.getText(), in.getEnum(Purpose.values()), in.getEnum(State.values()), in.getText(), in.getVar());
+        }
+
+        private void write(WireWriter out) {
+            out.putText(node).putEnum(purpose).putEnum(state).putText(version).putVar(tookUs);
+        }
+    }
+
+    /**
+     * What the request waited for. Each microsecond counts once, for the first of these that applies.
+     *
+     * @param syncUs the coordinator's own write
+     * @param lookUpUs the coordinator's own read
+     * @param networkUs other nodes, which includes their queues and disks
+     * @param queueUs anything else, such as earlier requests or the choice of a home
+     */
+    public record Times(long syncUs, long lookUpUs, long networkUs, long queueUs) {
+
+        public long totalUs() {
+            return syncUs + lookUpUs + networkUs + queueUs;
+        }
+    }
+
+    /** The replicas that had acknowledged a read repair when the client was answered. */
+    public List<String> repaired() {
+        return asked.stream()
+                .filter(one -> one.purpose == Purpose.REPAIR && one.state == State.ANSWERED)
+                .map(Asked::node)
+                .distinct()
+                .toList();
+    }
+
+    /** The form that both doors show. Each value is a string, a long, or a list of strings or of such maps. */
+    public Map<String, Object> fields() {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("path", path);
+        fields.put("shard", (long) shard);
+        fields.put("source", word(source));
+        fields.put("asked", asked.stream().map(Asked::fields).toList());
+        fields.put("repaired", repaired());
+        fields.put("queueUs", times.queueUs);
+        fields.put("lookUpUs", times.lookUpUs);
+        fields.put("networkUs", times.networkUs);
+        fields.put("syncUs", times.syncUs);
+        return fields;
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    static Explanation read(WireReader in) {
+        return new Explanation(
+                Bootstrap.readList(in, 1, WireReader::getText),
+                (int) in.getVar(),
+                in.getEnum(Source.values()),
+                Bootstrap.readList(in, 5, Asked::read),
+                new Times(in.getVar(), in.getVar(), in.getVar(), in.getVar()));
+    }
+
+    void write(WireWriter out) {
+        out.putVar(path.size());
+        path.forEach(out::putText);
+        out.putVar(shard).putEnum(source).putVar(asked.size());
+        asked.forEach(one -> one.write(out));
+        out.putVar(times.syncUs).putVar(times.lookUpUs).putVar(times.networkUs).putVar(times.queueUs);
+    }
+}

@@ -1,0 +1,32 @@
+package dev.kvorum.server.json;
+
+import dev.kvorum.core.request.Explanation;
+import java.util.List;
+import java.util.Map;
+
+/** The explanation of a request as JSON. */
+public final class ExplanationJson {
+
+    private ExplanationJson() {}
+
+    /** Appends the explanation as an object. */
+    public static void write(Explanation explanation, JsonText json) {
+        value(explanation.fields(), json);
+    }
+
+    private static void value(Object value, JsonText json) {
+        if (value instanceof Map<?, ?> fields) {
+            json.beginObject();
+            fields.forEach((name, field) -> value(field, json.name(name.toString())));
+            json.endObject();
+        } else if (value instanceof List<?> elements) {
+            json.beginArray();
+            elements.forEach(element -> value(element, json));
+            json.endArray();
+        } else if (value instanceof Long number) {
+            json.value(number);
+        } else {
+            json.value(value.toString());
+        }
+    }
+}
