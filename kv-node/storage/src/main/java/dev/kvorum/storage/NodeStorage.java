@@ -206,6 +206,11 @@ public final class NodeStorage implements AutoCloseable {
         return committer.submitAnyway(op);
     }
 
+    /** Like {@link #submitAnyway}, but the caller calls {@link #wake}. */
+    public Submitted queueAnyway(WriteOp op) {
+        return committer.queueAnyway(op);
+    }
+
     /** Visits the entries of a column family in a range; blocks. */
     void each(Family family, byte[] from, byte[] to, RocksStore.Visitor visitor) throws IOException {
         reader.each(family, from, to, visitor);

@@ -21,7 +21,9 @@ public final class StoreNotes {
 
     /** Builds one atomic change that stores notes. A note with empty content is deleted instead. */
     public static Change change(List<Note> notes) {
-        return new Change.Together(notes.stream().map(StoreNotes::change).toList());
+        return notes.size() == 1
+                ? change(notes.getFirst())
+                : new Change.Together(notes.stream().map(StoreNotes::change).toList());
     }
 
     /** Builds the change that deletes all notes of a range. */

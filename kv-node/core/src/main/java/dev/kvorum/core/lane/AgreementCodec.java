@@ -44,7 +44,7 @@ final class AgreementCodec {
                         ReplicationCodec.readWriteReplica(id, in), in.getLong(), in.getLong(), (int) in.getVar());
             case HASHED_READ -> new HashedRead(ReplicationCodec.readReadReplica(id, in), in.getLong(), readRange(in));
             case SAME -> new Same(id, in.getVar(), in.getEnum(Scope.values()));
-            default -> UpkeepCodec.read(kind, id, in);
+            default -> LeaderCodec.read(kind, id, in);
         };
     }
 

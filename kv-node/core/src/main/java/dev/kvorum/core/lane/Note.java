@@ -25,8 +25,11 @@ public record Note(byte[] name, byte[] content) {
     /** The last epoch in which the node may have reported its copy of a shard, and so must not stage its writes. */
     public static final byte OPEN = 5;
 
+    /** What a replica has promised to the leaders of a shard, and its journal. */
+    public static final byte JOURNAL = 6;
+
     /** The kinds of notes that lanes need at their start. Of each there is at most one for each shard. */
-    public static final List<Byte> RESTORED = List.of(HORIZON, STRAY, OPEN);
+    public static final List<Byte> RESTORED = List.of(HORIZON, STRAY, OPEN, JOURNAL);
 
     public Note deleted() {
         return new Note(name, new byte[0]);

@@ -41,8 +41,8 @@ public final class ReplicationCodec {
     private static final int READ_REPLICA = 5;
     private static final int READ_ANSWER = 6;
     private static final int REFUSED = 7;
-    // Message kinds 8, 9, 15 to 19, 40 and 41 are defined in RepairCodec, 20 to 25 in UpkeepCodec, and 26 to 28 in
-    // AgreementCodec.
+    // Message kinds 8, 9, 15 to 19, 40 and 41 are defined in RepairCodec, 20 to 25 in UpkeepCodec, 26 to 28 in
+    // AgreementCodec, and 50 to 57 in LeaderCodec.
     private static final int PROBE = 10;
     private static final int PROBE_ANSWER = 11;
     private static final int NOT_HOME = 12;
@@ -70,11 +70,9 @@ public final class ReplicationCodec {
             case WriteReplica write -> writeReplica(write, begin(WRITE_REPLICA, message, out));
             case WriteAck ack -> begin(WRITE_ACK, message, out).putVar(ack.epoch());
             case ReadReplica read -> writeRead(read, begin(READ_REPLICA, message, out));
+            case LeaderMessage led -> LeaderCodec.write(led, out);
             case Agreeing agreeing -> AgreementCodec.write(agreeing, out);
-            case ReadAnswer answer -> {
-                begin(READ_ANSWER, message, out).putVar(answer.epoch()).putLong(answer.digest());
-                writeObject(answer.object(), out);
-            }
+            case ReadAnswer answer -> writeAnswer(answer, begin(READ_ANSWER, message, out));
             case Refused refused -> {
                 begin(REFUSED, message, out).putEnum(refused.reason());
                 writeEntry(refused.newer(), out);
@@ -91,6 +89,10 @@ public final class ReplicationCodec {
             case PageAnswer page -> RepairCodec.write(page, out);
             case Upkeep upkeep -> UpkeepCodec.write(upkeep, out);
         }
+    }
+
+    private static void writeAnswer(ReadAnswer answer, WireWriter out) {
+        writeObject(answer.object(), out.putVar(answer.epoch()).putLong(answer.digest()));
     }
 
     static void writeRead(ReadReplica read, WireWriter out) {

@@ -63,6 +63,15 @@ public sealed interface ReplicationEffect {
     record WriteNotes(long id, List<Note> notes) implements ReplicationEffect {}
 
     /**
+     * Like {@link WriteNotes}, for notes of the kind {@link Note#JOURNAL}. They are written in the order of the effects,
+     * and also on a nearly full disk, because without an election a shard could not even be read.
+     */
+    record WriteJournals(long id, List<Note> notes) implements ReplicationEffect {}
+
+    /** Answer with {@link ReplicationInput.Resumed} after the inputs that are waiting now. */
+    record Resume(long id) implements ReplicationEffect {}
+
+    /**
      * Delete all objects whose keys hash to these slots and their staged writes ({@link Note.Range#staged}), and reset
      * their hashes. This is one synced write that must succeed even on a full disk, and take effect before any later
      * {@link Store}. Report success with {@link ReplicationInput.NotesWritten} and failure with {@link
@@ -128,6 +137,10 @@ public sealed interface ReplicationEffect {
         READ_AGREED,
         /** A read came with the hash of its slot, but the replica had to take the long way. */
         READ_LOOKED_UP,
+        /** This node has won a term of a shard, and got the adopted journal decided. */
+        TERM_STARTED,
+        /** A leader asked other voters for a key, because it has not caught up with them in its slot. */
+        FIRST_READ,
         HEDGED,
         REPAIRED,
         REPAIR_REFUSED,

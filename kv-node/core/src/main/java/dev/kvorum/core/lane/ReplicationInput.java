@@ -25,6 +25,9 @@ public sealed interface ReplicationInput {
      */
     record Tick(long wallMs) implements ReplicationInput {}
 
+    /** The answer to {@link ReplicationEffect.Resume}. */
+    record Resumed(long id) implements ReplicationInput {}
+
     /** A client request. Answered by exactly one {@link ReplicationEffect.Reply} with the same id. */
     record Submit(long requestId, ClientRequest request) implements ReplicationInput {}
 

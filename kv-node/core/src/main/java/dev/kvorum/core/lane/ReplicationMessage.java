@@ -38,7 +38,7 @@ public sealed interface ReplicationMessage {
                 new HashedWrite((WriteReplica) write.aged(ageMs), slotHash, hashChange, deletedBytes);
             case HashedRead(ReadReplica read, long slotHash, var shard) ->
                 new HashedRead((ReadReplica) read.aged(ageMs), slotHash, shard);
-            case Same _, Forwarded _, WriteAck _, ReadAnswer _ -> this;
+            case Same _, Forwarded _, WriteAck _, ReadAnswer _, OfLeader _ -> this;
             case Refused ignored -> this;
             case NotHome ignored -> this;
             case Yield ignored -> this;
@@ -241,6 +241,9 @@ public sealed interface ReplicationMessage {
      * once all nodes support its {@link dev.kvorum.core.ring.Feature}.
      */
     sealed interface Upkeep extends ReplicationMessage {}
+
+    /** The messages of leader mode. */
+    sealed interface OfLeader extends ReplicationMessage permits LeaderMessage {}
 
     /** The messages of hinted handoff. */
     sealed interface Handing extends Upkeep {}

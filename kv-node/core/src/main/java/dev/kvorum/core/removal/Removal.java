@@ -1,6 +1,7 @@
 package dev.kvorum.core.removal;
 
 import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
@@ -35,6 +36,7 @@ public final class Removal {
     public final Steps steps;
     private final LaneState here;
     private final Lane lane;
+    private final Leading leading;
     private final Settling settling;
     private final TreeMap<Integer, SweepPlan> plans = new TreeMap<>();
     private @Nullable Sweep sweep;
@@ -42,9 +44,10 @@ public final class Removal {
     private volatile List<Obstacle> obstacles = List.of();
     private volatile long oldestDeadMs;
 
-    public Removal(LaneState here, LocalObjects objects, Settling settling, Fetching fetching, Lane lane) {
+    public Removal(LaneState here, LocalObjects objects, Settling settling, Fetching fetching, Leading leading) {
         this.here = here;
-        this.lane = lane;
+        this.lane = here.lane;
+        this.leading = leading;
         this.settling = settling;
         this.steps = new Steps(here, objects, settling, fetching, this::answer);
     }
@@ -122,7 +125,8 @@ public final class Removal {
         oldestDeadMs = here.wallMs() - oldestMs;
         if (sweep == null && next >= 0) {
             plan(next).onBegun(here.nowMs(), horizonMs);
-            sweep = new Sweep(here, steps, settling, new Sweep.Task(next, horizonMs, leadMs(next), plan(next)));
+            sweep = new Sweep(
+                    here, steps, settling, leading, new Sweep.Task(next, horizonMs, leadMs(next), plan(next)));
         }
     }
 
@@ -134,7 +138,9 @@ public final class Removal {
         }
         Obstacle obstacle = obstacle(shard);
         Optional.ofNullable(obstacle == null ? plan.lastFailure : obstacle).ifPresent(found::add);
-        return obstacle == null && plan.hasRested(here.nowMs(), horizonMs);
+        // The first replica becomes the leader as soon as it is steady.
+        boolean canFlush = !here.table().hasLeaderBucket() || leading.leads(shard);
+        return obstacle == null && canFlush && plan.hasRested(here.nowMs(), horizonMs);
     }
 
     private boolean leads(int shard) {
@@ -165,7 +171,7 @@ public final class Removal {
         if (running.isDone()) {
             plan.onDone(here.nowMs(), running.stayedBytes, removeAfterMs());
             end();
-        } else if (obstacle(running.shard) != null) {
+        } else if (obstacle(running.shard) != null || running.hasFailedFlush) {
             abort(running);
         } else if (running.questionId != 0 && here.nowMs() - running.askedMs > plan.patienceMs()) {
             plan.onTimedOut();

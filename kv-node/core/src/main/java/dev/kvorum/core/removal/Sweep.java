@@ -1,5 +1,6 @@
 package dev.kvorum.core.removal;
 
+import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationMessage.DeadKey;
@@ -40,6 +41,7 @@ final class Sweep {
     final int shard;
     private final LaneState here;
     private final Steps own;
+    private final Leading leading;
     private final Settling settling;
     private final long horizonMs;
     private final long leadMs;
@@ -63,12 +65,16 @@ final class Sweep {
 
     long askedMs;
 
+    boolean hasFailedFlush;
+    private boolean isFlushed;
+
     /** The size of the keys that were read and are alive, or died after the horizon. */
     long stayedBytes;
 
-    Sweep(LaneState here, Steps own, Settling settling, Task task) {
+    Sweep(LaneState here, Steps own, Settling settling, Leading leading, Task task) {
         this.here = here;
         this.own = own;
+        this.leading = leading;
         this.settling = settling;
         this.earlierWork = settling.watch(task.shard);
         this.shard = task.shard;
@@ -87,6 +93,10 @@ final class Sweep {
     }
 
     void goOn() {
+        if (isFlushed) {
+            isFlushed = false;
+            ask(SweepStep.Stage.FENCE);
+        }
         if (questionId == 0 && !isRead && here.throttle.isOpen(here.nowMs()) && settling.isOver(earlierWork)) {
             here.emit(new ReplicationEffect.Scan(nextQuestion(), SlotRange.of(here.ring(), shard), after));
         }
@@ -139,6 +149,18 @@ final class Sweep {
         }
     }
 
+    /**
+     * The fence would refuse a decided write that is still in the journal. This node has announced the horizon when it
+     * confirmed, so the flush has a later time, and so have the writes of all later leaders.
+     */
+    private void flush() {
+        nextQuestion();
+        leading.flush(shard, time -> {
+            isFlushed = time.isPresent();
+            hasFailedFlush = time.isEmpty();
+        });
+    }
+
     void onDone(NodeId replica, SweepDone done) {
         if (!awaited.remove(replica)) {
             return;
@@ -155,6 +177,8 @@ final class Sweep {
             batchBytes = 0;
             batchDeathMs = Long.MAX_VALUE;
             questionId = 0;
+        } else if (narrows && here.table().hasLeaderBucket()) {
+            flush();
         } else {
             boolean fences = stage == SweepStep.Stage.CONFIRM;
             ask(fences ? SweepStep.Stage.FENCE : SweepStep.Stage.REMOVE);

@@ -1,6 +1,7 @@
 package dev.kvorum.core.repair;
 
 import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
 import dev.kvorum.core.lane.Standing;
@@ -31,6 +32,7 @@ public final class MissingShards {
 
     private final LaneState here;
     private final Lane lane;
+    private final Leading leading;
     final Copies copies;
 
     /** Whether this node still holds an outdated copy of a shard, into which nothing may be merged. */
@@ -42,6 +44,9 @@ public final class MissingShards {
      */
     private final TreeMap<Integer, Long> rebuilt = new TreeMap<>();
 
+    /** Those of them whose report waits for a journal. */
+    private final TreeMap<Integer, Long> unreported = new TreeMap<>();
+
     private boolean merging;
 
     /**
@@ -50,10 +55,11 @@ public final class MissingShards {
      */
     private boolean merged;
 
-    MissingShards(LaneState here, LocalObjects objects, Staging staging, Lane lane, IntPredicate hasStray) {
+    MissingShards(LaneState here, LocalObjects objects, Staging staging, Leading leading, IntPredicate hasStray) {
         this.hasStray = hasStray;
         this.here = here;
-        this.lane = lane;
+        this.lane = here.lane;
+        this.leading = leading;
         this.copies = new Copies(here, objects, staging, lane, this::onCopied);
     }
 
@@ -114,7 +120,21 @@ public final class MissingShards {
         } else {
             long epoch = here.entry(shard).epoch();
             rebuilt.put(shard, epoch);
-            here.emit(new ReplicationEffect.Rebuilt(shard, epoch));
+            unreported.put(shard, epoch);
+            report();
+        }
+    }
+
+    /** Reports the copied shards that have their journals. Without it, a replica would vote without unpublished writes. */
+    void report() {
+        for (var next = unreported.firstEntry(); next != null; next = unreported.higherEntry(next.getKey())) {
+            int shard = next.getKey();
+            if (next.getValue() != here.entry(shard).epoch()) {
+                unreported.remove(shard);
+            } else if (!leading.lacksJournal(shard)) {
+                unreported.remove(shard);
+                here.emit(new ReplicationEffect.Rebuilt(shard, next.getValue()));
+            }
         }
     }
 

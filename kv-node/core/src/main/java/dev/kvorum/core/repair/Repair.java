@@ -1,6 +1,7 @@
 package dev.kvorum.core.repair;
 
 import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationInput.HashesRead;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.lane.ReplicationInput.Rehashed;
@@ -40,12 +41,12 @@ public final class Repair implements Fetching {
     private volatile RepairProgress progress = RepairProgress.NONE;
     private long nextProgressMs = Long.MIN_VALUE;
 
-    public Repair(LaneState here, LocalObjects objects, Replica replica, Lane lane, IntPredicate hasStray) {
+    public Repair(LaneState here, LocalObjects objects, Replica replica, Leading leading, IntPredicate hasStray) {
         this.here = here;
-        this.lane = lane;
+        this.lane = here.lane;
 
         staging = new Staging(here, objects, replica, lane);
-        missingShards = new MissingShards(here, objects, staging, lane, hasStray);
+        missingShards = new MissingShards(here, objects, staging, leading, hasStray);
         exports = new Exports(here, lane);
         rehashes = new Rehashes(here, here.throttle);
         antiEntropy = new AntiEntropy(here, objects, lane, rehashes);
@@ -109,6 +110,7 @@ public final class Repair implements Fetching {
         }
         staging.goOn();
         missingShards.copies.onTick();
+        missingShards.report();
         antiEntropy.onTick();
         rehashes.onTick();
         if (here.nowMs() >= nextProgressMs) {

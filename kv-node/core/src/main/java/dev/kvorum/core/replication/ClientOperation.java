@@ -5,7 +5,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.shard.LaneState;
 
 /** A client request that this node is working on. It is answered exactly once. */
-abstract sealed class ClientOperation permits WriteOperation, ReadOperation, ForwardOperation {
+abstract sealed class ClientOperation permits WriteOperation, ReadOperation, ForwardOperation, LedOperation {
 
     final long id;
     final Origin origin;

@@ -1,5 +1,6 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationMessage.Forward;
 import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
 import dev.kvorum.core.lane.ReplicationMessage.HintKept;
@@ -10,7 +11,6 @@ import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
 import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.Claim;
@@ -49,7 +49,8 @@ public final class Coordinator implements Settling.Requests {
     private final Forwards forwards;
     private final Requests requests;
 
-    public Coordinator(LaneState here, LocalObjects objects, Replica replica, Unacknowledged unacknowledged) {
+    public Coordinator(
+            LaneState here, LocalObjects objects, Replica replica, Unacknowledged unacknowledged, Leading leading) {
         this.here = here;
         this.replica = replica;
         admission = new Admission(here, operations);
@@ -57,7 +58,7 @@ public final class Coordinator implements Settling.Requests {
         writes = new Writes(here, objects, gathers, admission, unacknowledged);
         reads = new Reads(here, objects, gathers, operations);
         forwards = new Forwards(here, gathers, operations, admission);
-        requests = new Requests(here, admission, writes, reads, forwards);
+        requests = new Requests(here, writes, reads, forwards, leading);
     }
 
     public int operationsInFlight() {
@@ -99,7 +100,7 @@ public final class Coordinator implements Settling.Requests {
      */
     private boolean mayTake(ClientRequest request) {
         int shard = here.shardOf(request.key());
-        boolean knowsHome = request.operation() instanceof Operation.Write && here.home(shard) != null && here.serves();
+        boolean knowsHome = forwards.needsHome(request) && here.home(shard) != null && here.serves();
         return (here.coordinates() && here.isRead(shard)) || (knowsHome && !here.homes.isSelf(shard));
     }
 
@@ -143,7 +144,7 @@ public final class Coordinator implements Settling.Requests {
                 }
             }
             case ReadOperation read -> reads.onRepaired(read, from);
-            case ForwardOperation ignored -> {}
+            case ForwardOperation _, LedOperation _ -> {}
             case null -> {}
         }
     }
@@ -158,7 +159,7 @@ public final class Coordinator implements Settling.Requests {
         switch (operations.get(refused.id())) {
             case ReadOperation read -> reads.onRepairRefused(read, from);
             case ForwardOperation forward -> forwards.onRefused(forward, from, refused.reason());
-            case WriteOperation ignored -> {}
+            case WriteOperation _, LedOperation _ -> {}
             case null -> gathers.onFailed(refused.id(), from);
         }
     }
@@ -170,6 +171,7 @@ public final class Coordinator implements Settling.Requests {
             case WriteOperation write -> writes.onDeadline(write);
             case ReadOperation read -> reads.onDeadline(read);
             case ForwardOperation forward -> forwards.onDeadline(forward);
+            case LedOperation led -> led.onDeadline();
             case null -> {}
         }
     }
@@ -199,7 +201,7 @@ public final class Coordinator implements Settling.Requests {
                 switch (operation) {
                     case WriteOperation write -> writes.onEntryChanged(write);
                     case ReadOperation read -> reads.onEntryChanged(read);
-                    case ForwardOperation ignored -> {}
+                    case ForwardOperation _, LedOperation _ -> {}
                 }
             }
         }
@@ -213,6 +215,7 @@ public final class Coordinator implements Settling.Requests {
                 case WriteOperation write -> writes.onViewChanged(write, former);
                 case ReadOperation read -> reads.onViewChanged(read);
                 case ForwardOperation forward -> forwards.onViewChanged(forward);
+                case LedOperation _ -> {}
             }
         }
         requests.retryWaiting();
@@ -279,7 +282,7 @@ public final class Coordinator implements Settling.Requests {
             switch (gather.owner) {
                 case ReadOperation read -> reads.onGathered(read, gather);
                 case WriteOperation write -> writes.onGathered(write, gather);
-                case ForwardOperation ignored -> throw new IllegalStateException("a forward gathers nothing");
+                case ForwardOperation _, LedOperation _ -> throw new IllegalStateException("it gathers nothing");
             }
         }
 
@@ -288,7 +291,7 @@ public final class Coordinator implements Settling.Requests {
             switch (gather.owner) {
                 case ReadOperation read -> reads.onGatherFailed(read, gather);
                 case WriteOperation write -> writes.onGatherFailed(write);
-                case ForwardOperation ignored -> throw new IllegalStateException("a forward gathers nothing");
+                case ForwardOperation _, LedOperation _ -> throw new IllegalStateException("it gathers nothing");
             }
         }
     }

@@ -12,6 +12,7 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.LaneState;
@@ -45,7 +46,7 @@ final class Forwards {
     private final LaneState here;
     private final Gathers gathers;
     private final LongMap<ClientOperation> operations;
-    private final Admission admission;
+    final Admission admission;
     private final TreeMap<NodeId, Long> numbers = new TreeMap<>();
     private final TreeMap<NodeId, ReplayWindow> taken = new TreeMap<>();
 
@@ -65,6 +66,13 @@ final class Forwards {
         return taken.computeIfAbsent(from, node -> new ReplayWindow()).take(forward.session(), forward.number());
     }
 
+    /** Whether only the home can carry out the request: a write, or a read of a leader bucket with an R above one. */
+    boolean needsHome(ClientRequest request) {
+        return request.operation() instanceof Operation.Write
+                || (here.table().isLed(request.key())
+                        && (request.levels().read() > 1 || here.ring().factor() == 1));
+    }
+
     /** The best node to coordinate a read of the shard in place of this node; null if there is none. */
     @Nullable
     NodeId bestReader(int shard) {
@@ -80,7 +88,7 @@ final class Forwards {
     /**
      * Forwards a write to {@code guide}, a replica that relays it to the shard's home, which this node cannot reach.
      */
-    void startOver(WriteOperation write, NodeId guide) {
+    void startOver(ClientOperation write, NodeId guide) {
         here.trace(Event.FORWARDED, write.shard);
         var way = new Way(guide, 0, Detour.ALLOWED);
         begin(new ForwardOperation(write.id, write.origin, write.request, write.shard, write.deadlineMs, way));
@@ -173,6 +181,16 @@ final class Forwards {
     }
 
     private void again(ForwardOperation forward, String why) {
+        if (here.table().isLed(forward.request.key()) && needsHome(forward.request)) {
+            // The leader is changing, and this node may be the next.
+            operations.remove(forward.id);
+            admission.hold(forward.origin, forward.request, forward.deadlineMs);
+        } else {
+            askNext(forward, why);
+        }
+    }
+
+    private void askNext(ForwardOperation forward, String why) {
         NodeId next = forward.refusers.size() <= MOST_REFUSALS && here.remainingMs(forward.deadlineMs) > 0
                 ? nextTarget(forward)
                 : null;

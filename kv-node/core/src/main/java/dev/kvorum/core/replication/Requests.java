@@ -1,5 +1,6 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationMessage.Detour;
 import dev.kvorum.core.lane.ReplicationMessage.NotHome;
 import dev.kvorum.core.request.ClientReply.Failed;
@@ -13,7 +14,8 @@ import dev.kvorum.core.shard.LaneState;
 
 /**
  * Decides which node coordinates a client request, and starts or forwards it. A write goes to the shard's home. A read
- * stays on this node if it can serve the shard, and otherwise goes to another replica.
+ * stays on this node if it can serve the shard, and otherwise goes to another replica. In a leader bucket, reads go to
+ * the home too.
  */
 final class Requests {
 
@@ -23,10 +25,12 @@ final class Requests {
     private final Writes writes;
     private final Reads reads;
     private final Forwards forwards;
+    private final Leading leading;
 
-    Requests(LaneState here, Admission admission, Writes writes, Reads reads, Forwards forwards) {
+    Requests(LaneState here, Writes writes, Reads reads, Forwards forwards, Leading leading) {
         this.here = here;
-        this.admission = admission;
+        this.admission = forwards.admission;
+        this.leading = leading;
         this.quorums = new Quorums(here);
         this.writes = writes;
         this.reads = reads;
@@ -39,6 +43,10 @@ final class Requests {
         }
         int shard = here.shardOf(request.key());
         long deadlineMs = here.nowMs() + request.timeoutMs();
+        if (here.table().isLed(request.key()) && forwards.needsHome(request)) {
+            onLed(new LedOperation(here, admission, origin, request, shard));
+            return;
+        }
         switch (request.operation()) {
             case Operation.Read ignored -> onRead(origin, request, shard, deadlineMs);
             case Operation.Write write -> onWrite(origin, request, write, shard, deadlineMs);
@@ -48,6 +56,26 @@ final class Requests {
     /** Tries the waiting requests again. Called at each tick, and when more replicas may be live. */
     void retryWaiting() {
         admission.retry(this::take);
+    }
+
+    private void onLed(LedOperation led) {
+        NodeId home = here.home(led.shard);
+        if (here.homes.tenure(led.shard) != null && leading.leads(led.shard)) {
+            led.start(leading);
+        } else if (home != null && !home.equals(here.self)) {
+            goToHome(led.origin, led.request, led.shard, led.deadlineMs, home);
+        } else if (home != null && reachesMajority(here.table().row(led.shard))) {
+            waitForHome(led);
+        } else {
+            led.answer(Failed.notApplied(
+                    ErrorCode.QUORUM_UNAVAILABLE,
+                    "no majority of the replicas of shard " + led.shard + " is reachable"));
+        }
+    }
+
+    private boolean reachesMajority(Row row) {
+        return row.isEnoughToTakeOver(
+                node -> node.equals(here.self) || here.view().isOpen(node));
     }
 
     private void onRead(Origin origin, ClientRequest request, int shard, long deadlineMs) {
@@ -116,7 +144,7 @@ final class Requests {
      * Lets a write wait until the replicas back this node as the shard's home. If a replica has named another home that
      * this node cannot reach, the write is relayed through that replica instead.
      */
-    private void waitForHome(WriteOperation write) {
+    private void waitForHome(ClientOperation write) {
         Claim claim = here.homes.claim(write.shard);
         Claim.Guide guide = claim == null ? null : claim.guide;
         if (guide != null && !here.view().isLive(guide.home()) && write.origin instanceof Origin.Door) {

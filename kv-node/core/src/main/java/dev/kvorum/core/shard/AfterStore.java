@@ -32,4 +32,7 @@ public sealed interface AfterStore {
      * that key as done; the replica answers when the whole batch is.
      */
     record CountSwept(long stepId) implements AfterStore {}
+
+    /** A leader has stored an object that it publishes, or that it has read from another voter. */
+    record CountLed(long id) implements AfterStore {}
 }

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class LaneState implements ShardOutlook {
 
     public final NodeId self;
+    public final Lane lane;
     public final ReplicationConfig config;
     public final Timers timers = new Timers();
     public final Clocks clocks = new Clocks();
@@ -44,7 +45,6 @@ public final class LaneState implements ShardOutlook {
 
     private final WarmUp warmUp = new WarmUp();
 
-    private final Lane lane;
     private final RandomGenerator random;
     private Consumer<? super ReplicationEffect> out = LaneState::outsideStep;
     private long nowMs;
@@ -172,10 +172,6 @@ public final class LaneState implements ShardOutlook {
 
     public long session() {
         return session;
-    }
-
-    int lane() {
-        return lane.number();
     }
 
     /**

@@ -34,7 +34,14 @@ public final class LocalObjects {
     }
 
     /** A task that reads the object of a key, changes it and stores the result. */
-    public sealed interface Modification extends Turn permits ClientWrite, Merge, Sweeper {}
+    public sealed interface Modification extends Turn permits ClientWrite, Merge, Sweeper, Task {}
+
+    /** A modification that carries itself out, and ends with that call. */
+    public non-sealed interface Task extends Modification {
+        void onTurn(KvObject object);
+
+        void onTurnFailed();
+    }
 
     /**
      * Confirms that the tombstone of a dead key is durable, or removes it. Does nothing if the key's object no longer

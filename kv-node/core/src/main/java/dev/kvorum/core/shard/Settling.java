@@ -111,7 +111,7 @@ public final class Settling {
     public void look() {
         for (Round round = rounds.peek(); round != null && isOver(round); round = rounds.peek()) {
             rounds.remove();
-            here.emit(new ReplicationEffect.Settled(here.lane(), round.epoch));
+            here.emit(new ReplicationEffect.Settled(here.lane.number(), round.epoch));
         }
     }
 

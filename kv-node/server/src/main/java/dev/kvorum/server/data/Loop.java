@@ -312,6 +312,8 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
             case ReplicationEffect.Overwritten ignored -> {}
             case ReplicationEffect.Load(long loadId, Key key) -> store().load(loadId, key);
             case ReplicationEffect.WriteNotes write -> store().notes.write(write);
+            case ReplicationEffect.WriteJournals write -> store().notes.write(write);
+            case ReplicationEffect.Resume(long id) -> outbox.beforeFlush(() -> step(new ReplicationInput.Resumed(id)));
             case ReplicationEffect.Drop drop -> store().drop(drop);
             case ReplicationEffect.ReadNotes read -> store().notes.read(read);
             case ReplicationEffect.Scan scan -> store().scan(scan, this::step);

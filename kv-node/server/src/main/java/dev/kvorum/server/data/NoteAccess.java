@@ -1,5 +1,6 @@
 package dev.kvorum.server.data;
 
+import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput.NotesFailed;
 import dev.kvorum.core.lane.ReplicationInput.NotesRead;
@@ -15,6 +16,7 @@ import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
 import io.vertx.core.Vertx;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,11 +44,22 @@ final class NoteAccess implements CommitListener {
     }
 
     void write(ReplicationEffect.WriteNotes write) {
-        WriteOp op = new WriteOp(StoreNotes.change(write.notes()), Durability.FSYNC, write.id(), this);
-        if (storage.queue(op) == Submitted.ACCEPTED) {
+        onQueued(write.id(), storage.queue(op(write.id(), write.notes())));
+    }
+
+    void write(ReplicationEffect.WriteJournals write) {
+        onQueued(write.id(), storage.queueAnyway(op(write.id(), write.notes())));
+    }
+
+    private WriteOp op(long id, List<Note> notes) {
+        return new WriteOp(StoreNotes.change(notes), Durability.FSYNC, id, this);
+    }
+
+    private void onQueued(long id, Submitted result) {
+        if (result == Submitted.ACCEPTED) {
             wakeCommitter.run();
         } else {
-            loop.take(new NotesFailed(write.id()));
+            loop.take(new NotesFailed(id));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.memory.Allowance;
 import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +37,8 @@ public final class Outbox {
     private final Allowance allowance;
     private final Map<NodeId, Waiting> peers = new HashMap<>();
     private final List<Waiting> toFlush = new ArrayList<>();
+    private final ArrayDeque<Runnable> lastSenders = new ArrayDeque<>();
+    private boolean isFlushDue;
 
     /**
      * Creates the outbox of one event loop.
@@ -75,9 +78,7 @@ public final class Outbox {
         }
         if (!waiting.due) {
             waiting.due = true;
-            if (toFlush.isEmpty()) {
-                context.runOnContext(turnEnds -> flush());
-            }
+            flushSoon();
             toFlush.add(waiting);
         }
         waiting.frame.add(message);
@@ -87,7 +88,24 @@ public final class Outbox {
         }
     }
 
+    /** Runs the task at the end of this turn, so that its messages join the turn's frames. */
+    public void beforeFlush(Runnable sender) {
+        lastSenders.add(sender);
+        flushSoon();
+    }
+
+    private void flushSoon() {
+        if (!isFlushDue) {
+            isFlushDue = true;
+            context.runOnContext(turnEnds -> flush());
+        }
+    }
+
     private void flush() {
+        while (!lastSenders.isEmpty()) {
+            lastSenders.remove().run();
+        }
+        isFlushDue = false;
         for (Waiting waiting : toFlush) {
             waiting.due = false;
             if (!waiting.frame.isEmpty()) {

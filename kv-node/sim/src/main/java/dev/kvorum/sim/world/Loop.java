@@ -183,6 +183,8 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             case ReplicationEffect.Load(long loadId, Key key) -> load(loadId, key);
             case ReplicationEffect.Scan scan -> node.later(node.disk().readUs() + 20, () -> scan(scan));
             case ReplicationEffect.WriteNotes write -> node.disk().notes.write(write, this::step);
+            case ReplicationEffect.WriteJournals write -> node.disk().notes.write(write, this::step);
+            case ReplicationEffect.Resume(long id) -> node.later(50, () -> step(new ReplicationInput.Resumed(id)));
             case ReplicationEffect.Drop drop -> drop(drop);
             case ReplicationEffect.ReadNotes read -> node.disk().notes.read(read, this::step);
             case ReplicationEffect.ReadHashes read -> readHashes(read);

@@ -33,11 +33,19 @@ final class Notes {
     }
 
     void write(ReplicationEffect.WriteNotes write, Consumer<OfNotes> out) {
+        write(write, false, out);
+    }
+
+    void write(ReplicationEffect.WriteJournals write, Consumer<OfNotes> out) {
+        write(new ReplicationEffect.WriteNotes(write.id(), write.notes()), true, out);
+    }
+
+    private void write(ReplicationEffect.WriteNotes write, boolean usesReserve, Consumer<OfNotes> out) {
         write.notes().stream().filter(note -> note.name()[0] == Note.HORIZON).forEach(highest::restore);
         long nowUs = node.world().schedule().nowUs();
         busyUntilUs = Math.max(busyUntilUs, nowUs + disk.syncUs());
         node.later(busyUntilUs - nowUs, () -> {
-            if (disk.ailments.full || disk.ailments.broken) {
+            if ((disk.ailments.full && !usesReserve) || disk.ailments.broken) {
                 out.accept(new NotesFailed(write.id()));
                 return;
             }

@@ -89,6 +89,13 @@ public final class Committer implements AutoCloseable {
      * must limit how much it submits.
      */
     public Submitted submitAnyway(WriteOp op) {
+        Submitted submitted = queueAnyway(op);
+        wake();
+        return submitted;
+    }
+
+    /** Like {@link #submitAnyway}, but the caller calls {@link #wake}. */
+    public Submitted queueAnyway(WriteOp op) {
         if (!submitting.enter()) {
             return Submitted.CLOSED;
         }
@@ -96,7 +103,6 @@ public final class Committer implements AutoCloseable {
             return offer(op, Long.MAX_VALUE);
         } finally {
             submitting.exit();
-            wake();
         }
     }
 

@@ -189,10 +189,9 @@ public final class LaneLoop {
             case HashesRead read -> step(laneOf(read.id()), input);
             case Rehashed done -> step(laneOf(done.id()), input);
             case ReplicationInput.OfNotes answer -> step(laneOf(answer.id()), input);
+            case ReplicationInput.Resumed(long id) -> step(laneOf(id), input);
             case StreamInput news -> step(laneOf(news.id()), input);
-            case CheckAsked ignored -> stepAll(input);
-            case Tick ignored -> stepAll(input);
-            case RingChanged ignored -> stepAll(input);
+            case CheckAsked _, Tick _, RingChanged _ -> stepAll(input);
             case ReplicationInput.MembersChanged ignored -> stepAll(input);
             case ReplicationInput.LinkOpened ignored -> stepAll(input);
             case ReplicationInput.LinkClosed ignored -> stepAll(input);

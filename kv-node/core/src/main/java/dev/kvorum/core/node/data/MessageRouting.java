@@ -1,6 +1,8 @@
 package dev.kvorum.core.node.data;
 
 import dev.kvorum.core.handoff.Hints;
+import dev.kvorum.core.lane.LeaderMessage;
+import dev.kvorum.core.lane.LeaderMessage.Confirm;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.Agreeing;
@@ -29,6 +31,7 @@ import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Yield;
 import dev.kvorum.core.lane.ReplicationMessage.Yielded;
+import dev.kvorum.core.leader.Leaders;
 import dev.kvorum.core.rebalance.Strays;
 import dev.kvorum.core.removal.Removal;
 import dev.kvorum.core.repair.MissingShards;
@@ -56,6 +59,7 @@ final class MessageRouting {
     private final Hints hints;
     private final Removal removal;
     private final Strays strays;
+    private final Leaders leaders;
 
     MessageRouting(Replication machine) {
         here = machine.here;
@@ -69,6 +73,7 @@ final class MessageRouting {
         hints = machine.hints;
         removal = machine.removal;
         strays = machine.strays;
+        leaders = machine.leaders;
     }
 
     void onMessage(NodeId from, ReplicationMessage message) {
@@ -76,6 +81,7 @@ final class MessageRouting {
         if (message instanceof Agreeing
                 || message instanceof WriteReplica
                 || message instanceof ReadReplica
+                || message instanceof Confirm
                 || message instanceof Forward) {
             here.throttle.onClientWork(here.nowMs());
         }
@@ -92,7 +98,8 @@ final class MessageRouting {
             case WriteReplica write -> onWrite(from, write);
             case WriteAck ack -> onAck(from, ack);
             case ReadReplica read -> replica.onRead(from, read);
-            case ReadAnswer answer -> coordinator.onReadAnswer(from, answer);
+            case ReadAnswer answer -> onReadAnswer(from, answer);
+            case LeaderMessage led -> leaders.onMessage(from, led);
             case Forward forward -> coordinator.onForward(from, forward);
             case Forwarded forwarded -> coordinator.onForwarded(from, forwarded);
             case Refused refused -> onRefused(from, refused);
@@ -119,7 +126,10 @@ final class MessageRouting {
                     replica.onRead(from, hashed.read());
                 }
             }
-            case Same same -> coordinator.onSame(from, same);
+            case Same same -> {
+                coordinator.onSame(from, same);
+                leaders.onSame(from, same);
+            }
         }
     }
 
@@ -171,7 +181,7 @@ final class MessageRouting {
             case Yield ignored -> {}
             case Yielded ignored -> {}
             case PageAnswer ignored -> {}
-            case Upkeep ignored -> {}
+            case Upkeep _, LeaderMessage _ -> {}
         }
     }
 
@@ -187,10 +197,16 @@ final class MessageRouting {
         }
     }
 
+    private void onReadAnswer(NodeId from, ReadAnswer answer) {
+        coordinator.onReadAnswer(from, answer);
+        leaders.onReadAnswer(from, answer);
+    }
+
     private void onAck(NodeId from, WriteAck ack) {
         hints.onAck(from, ack.id());
         strays.onAck(ack.id());
         coordinator.onAck(from, ack);
+        leaders.onAck(from, ack);
     }
 
     private void onRefused(NodeId from, Refused refused) {
@@ -201,6 +217,7 @@ final class MessageRouting {
         hints.onRefused(from, refused);
         removal.onRefused(refused);
         strays.onRefused(refused);
+        leaders.onRefused(from, refused);
         ShardEntry newer = refused.newer();
         if (newer != null) {
             here.emit(new ReplicationEffect.RingBehind(from, newer.shard(), newer.epoch()));

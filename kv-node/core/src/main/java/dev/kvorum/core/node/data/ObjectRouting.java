@@ -28,6 +28,10 @@ final class ObjectRouting implements LocalObjects.Listener {
             case ClientWrite write -> machine.coordinator.onTurn(write, object);
             case Sweeper sweeper -> machine.removal.steps.onTurn(sweeper, object);
             case Merge merge -> machine.replica.onTurn(merge, object);
+            case LocalObjects.Task task -> {
+                task.onTurn(object);
+                machine.objects.finish(task.key());
+            }
         }
     }
 
@@ -36,6 +40,10 @@ final class ObjectRouting implements LocalObjects.Listener {
         switch (modification) {
             case ClientWrite write -> machine.coordinator.onTurnFailed(write);
             case Sweeper sweeper -> machine.removal.steps.onTurnFailed(sweeper);
+            case LocalObjects.Task task -> {
+                task.onTurnFailed();
+                machine.objects.finish(task.key());
+            }
             case Merge merge -> {
                 machine.replica.onTurnFailed(merge);
                 onNotDurable(merge.after());
@@ -78,6 +86,7 @@ final class ObjectRouting implements LocalObjects.Listener {
             case AfterStore.CountPage(long pullId) -> machine.missingShards.onObjectMerged(pullId);
             case AfterStore.CountFetched(long fetchId) -> machine.repair.onFetchedMerged(fetchId);
             case AfterStore.CountSwept(long stepId) -> machine.removal.steps.onDurable(stepId);
+            case AfterStore.CountLed(long id) -> machine.leaders.onDurable(id);
         }
     }
 
@@ -89,6 +98,7 @@ final class ObjectRouting implements LocalObjects.Listener {
             case AfterStore.CountPage(long pullId) -> machine.missingShards.onFailed(pullId);
             case AfterStore.CountFetched(long fetchId) -> machine.repair.onFailed(fetchId);
             case AfterStore.CountSwept(long stepId) -> machine.removal.steps.onFailed(stepId);
+            case AfterStore.CountLed(long id) -> machine.leaders.onNotDurable(id);
             case AfterStore.CountSelf(long operationId) -> machine.coordinator.onWriteNotDurable(operationId);
         }
     }

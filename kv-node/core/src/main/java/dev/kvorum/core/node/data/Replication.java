@@ -29,6 +29,7 @@ import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.lane.StreamInput;
+import dev.kvorum.core.leader.Leaders;
 import dev.kvorum.core.rebalance.Departures;
 import dev.kvorum.core.rebalance.Strays;
 import dev.kvorum.core.removal.Obstacle;
@@ -68,7 +69,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
 
     final LaneState here;
     private final Lane lane;
-    private final LocalObjects objects;
+    final LocalObjects objects;
 
     final Links links;
     final Claims claims;
@@ -81,6 +82,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     final Hints hints;
     final Removal removal;
     final Strays strays;
+    final Leaders leaders;
     private final Departures departures;
     private final MessageRouting messages;
 
@@ -99,12 +101,13 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         replica = new Replica(here, objects);
         agreement = new Agreement(here, objects, claims);
         hints = new Hints(here, objects, lane);
-        coordinator = new Coordinator(here, objects, replica, hints::onAnswered);
+        leaders = new Leaders(here, objects, replica, hints::onAnswered);
+        coordinator = new Coordinator(here, objects, replica, hints::onAnswered, leaders);
         strays = new Strays(here, lane, this::replay);
-        repair = new Repair(here, objects, replica, lane, strays::has);
+        repair = new Repair(here, objects, replica, leaders, strays::has);
         missingShards = repair.missingShards();
         settling = new Settling(here, this::hasEarlierWork, objects, replica);
-        removal = new Removal(here, objects, settling, repair, lane);
+        removal = new Removal(here, objects, settling, repair, leaders);
         departures = new Departures(here, settling, lane, strays);
         messages = new MessageRouting(this);
     }
@@ -114,7 +117,9 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     }
 
     private boolean hasEarlierWork(Settling.Round round, long lastId) {
-        return coordinator.hasAny(round, lastId) || repair.staging().hasAny(round, lastId);
+        return coordinator.hasAny(round, lastId)
+                || repair.staging().hasAny(round, lastId)
+                || leaders.hasAny(round, lastId);
     }
 
     /** Loads the stored notes of the kinds {@link Note#RESTORED}. Must be called before the first {@link #step}. */
@@ -124,6 +129,8 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
                 strays.restore(note);
             } else if (note.name()[0] == Note.OPEN) {
                 repair.staging().restore(note);
+            } else if (note.name()[0] == Note.JOURNAL) {
+                leaders.restore(note);
             } else {
                 here.horizons.restore(note);
             }
@@ -148,6 +155,11 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     /** The cluster's clock as this lane sees it. */
     public Clocks clocks() {
         return here.clocks;
+    }
+
+    /** The terms that this lane leads. */
+    public Leaders leaders() {
+        return leaders;
     }
 
     /** The hints that this lane keeps. */
@@ -186,8 +198,10 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             reconsiderView();
             claims.look();
             if (claims.haveBegun()) {
+                leaders.reconsider();
                 coordinator.retryWaiting();
             }
+            leaders.takeOwnMessages();
             objects.runReady();
         } finally {
             here.endStep();
@@ -201,7 +215,8 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             case Stored(long storeId) -> objects.onStored(storeId);
             case Loaded(long loadId, KvObject object) -> objects.onLoaded(loadId, object);
             case Tick(long wallMs) -> onTick(wallMs);
-            case StoreFailed(long storeId) -> objects.onStoreFailed(storeId);
+            case StoreFailed(long storeId) -> onStoreFailed(storeId);
+            case ReplicationInput.Resumed _ -> leaders.onResumed();
             case LoadFailed(long loadId) -> objects.onLoadFailed(loadId);
             case Scanned page -> onScanned(page);
             case ScanFailed(long scanId) -> onScanFailed(scanId);
@@ -225,6 +240,11 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         coordinator.onSubmit(requestId, request);
     }
 
+    private void onStoreFailed(long storeId) {
+        leaders.onStoreFailed();
+        objects.onStoreFailed(storeId);
+    }
+
     private void onHashesRead(HashesRead read) {
         here.hashes.onRead(read);
         repair.onHashesRead(read);
@@ -245,6 +265,9 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     }
 
     private void onNotes(OfNotes answer) {
+        if (leaders.onNotes(answer)) {
+            return;
+        }
         here.hashes.resume(answer.id());
         hints.onNotes(answer);
         repair.onNotes(answer);
@@ -261,6 +284,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         here.clocks.onTick(here.nowMs(), wallMs);
         links.onTick();
         claims.onTick();
+        leaders.onTick();
         coordinator.retryWaiting();
         replica.onTick();
         objects.onTick();
@@ -304,6 +328,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             missingShards.startOver();
         }
         claims.onChanged();
+        leaders.onRingChanged();
         changed.forEach(this::onEntryChanged);
         if (former != null && table.hasWeakerWrites(former)) {
             missingShards.startOver();
@@ -338,6 +363,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     private void onStandingChanged(Standing standing) {
         here.becomeStanding(standing);
         links.probeAll();
+        leaders.reconsider();
         missingShards.reconsider();
     }
 }

@@ -205,6 +205,11 @@ public record Row(
         return 2 * write > factor();
     }
 
+    /** The smallest quorum that {@link #isExclusive}. */
+    public int majority() {
+        return factor() / 2 + 1;
+    }
+
     private int factor() {
         return replicas().size() - (hasTwoSets() ? 1 : 0);
     }

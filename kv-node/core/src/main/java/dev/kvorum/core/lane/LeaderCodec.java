@@ -1,0 +1,79 @@
+package dev.kvorum.core.lane;
+
+import dev.kvorum.core.lane.LeaderMessage.Accepted;
+import dev.kvorum.core.lane.LeaderMessage.Confirm;
+import dev.kvorum.core.lane.LeaderMessage.Confirmed;
+import dev.kvorum.core.lane.LeaderMessage.Outbid;
+import dev.kvorum.core.lane.LeaderMessage.Prepare;
+import dev.kvorum.core.lane.LeaderMessage.Promised;
+import dev.kvorum.core.lane.LeaderMessage.Propose;
+import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
+import dev.kvorum.core.lane.LeaderMessage.Started;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.List;
+
+/** The part of {@link ReplicationCodec} for the messages of leader mode. */
+final class LeaderCodec {
+    private static final int PREPARE = 50;
+    private static final int PROMISED = 51;
+    private static final int PROPOSE = 52;
+    private static final int ACCEPTED = 53;
+    private static final int OUTBID = 54;
+    private static final int CONFIRM = 55;
+    private static final int CONFIRMED = 56;
+    private static final int STARTED = 57;
+
+    private LeaderCodec() {}
+
+    static void write(LeaderMessage message, WireWriter out) {
+        switch (message) {
+            case Prepare(long id, int shard, Term term) -> term.write(begin(PREPARE, id, shard, out));
+            case Promised(long id, int shard, Term term, Journal journal, long leastTime) ->
+                journal.write(term.write(begin(PROMISED, id, shard, out))).putLong(leastTime);
+            case Propose(long id, int shard, Journal journal) -> journal.write(begin(PROPOSE, id, shard, out));
+            case Accepted(long id, int shard, Term term, long round) ->
+                term.write(begin(ACCEPTED, id, shard, out)).putVar(round);
+            case Outbid(long id, int shard, Term promised) -> promised.write(begin(OUTBID, id, shard, out));
+            case Confirm(long id, List<ShardTerm> terms) ->
+                writeTerms(terms, out.putByte(CONFIRM).putLong(id));
+            case Confirmed(long id, List<ShardTerm> terms) ->
+                writeTerms(terms, out.putByte(CONFIRMED).putLong(id));
+            case Started news -> {
+                news.slots().write(out.putByte(STARTED).putLong(news.id()));
+                news.adopted().write(news.term().write(out));
+                out.putVar(news.round()).putByte(news.replicas()).putByte(news.zones());
+            }
+        }
+    }
+
+    static ReplicationMessage read(int kind, long id, WireReader in) {
+        return switch (kind) {
+            case PREPARE -> new Prepare(id, in.getShort(), Term.read(in));
+            case PROMISED -> new Promised(id, in.getShort(), Term.read(in), Journal.read(in), in.getLong());
+            case PROPOSE -> new Propose(id, in.getShort(), Journal.read(in));
+            case ACCEPTED -> new Accepted(id, in.getShort(), Term.read(in), in.getVar());
+            case OUTBID -> new Outbid(id, in.getShort(), Term.read(in));
+            case CONFIRM -> new Confirm(id, readTerms(in));
+            case CONFIRMED -> new Confirmed(id, readTerms(in));
+            case STARTED ->
+                new Started(
+                        id, SlotRange.read(in), Term.read(in), Term.read(in), in.getVar(), in.getByte(), in.getByte());
+            default -> UpkeepCodec.read(kind, id, in);
+        };
+    }
+
+    private static WireWriter begin(int kind, long id, int shard, WireWriter out) {
+        return out.putByte(kind).putLong(id).putShort(shard);
+    }
+
+    private static void writeTerms(List<ShardTerm> terms, WireWriter out) {
+        out.putVar(terms.size());
+        terms.forEach(one -> one.term().write(out.putShort(one.shard())));
+    }
+
+    private static List<ShardTerm> readTerms(WireReader in) {
+        return RepairCodec.readList(in, Long.BYTES, () -> new ShardTerm(in.getShort(), Term.read(in)));
+    }
+}

@@ -1,0 +1,45 @@
+package dev.kvorum.core.lane;
+
+import dev.kvorum.core.ring.SlotRange;
+import java.util.List;
+
+/** The messages of leader mode. They are sent only in a cluster that has a leader bucket. */
+public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
+    /** Asks a replica to refuse all lower terms from now on. */
+    record Prepare(long id, int shard, Term term) implements LeaderMessage {}
+
+    /**
+     * Answer to {@link Prepare}: the promise is synced.
+     *
+     * @param leastTime the lowest timestamp that the replica's horizon lets pass
+     */
+    record Promised(long id, int shard, Term term, Journal journal, long leastTime) implements LeaderMessage {}
+
+    /** Asks a replica to keep this journal in place of an earlier one. */
+    record Propose(long id, int shard, Journal journal) implements LeaderMessage {}
+
+    /** Answer to {@link Propose}: this round, or a later one of its term, is synced. */
+    record Accepted(long id, int shard, Term term, long round) implements LeaderMessage {}
+
+    /** Refuses a message, because the replica has promised this higher term. */
+    record Outbid(long id, int shard, Term promised) implements LeaderMessage {}
+
+    /** Asks a replica which of these terms it would still accept. A later question has a higher id. */
+    record Confirm(long id, List<ShardTerm> terms) implements LeaderMessage {}
+
+    /** Answer to {@link Confirm}. */
+    record Confirmed(long id, List<ShardTerm> terms) implements LeaderMessage {}
+
+    /**
+     * The leader of {@code term} has got the journal decided that it adopted. In these slots, the rounds of the term
+     * {@code adopted} up to {@code round} have taken effect, and later ones never will.
+     *
+     * @param replicas how many hold that journal
+     * @param zones in how many zones they are
+     */
+    record Started(long id, SlotRange slots, Term term, Term adopted, long round, int replicas, int zones)
+            implements LeaderMessage {}
+
+    /** A term of one shard. */
+    record ShardTerm(int shard, Term term) {}
+}

@@ -1,0 +1,77 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.LaneState;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Holds back the answers that write nothing until a majority has confirmed the term after they ran (rule 8). It asks
+ * the replicas that were the first to answer last time, and all if these are late.
+ */
+final class Confirms {
+    private final Leader leader;
+    private final LaneState here;
+    private final ShardTerm term;
+    private final ArrayDeque<Job> waiting = new ArrayDeque<>();
+    private final long[] confirmed;
+    private int chosen = Majority.ALL;
+    private long hedgedMs = Long.MIN_VALUE;
+    private boolean isWanted;
+
+    Confirms(Leader leader) {
+        this.leader = leader;
+        this.here = leader.here;
+        this.term = new ShardTerm(leader.shard, leader.term);
+        this.confirmed = new long[leader.row.replicas().size()];
+    }
+
+    void await(Job job) {
+        job.ranAtId = here.nextId();
+        job.ranAtMs = here.nowMs();
+        waiting.add(job);
+        want();
+    }
+
+    private void want() {
+        isWanted = true;
+        leader.becomeDue();
+    }
+
+    /** Adds this term to the lane's next Confirm for each replica that is to be asked. */
+    void askIfWanted(Map<NodeId, List<ShardTerm>> questions) {
+        if (isWanted) {
+            isWanted = false;
+            for (NodeId replica : leader.majority.nodes(chosen)) {
+                questions.computeIfAbsent(replica, first -> new ArrayList<>()).add(term);
+            }
+        }
+    }
+
+    void onConfirmed(NodeId from, long id) {
+        int confirmers = leader.majority.advance(confirmed, from, id);
+        while (!waiting.isEmpty() && waiting.element().ranAtId < id && leader.majority.isEnough(confirmers)) {
+            chosen = confirmers;
+            leader.answerWhenDecided(waiting.remove(), leader.majority.achieved(confirmers));
+        }
+    }
+
+    void onTick() {
+        if (waiting.isEmpty()) {
+            return;
+        }
+        if (here.nowMs() - Math.max(hedgedMs, waiting.element().ranAtMs) >= here.config.hedgeAfterMs()) {
+            hedgedMs = here.nowMs();
+            chosen = Majority.ALL;
+            want();
+        }
+        waiting.removeIf(Job::isAnswered);
+    }
+
+    void end() {
+        waiting.forEach(job -> job.call.routeAnew());
+    }
+}

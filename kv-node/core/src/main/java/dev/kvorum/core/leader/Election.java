@@ -1,0 +1,58 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.lane.Journal;
+import dev.kvorum.core.lane.LeaderMessage.Prepare;
+import dev.kvorum.core.lane.LeaderMessage.Promised;
+import dev.kvorum.core.ring.NodeId;
+import java.util.List;
+
+/** Collects the promises for one term, and finds the journal that its leader must adopt (rules 1 and 2). */
+final class Election {
+    private final Leader leader;
+    private final Retry retry = new Retry();
+    private int promisers;
+    private Journal highest = Journal.NONE;
+
+    Election(Leader leader) {
+        this.leader = leader;
+    }
+
+    boolean isWon() {
+        return Integer.bitCount(promisers) >= leader.majority.toSeeAll();
+    }
+
+    /** The adopted journal of a won election, without its objects. */
+    Journal adopted() {
+        return highest;
+    }
+
+    void begin() {
+        retry.begin(leader.here.nowMs());
+        ask();
+    }
+
+    void onTick() {
+        if (!isWon() && retry.fires(leader.here.nowMs())) {
+            ask();
+        }
+    }
+
+    private void ask() {
+        leader.send(~promisers, new Prepare(leader.here.nextId(), leader.shard, leader.term));
+    }
+
+    void onPromised(NodeId from, Promised promised) {
+        if (isWon() || !leader.row.voters().contains(from)) {
+            return;
+        }
+        promisers |= leader.majority.of(from);
+        leader.rounds.reach(promised.leastTime());
+        if (promised.journal().isAfter(highest)) {
+            highest = promised.journal();
+        }
+        if (isWon()) {
+            leader.onElected(highest.within(leader.slots));
+            highest = new Journal(highest.term(), highest.round(), highest.time(), List.of());
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.lane.LeaderMessage.Started;
+import dev.kvorum.core.lane.Term;
+import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.ring.Durability;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The writes that were proposed but not decided when their term ended (rule 14). The next leader's news tells whether
+ * they have taken effect. Without it they end as {@code unknown} at their deadlines.
+ */
+final class Handovers {
+    private record Open(Term term, Job job) {}
+
+    private final List<Open> open = new ArrayList<>();
+
+    void add(Term term, Job job) {
+        open.add(new Open(term, job));
+    }
+
+    void onStarted(Started news) {
+        var achieved = new Achieved(
+                news.replicas(), news.zones(), Durability.FSYNC, news.term().epoch(), Achieved.Repair.NONE_NEEDED);
+        for (Open write : open) {
+            if (write.term.equals(news.adopted())
+                    && news.slots().contains(write.job.call.request().key().slot())) {
+                if (write.job.round <= news.round()) {
+                    write.job.answer(achieved);
+                } else {
+                    write.job.call.routeAnew();
+                }
+            }
+        }
+    }
+
+    void onTick() {
+        open.removeIf(write -> write.job.isAnswered());
+    }
+}

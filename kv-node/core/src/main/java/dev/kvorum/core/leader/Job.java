@@ -1,0 +1,43 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.request.ClientReply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A client request at the leader: first the keys that it needs, then its reply and what that waits for. */
+final class Job {
+    final Leading.Call call;
+    final List<Held> keys = new ArrayList<>(2);
+
+    /** How many of the keys are being loaded. */
+    int missing;
+
+    @Nullable
+    ClientReply reply;
+
+    boolean writes;
+
+    /** The round that holds the request's changes, or the latest change that it has seen. */
+    long round;
+
+    /** A Confirm with a higher id was sent after the request ran. */
+    long ranAtId;
+
+    long ranAtMs;
+
+    Job(Leading.Call call) {
+        this.call = call;
+    }
+
+    boolean isAnswered() {
+        return call.isAnswered();
+    }
+
+    void answer(Achieved achieved) {
+        call.answer(Objects.requireNonNull(reply).with(achieved));
+    }
+}

@@ -1,0 +1,224 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.lane.Journal;
+import dev.kvorum.core.lane.LeaderMessage;
+import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
+import dev.kvorum.core.lane.LeaderMessage.Started;
+import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.Term;
+import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.core.shard.Claim;
+import dev.kvorum.core.shard.LaneState;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+
+/** The leader of one shard in one term. It runs each request in one step, on the keys that it holds in memory. */
+final class Leader {
+    final Shared shared;
+    final LaneState here;
+    final int shard;
+    final Row row;
+    final SlotRange slots;
+    final Term term;
+    final Claim tenure;
+    final Majority majority;
+    final Election election;
+    final Rounds rounds;
+    final HeldKeys keys;
+    final Publishing publishing;
+    final Confirms confirms;
+
+    /** The requests that wait for the term to start, or for room in the journal. */
+    private final ArrayDeque<Job> queued = new ArrayDeque<>();
+
+    /** The requests that have run, and wait for a round. */
+    private final ArrayDeque<Job> undecided = new ArrayDeque<>();
+
+    private boolean isDue;
+
+    Leader(Shared shared, Row row, Term term, Claim tenure) {
+        this.shared = shared;
+        this.here = shared.here;
+        this.shard = row.shard();
+        this.row = row;
+        this.slots = SlotRange.of(here.ring(), shard);
+        this.term = term;
+        this.tenure = tenure;
+        majority = new Majority(here, row);
+        election = new Election(this);
+        rounds = new Rounds(this);
+        keys = new HeldKeys(this);
+        publishing = new Publishing(this);
+        confirms = new Confirms(this);
+    }
+
+    /** Rule 3. */
+    boolean serves() {
+        return rounds.decided() > 0;
+    }
+
+    boolean hasQueued() {
+        return !queued.isEmpty();
+    }
+
+    void onElected(Journal adopted) {
+        rounds.reach(adopted.time());
+        adopted.objects().forEach(keys::change);
+        rounds.propose();
+    }
+
+    void take(Job job) {
+        if (serves()) {
+            run(job);
+        } else {
+            queued.add(job);
+        }
+    }
+
+    /** Runs the request, or begins to load the keys that it lacks. */
+    void run(Job job) {
+        if (job.isAnswered()) {
+            keys.release(job);
+            return;
+        }
+        if (job.keys.isEmpty()) {
+            keys.hold(job, job.call.request().key());
+        }
+        if (job.missing == 0) {
+            var times = new Programs.Times(rounds.nextTime(), rounds.decidedTime(), here.horizons.ms(shard));
+            switch (Programs.run(job.call.request(), key -> keys.show(job, key), times)) {
+                case Programs.Missing missing -> missing.keys().forEach(key -> keys.hold(job, key));
+                case Programs.Done done -> onRun(job, done);
+            }
+        }
+    }
+
+    private void onRun(Job job, Programs.Done done) {
+        job.reply = done.reply();
+        if (done.changed().isEmpty()) {
+            confirms.await(job);
+        } else if (majority.lacksRoom() && !(job.call.request().operation() instanceof Operation.Read)) {
+            job.call.answer(Failed.notApplied(
+                    ErrorCode.STORAGE_FULL, "the disks of too many replicas of shard " + shard + " are full"));
+        } else if (rounds.hasRoom()) {
+            done.changed().forEach((key, object) -> job.round = keys.change(new StoredObject(key, object)));
+            job.writes = true;
+            job.call.onJournaled();
+            undecided.add(job);
+        } else {
+            queued.add(job);
+            return;
+        }
+        keys.release(job);
+    }
+
+    /** No answer leaves before all that its request has written or seen is decided (rule 8). */
+    void answerWhenDecided(Job job, Achieved achieved) {
+        if (job.round <= rounds.decided()) {
+            job.answer(achieved);
+        } else {
+            undecided.add(job);
+        }
+    }
+
+    void onDecided(List<StoredObject> changed, Achieved achieved) {
+        if (rounds.decided() == 1) {
+            start(achieved);
+        }
+        for (int left = undecided.size(); left > 0; left--) {
+            answerWhenDecided(undecided.remove(), achieved);
+        }
+        changed.forEach(publishing::publish);
+        publishing.onDecided();
+        for (Leading.Listener listener : shared.listeners) {
+            listener.onDecided(shard, rounds.decidedTime(), changed);
+        }
+    }
+
+    private void start(Achieved achieved) {
+        here.trace(Event.TERM_STARTED, shard);
+        announce(achieved);
+        for (int left = queued.size(); left > 0; left--) {
+            run(queued.remove());
+        }
+    }
+
+    /** Rule 14. */
+    private void announce(Achieved by) {
+        Journal adopted = election.adopted();
+        send(
+                Majority.ALL,
+                new Started(here.nextId(), slots, term, adopted.term(), adopted.round(), by.replicas(), by.zones()));
+    }
+
+    void send(int replicas, LeaderMessage message) {
+        for (NodeId replica : majority.nodes(replicas)) {
+            shared.send(replica, message);
+        }
+    }
+
+    /** Asks for {@link #resume} at the end of the event loop's turn, so that its requests share their messages. */
+    void becomeDue() {
+        if (!isDue) {
+            isDue = true;
+            shared.due.add(this);
+            if (shared.due.size() == 1) {
+                here.emit(new ReplicationEffect.Resume(here.nextId()));
+            }
+        }
+    }
+
+    void resume(Map<NodeId, List<ShardTerm>> questions) {
+        if (serves()) {
+            while (!queued.isEmpty() && rounds.hasRoom()) {
+                run(queued.remove());
+            }
+            publishing.answerFlushes();
+            rounds.proposeIfWanted();
+            confirms.askIfWanted(questions);
+        }
+        isDue = false;
+    }
+
+    void onTick() {
+        election.onTick();
+        rounds.onTick();
+        keys.onTick();
+        publishing.onTick();
+        confirms.onTick();
+        undecided.removeIf(Job::isAnswered);
+        if (hasQueued()) {
+            queued.stream().filter(Job::isAnswered).forEach(keys::release);
+            queued.removeIf(Job::isAnswered);
+            becomeDue();
+        }
+    }
+
+    void end(Handovers handovers) {
+        shared.due.remove(this);
+        for (Job job : undecided) {
+            if (job.writes && job.round <= rounds.sent()) {
+                handovers.add(term, job);
+            } else {
+                job.call.routeAnew();
+            }
+        }
+        confirms.end();
+        queued.forEach(job -> job.call.routeAnew());
+        keys.end();
+        rounds.end();
+        publishing.end();
+        shared.listeners.forEach(listener -> listener.onTermEnded(shard));
+    }
+}

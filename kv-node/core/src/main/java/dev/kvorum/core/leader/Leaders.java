@@ -1,0 +1,276 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.lane.LeaderMessage;
+import dev.kvorum.core.lane.LeaderMessage.Accepted;
+import dev.kvorum.core.lane.LeaderMessage.Confirm;
+import dev.kvorum.core.lane.LeaderMessage.Confirmed;
+import dev.kvorum.core.lane.LeaderMessage.Outbid;
+import dev.kvorum.core.lane.LeaderMessage.Prepare;
+import dev.kvorum.core.lane.LeaderMessage.Promised;
+import dev.kvorum.core.lane.LeaderMessage.Propose;
+import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
+import dev.kvorum.core.lane.LeaderMessage.Started;
+import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.lane.ReplicationInput.OfNotes;
+import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.Refused;
+import dev.kvorum.core.lane.ReplicationMessage.Same;
+import dev.kvorum.core.lane.ReplicationMessage.Scope;
+import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
+import dev.kvorum.core.lane.Term;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.core.shard.Claim;
+import dev.kvorum.core.shard.LaneState;
+import dev.kvorum.core.shard.LocalObjects;
+import dev.kvorum.core.shard.Replica;
+import dev.kvorum.core.shard.Settling;
+import dev.kvorum.core.version.KvObject;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Leader mode in one lane. It begins a term for each shard whose home this node is, ends it, and passes each input to
+ * the leader or the promises that it concerns. It does nothing while the cluster has no leader bucket.
+ */
+public final class Leaders implements Leading {
+    /** Is told which replicas hold a published object, so that it can keep hints for the others. */
+    public interface Unacknowledged {
+        void onPublished(long id, Key key, List<NodeId> holders);
+    }
+
+    private final LaneState here;
+    private final Shared shared;
+    private final Promises promises;
+    private final Handovers handovers = new Handovers();
+    private final Map<Integer, Leader> byShard = new LinkedHashMap<>();
+    private long highestNumber;
+
+    public Leaders(LaneState here, LocalObjects objects, Replica replica, Unacknowledged unacknowledged) {
+        this.here = here;
+        this.shared = new Shared(here, objects, unacknowledged);
+        this.promises = new Promises(shared, replica);
+    }
+
+    /** Loads a note of the kind {@link Note#JOURNAL} at the start of the process. */
+    public void restore(Note note) {
+        promises.restore(note);
+    }
+
+    @Override
+    public boolean leads(int shard) {
+        return byShard.containsKey(shard);
+    }
+
+    /** Whether this node leads the shard, and has got the adopted journal decided. */
+    public boolean serves(int shard) {
+        Leader leader = byShard.get(shard);
+        return leader != null && leader.serves();
+    }
+
+    /** The size of the objects that this lane's leaders have yet to publish. */
+    public long journalBytes() {
+        return shared.journalBytes;
+    }
+
+    @Override
+    public void take(int shard, Call call) {
+        Objects.requireNonNull(byShard.get(shard)).take(new Job(call));
+    }
+
+    @Override
+    public void flush(int shard, Consumer<OptionalLong> done) {
+        Leader leader = byShard.get(shard);
+        if (leader == null) {
+            done.accept(OptionalLong.empty());
+        } else {
+            leader.publishing.flush(done);
+        }
+    }
+
+    @Override
+    public void listen(Listener listener) {
+        shared.listeners.add(listener);
+    }
+
+    /** Rule 12. A shard without voters can elect no leader, and has no journal left. */
+    @Override
+    public boolean lacksJournal(int shard) {
+        Row row = here.table().row(shard);
+        return here.table().hasLeaderBucket() && !row.voters().isEmpty() && !promises.hasJournalOf(row);
+    }
+
+    /** Whether a read of rule 7 from before the round may still store its object (rule 11). */
+    public boolean hasAny(Settling.Round round, long lastId) {
+        return shared.loads.anyUpTo(lastId, load -> round.concerns(load.leader.shard));
+    }
+
+    // ---- terms
+
+    public void onRingChanged() {
+        promises.onRingChanged();
+        for (Leader leader : List.copyOf(byShard.values())) {
+            // Rule 4.
+            if (!leader.row.equals(here.table().row(leader.shard))
+                    || !here.table().hasLeaderBucket()) {
+                end(leader);
+            }
+        }
+        reconsider();
+    }
+
+    /** Ends the terms in shards whose home this node no longer is, and stands where a majority backs it. */
+    public void reconsider() {
+        if (!here.hasRing() || !here.table().hasLeaderBucket()) {
+            return;
+        }
+        for (int shard = here.lane.number(); shard < here.ring().shards(); shard += here.lane.lanes()) {
+            Claim tenure = here.homes.tenure(shard);
+            Leader leader = byShard.get(shard);
+            if (leader != null && leader.tenure != tenure) {
+                end(leader);
+            }
+            if (tenure != null && !tenure.isAlone && !leads(shard) && !here.hasStopped(shard)) {
+                stand(here.table().row(shard), tenure);
+            }
+        }
+    }
+
+    private void stand(Row row, Claim tenure) {
+        highestNumber = Math.max(highestNumber, promises.promised(row.shard()).number()) + 1;
+        Leader leader = new Leader(shared, row, new Term(row.epoch(), highestNumber, here.session()), tenure);
+        byShard.put(row.shard(), leader);
+        leader.election.begin();
+    }
+
+    private void endIfBelow(int shard, Term term) {
+        highestNumber = Math.max(highestNumber, term.number());
+        Leader leader = byShard.get(shard);
+        if (leader != null && term.isAfter(leader.term)) {
+            end(leader);
+        }
+    }
+
+    private void end(Leader leader) {
+        byShard.remove(leader.shard);
+        leader.end(handovers);
+    }
+
+    // ---- time
+
+    public void onTick() {
+        reconsider();
+        handovers.onTick();
+        byShard.values().forEach(Leader::onTick);
+    }
+
+    /** Sends the rounds that this turn of the event loop has filled, and one Confirm to each peer for all its reads. */
+    public void onResumed() {
+        Map<NodeId, List<ShardTerm>> questions = new TreeMap<>();
+        for (Leader leader = shared.due.poll(); leader != null; leader = shared.due.poll()) {
+            leader.resume(questions);
+        }
+        long id = here.nextId();
+        questions.forEach((replica, terms) -> shared.send(replica, new Confirm(id, terms)));
+    }
+
+    // ---- messages
+
+    /** Called after each input to the lane. */
+    public void takeOwnMessages() {
+        while (!shared.ownMessages.isEmpty()) {
+            onMessage(here.self, shared.ownMessages.remove());
+        }
+    }
+
+    public void onMessage(NodeId from, LeaderMessage message) {
+        switch (message) {
+            case Prepare prepare -> promises.onPrepare(from, prepare);
+            case Propose propose -> promises.onPropose(from, propose);
+            case Confirm confirm -> promises.onConfirm(from, confirm);
+            case Promised promised ->
+                tell(promised.shard(), promised.term(), leader -> leader.election.onPromised(from, promised));
+            case Accepted accepted ->
+                tell(accepted.shard(), accepted.term(), leader -> leader.rounds.onAccepted(from, accepted.round()));
+            case Confirmed(long id, List<ShardTerm> terms) ->
+                terms.forEach(one -> tell(one.shard(), one.term(), leader -> leader.confirms.onConfirmed(from, id)));
+            case Outbid outbid -> endIfBelow(outbid.shard(), outbid.promised());
+            case Started news -> {
+                endIfBelow(here.ring().shardOf(news.slots().first()), news.term());
+                handovers.onStarted(news);
+            }
+        }
+    }
+
+    private void tell(int shard, Term term, Consumer<Leader> answer) {
+        Leader leader = byShard.get(shard);
+        if (leader != null && leader.term.equals(term)) {
+            answer.accept(leader);
+        }
+    }
+
+    public void onReadAnswer(NodeId from, ReadAnswer answer) {
+        KeyLoad load = byShard.isEmpty() ? null : shared.loads.get(answer.id());
+        KvObject object = answer.object();
+        if (load != null && object != null) {
+            load.onAnswer(from, answer.epoch(), object, Scope.KEY);
+        }
+    }
+
+    public void onSame(NodeId from, Same same) {
+        KeyLoad load = byShard.isEmpty() ? null : shared.loads.get(same.id());
+        if (load != null) {
+            load.onAnswer(from, same.epoch(), KvObject.ABSENT, same.scope());
+        }
+    }
+
+    public void onAck(NodeId from, WriteAck ack) {
+        Publication publication = byShard.isEmpty() ? null : shared.publications.get(ack.id());
+        if (publication != null) {
+            publication.onAck(from, ack.epoch());
+        }
+    }
+
+    public void onRefused(NodeId from, Refused refused) {
+        Publication publication = shared.publications.get(refused.id());
+        if (publication != null && refused.reason() == Refused.Reason.BEFORE_HORIZON) {
+            publication.onBeforeHorizon(from);
+        }
+    }
+
+    // ---- the disk
+
+    /** Returns whether the answer was about a journal. */
+    public boolean onNotes(OfNotes answer) {
+        return promises.onNotes(answer);
+    }
+
+    public void onDurable(long id) {
+        Publication publication = shared.publications.get(id);
+        if (publication == null) {
+            shared.loads.remove(id);
+        } else {
+            publication.onHeld(here.self);
+        }
+    }
+
+    public void onNotDurable(long id) {
+        Publication publication = shared.publications.get(id);
+        if (publication == null) {
+            shared.loads.remove(id);
+        } else {
+            publication.onTurnFailed();
+        }
+    }
+
+    public void onStoreFailed() {
+        byShard.values().forEach(leader -> leader.keys.onStoreFailed());
+    }
+}

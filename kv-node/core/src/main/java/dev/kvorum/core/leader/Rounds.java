@@ -1,0 +1,160 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.lane.Journal;
+import dev.kvorum.core.lane.LeaderMessage.Propose;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.LaneState;
+import dev.kvorum.core.version.Hlc;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The journal and the time of one leader, and the rounds in which it gets them decided (rules 5 and 9). */
+final class Rounds {
+    private static final int MOST_IN_FLIGHT = 2;
+
+    /** Writes wait beyond these sizes. A program adds up to 1 MiB, so a journal fits a frame. */
+    private static final int MOST_SHARD_BYTES = 1 << 20;
+
+    private static final int MOST_LANE_BYTES = 4 << 20;
+
+    /** Replicas drop published objects with the next round. If no write causes one for so long, an empty one is sent. */
+    private static final int TRIM_AFTER_MS = 500;
+
+    /** A larger journal is emptied at once, because the replicas keep it in memory. */
+    private static final int TRIM_AT_ONCE_BYTES = 64 << 10;
+
+    private final Leader leader;
+    private final LaneState here;
+    private final Map<Key, StoredObject> unpublished = new LinkedHashMap<>();
+    private final ArrayDeque<Journal> inFlight = new ArrayDeque<>(MOST_IN_FLIGHT);
+    private final long[] accepted;
+    private final Retry retry = new Retry();
+    private Journal sent = Journal.NONE;
+    private long sentMs;
+    private long sentBytes;
+    private long decided;
+    private long decidedTime;
+    private long time;
+    private long bytes;
+    private boolean isWanted;
+
+    Rounds(Leader leader) {
+        this.leader = leader;
+        this.here = leader.here;
+        this.accepted = new long[leader.row.replicas().size()];
+    }
+
+    /** The number of the last round that was proposed. */
+    long sent() {
+        return sent.round();
+    }
+
+    long decided() {
+        return decided;
+    }
+
+    long decidedTime() {
+        return decidedTime;
+    }
+
+    boolean hasRoom() {
+        return bytes <= MOST_SHARD_BYTES && leader.shared.journalBytes <= MOST_LANE_BYTES;
+    }
+
+    void reach(long timestamp) {
+        time = Math.max(time, timestamp);
+    }
+
+    /** Rule 9: advances the shard's time, and returns it. */
+    long nextTime() {
+        time = Hlc.next(here.wallMs(), Math.max(time, here.horizons.leastHlc(leader.shard)));
+        return time;
+    }
+
+    /** Asks for another round, and returns its number. */
+    long want() {
+        isWanted = true;
+        leader.becomeDue();
+        return sent.round() + 1;
+    }
+
+    /** Puts the object into the next round, and returns its number. */
+    long add(StoredObject stored) {
+        StoredObject former = unpublished.put(stored.key(), stored);
+        count(sizeOf(stored) - (former == null ? 0 : sizeOf(former)));
+        return want();
+    }
+
+    /** Takes a published object out of the journal. Returns false if its key has a newer one there. */
+    boolean trim(StoredObject stored) {
+        boolean isNewest = unpublished.remove(stored.key(), stored);
+        count(isNewest ? -sizeOf(stored) : 0);
+        return isNewest;
+    }
+
+    private static int sizeOf(StoredObject stored) {
+        return stored.key().bytes().length + stored.object().sizeBytes();
+    }
+
+    private void count(long more) {
+        bytes += more;
+        leader.shared.journalBytes += more;
+    }
+
+    void proposeIfWanted() {
+        if (isWanted && inFlight.size() < MOST_IN_FLIGHT) {
+            propose();
+        }
+    }
+
+    void propose() {
+        isWanted = false;
+        sent = new Journal(leader.term, sent.round() + 1, time, new ArrayList<>(unpublished.values()));
+        sentMs = here.nowMs();
+        sentBytes = bytes;
+        inFlight.add(sent);
+        retry.begin(sentMs);
+        leader.send(Majority.ALL, new Propose(here.nextId(), leader.shard, sent));
+    }
+
+    void onAccepted(NodeId from, long round) {
+        int holders = leader.majority.advance(accepted, from, round);
+        while (!inFlight.isEmpty() && inFlight.element().round() <= round && leader.majority.isEnough(holders)) {
+            Journal journal = inFlight.remove();
+            List<StoredObject> changed = new ArrayList<>(journal.objects());
+            changed.removeIf(stored -> stored.object().highestHlc() <= decidedTime);
+            decided = journal.round();
+            decidedTime = journal.time();
+            leader.onDecided(changed, leader.majority.achieved(holders));
+            if (isWanted) {
+                leader.becomeDue();
+            }
+        }
+    }
+
+    void onTick() {
+        if (sentBytes > 0 && bytes == 0 && (sentBytes > TRIM_AT_ONCE_BYTES || here.nowMs() - sentMs >= TRIM_AFTER_MS)) {
+            want();
+        }
+        // A decided round is repeated too, because a rebuilding replica waits for it (rule 12).
+        int lagging = 0;
+        for (int place = 0; place < accepted.length; place++) {
+            if (accepted[place] < sent.round()
+                    && (!inFlight.isEmpty() || here.isLive(leader.row.replicas().get(place)))) {
+                lagging |= 1 << place;
+            }
+        }
+        if (lagging != 0 && retry.fires(here.nowMs())) {
+            leader.send(lagging, new Propose(here.nextId(), leader.shard, sent));
+        }
+    }
+
+    void end() {
+        count(-bytes);
+    }
+}

@@ -1,0 +1,48 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.lane.LeaderMessage;
+import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.LaneState;
+import dev.kvorum.core.shard.LocalObjects;
+import dev.kvorum.core.shard.LongMap;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What the leaders of one lane share: the ways to replicas and to the disk, and the bound on their journals. */
+final class Shared {
+    final LaneState here;
+    final LocalObjects objects;
+    final Leaders.Unacknowledged unacknowledged;
+    final List<Leading.Listener> listeners = new ArrayList<>();
+    final LongMap<KeyLoad> loads = new LongMap<>();
+    final LongMap<Publication> publications = new LongMap<>();
+
+    /** The messages of this node to itself, which arrive before the step ends. */
+    final ArrayDeque<LeaderMessage> ownMessages = new ArrayDeque<>();
+
+    /** The leaders that have something to send when the event loop's turn ends. */
+    final ArrayDeque<Leader> due = new ArrayDeque<>();
+
+    long journalBytes;
+
+    Shared(LaneState here, LocalObjects objects, Leaders.Unacknowledged unacknowledged) {
+        this.here = here;
+        this.objects = objects;
+        this.unacknowledged = unacknowledged;
+    }
+
+    void send(NodeId to, LeaderMessage message) {
+        if (to.equals(here.self)) {
+            ownMessages.add(message);
+        } else {
+            here.send(to, message);
+        }
+    }
+
+    /** Whether a shard number from another node is one of this lane. */
+    boolean hasShard(int shard) {
+        return here.table().hasShard(shard) && here.lane.owns(shard);
+    }
+}

@@ -1,0 +1,68 @@
+package dev.kvorum.core.replication;
+
+import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.shard.LaneState;
+import dev.kvorum.core.shard.Timers;
+
+/** A request for a leader bucket that this node has handed to its leader. */
+final class LedOperation extends ClientOperation implements Leading.Call {
+    private final LaneState here;
+    private final Admission admission;
+    private boolean isJournaled;
+    private boolean isRoutedAnew;
+
+    LedOperation(LaneState here, Admission admission, Origin origin, ClientRequest request, int shard) {
+        super(here.nextId(), origin, request, shard, here.nowMs() + request.timeoutMs());
+        this.here = here;
+        this.admission = admission;
+    }
+
+    void start(Leading leading) {
+        admission.operations.put(id, this);
+        here.timers.at(deadlineMs, id, Timers.Cause.DEADLINE);
+        leading.take(shard, this);
+    }
+
+    @Override
+    public ClientRequest request() {
+        return request;
+    }
+
+    @Override
+    public boolean isAnswered() {
+        return isRoutedAnew || super.isAnswered();
+    }
+
+    @Override
+    public void onJournaled() {
+        isJournaled = true;
+    }
+
+    @Override
+    public void answer(ClientReply reply) {
+        if (!isAnswered()) {
+            admission.operations.remove(id);
+            answer(here, reply);
+        }
+    }
+
+    @Override
+    public void routeAnew() {
+        if (!isAnswered()) {
+            isRoutedAnew = true;
+            admission.operations.remove(id);
+            admission.hold(origin, request, deadlineMs);
+        }
+    }
+
+    void onDeadline() {
+        String why = "no majority of the replicas of shard " + shard + " answered its leader in time";
+        boolean mayBeApplied = isJournaled && !(request.operation() instanceof Operation.Read);
+        answer(mayBeApplied ? Failed.unknown(ErrorCode.TIMEOUT, why) : Failed.notApplied(ErrorCode.TIMEOUT, why));
+    }
+}
