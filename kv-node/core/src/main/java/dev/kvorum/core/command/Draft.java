@@ -23,11 +23,8 @@ import java.util.Map;
 /** The changes of one request while it runs. Nothing is stored before the request has ended. */
 public final class Draft {
 
-    /** The most keys that a program may touch. */
-    public static final int KEYS_MOST = 1_000;
-
     /** The most bytes that a program may change, and the most that its reply may show. */
-    public static final int MOST_BYTES = 1 << 20;
+    static final int MOST_BYTES = 1 << 20;
 
     /** The keys as the bucket's mode keeps them. */
     public interface Keys {
@@ -72,20 +69,20 @@ public final class Draft {
             replies.add(reply);
             shownBytes += shownBytes(reply);
             if (shownBytes > MOST_BYTES) {
-                return tooLarge("read");
+                return discarded("read");
             }
         }
-        return changedBytes() > MOST_BYTES ? tooLarge("change") : new Ran(Ran.End.DONE, replies, Achieved.NOTHING);
+        return changedBytes() > MOST_BYTES ? discarded("change") : new Ran(Ran.End.DONE, replies, Achieved.NOTHING);
     }
 
     ClientReply run(Key key, Operation operation) {
         KvObject before = changed.get(key) instanceof KvObject own ? own : keys.object(key);
         if (!(operation instanceof Operation.Write write)) {
-            return new ClientReply.Value(before, nowMs, Achieved.NOTHING);
+            return new ClientReply.Value(before.withoutReceipts(), nowMs, Achieved.NOTHING);
         }
         Edit edit = Meaning.of(write, key, before, nowMs);
         if (edit == null) {
-            return new ClientReply.ConditionFailed(before, nowMs, Achieved.NOTHING);
+            return new ClientReply.ConditionFailed(before.withoutReceipts(), nowMs, Achieved.NOTHING);
         }
         Sibling fresh = keys.stamped(edit);
         KvObject after = keys.holding(fresh);
@@ -102,8 +99,12 @@ public final class Draft {
         return new Ran(Ran.End.ABORTED, List.of(unmet), step, Achieved.NOTHING);
     }
 
-    private ClientReply tooLarge(String verb) {
+    private ClientReply discarded(String verb) {
         changed.clear();
+        return tooLarge(verb);
+    }
+
+    static Failed tooLarge(String verb) {
         return Failed.notApplied(
                 ErrorCode.VALUE_TOO_LARGE, "a transaction may " + verb + " at most " + MOST_BYTES + " bytes: split it");
     }

@@ -30,6 +30,16 @@ public record Edit(Kind kind, String contentType, byte[] value, long expiresAtMs
         return new Edit(Kind.TOMBSTONE, "", NOTHING, 0, basis, number);
     }
 
+    /** The same value or tombstone once more. */
+    public static Edit copy(Sibling sibling) {
+        return new Edit(sibling.kind(), sibling.contentType(), sibling.value(), sibling.expiresAtMs(), Basis.COPY, 0);
+    }
+
+    /** Whether the timestamp should follow that of the present value, instead of the clock. */
+    public boolean isDerived() {
+        return basis != Basis.NONE && kind != Kind.TOMBSTONE;
+    }
+
     public Sibling sibling(Dot dot, long hlc) {
         return new Sibling(dot, kind, contentType, expiresAtMs, hlc, NOTHING, value);
     }

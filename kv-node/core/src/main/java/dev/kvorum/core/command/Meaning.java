@@ -35,7 +35,7 @@ public final class Meaning {
     /** What the client is told of a write that made {@code edit} of the object {@code before}. */
     public static Result result(Operation.Write write, Edit edit, KvObject before, long nowMs) {
         Sibling current = before.newest(nowMs);
-        Sibling shown = write instanceof Operation.WithPrevious ? current : null;
+        Sibling shown = write instanceof Operation.WithPrevious && current != null ? current.withoutReceipts() : null;
         return new Result(current != null, edit.number(), shown, before.valueBytes());
     }
 
@@ -48,6 +48,11 @@ public final class Meaning {
                     case Operation.WithPrevious(Operation.Write plain) -> isUnconditional(plain);
                     case Operation.Expire _, Operation.Modify _, Operation.Program _ -> false;
                 };
+    }
+
+    /** Whether a door shows the context and ETag of the write. If not, its receipt needs only the result. */
+    static boolean showsVersion(Operation operation) {
+        return !(operation.plain() instanceof Operation.Modify || operation.plain() instanceof Operation.Expire);
     }
 
     private static Edit put(Operation.Put put, long expiresAtMs) {

@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,16 @@ public final class Programs {
 
     /** How long a receipt of a leader bucket lasts. */
     public static final long RECEIPT_MS = 600_000;
+
+    /** The answer to a program whose keys cannot change together. */
+    public static final Failed CROSS_SLOT = Failed.notApplied(
+            ErrorCode.CROSS_SLOT,
+            "a transaction on several keys needs one leader bucket, and the same {hash tag} in all keys");
+
+    private static final int KEYS_MOST = 1_000;
+
+    /** The event loop does nothing else while a program runs. */
+    private static final int STEPS_MOST = 10_000;
 
     /** A receipt is one object, which replicas accept only up to {@link Limits#OBJECT_MOST_BYTES}. */
     private static final int RECEIPT_MOST_BYTES = Limits.OBJECT_MOST_BYTES / 2;
@@ -60,7 +71,8 @@ public final class Programs {
     public static Run run(ClientRequest request, Function<Key, @Nullable KvObject> loaded, Times times) {
         Collection<Key> named =
                 request.operation() instanceof Operation.Program program ? program.keys() : List.of(request.key());
-        Failed refusal = refusal(request.key(), named);
+        Failed refusal =
+                request.operation() instanceof Operation.Program program ? refusal(request.key(), program) : null;
         if (refusal != null) {
             return unchanged(refusal);
         }
@@ -78,18 +90,20 @@ public final class Programs {
         return receipt == null ? apply(request, keys, times) : applyOnce(request, receipt, keys, times);
     }
 
-    private static @Nullable Failed refusal(Key first, Collection<Key> named) {
+    /** Why the program can run in no bucket, whatever its keys hold; null if it can. */
+    public static @Nullable Failed refusal(Key first, Operation.Program program) {
+        Set<Key> named = program.keys();
         for (Key key : named) {
             if (key.slot() != first.slot() || key.bucket() != first.bucket()) {
-                return Failed.notApplied(
-                        ErrorCode.CROSS_SLOT,
-                        "the keys of a transaction must share a bucket and a slot: give them the same {hash tag}");
+                return CROSS_SLOT;
             }
         }
-        return named.size() > Draft.KEYS_MOST
-                ? Failed.notApplied(
-                        ErrorCode.BAD_REQUEST, "a transaction may touch at most " + Draft.KEYS_MOST + " keys")
-                : null;
+        if (named.size() > KEYS_MOST || program.weight() > STEPS_MOST) {
+            return Failed.notApplied(
+                    ErrorCode.BAD_REQUEST,
+                    "a transaction may have at most " + KEYS_MOST + " keys and " + STEPS_MOST + " steps: split it");
+        }
+        return program.sizeBytes() > Draft.MOST_BYTES ? Draft.tooLarge("change") : null;
     }
 
     private static Done apply(ClientRequest request, LeaderKeys keys, Times times) {

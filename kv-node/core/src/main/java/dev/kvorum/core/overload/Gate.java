@@ -74,13 +74,12 @@ public final class Gate {
 
     /**
      * The size that the gate charges for a request until it is answered: its key, its value and a fixed overhead. Load
-     * is measured in bytes because large values cost more memory and time than small ones.
+     * is measured in bytes because large values cost more memory and time than small ones. A program pays the
+     * overhead for each step.
      */
     public static int bytesOf(byte[] key, Operation operation) {
-        if (operation instanceof Operation.Put put) {
-            return REQUEST_BYTES + key.length + put.value().length;
-        }
-        return REQUEST_BYTES + key.length + (operation instanceof Operation.Append append ? append.tail().length : 0);
+        return Math.clamp(
+                (long) REQUEST_BYTES * operation.weight() + key.length + operation.sizeBytes(), 0, Integer.MAX_VALUE);
     }
 
     /** The number of clients that wait for answers. */

@@ -93,7 +93,7 @@ final class Fallbacks {
      */
     boolean isSloppy(WriteOperation write) {
         return here.table().isSloppy(write.key())
-                && Mutations.isUnconditional(write.operation)
+                && write.isUnconditional()
                 && here.table().row(write.shard).count(here::isLive)
                         < write.levels().write();
     }

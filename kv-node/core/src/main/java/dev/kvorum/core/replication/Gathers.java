@@ -260,7 +260,7 @@ final class Gathers {
         int replicas = here.entry(gather.shard).replicas().size();
         return replicas > 3
                 && here.table().row(gather.shard).isExclusive(write.levels().write())
-                && !Mutations.isUnconditional(write.operation)
+                && !write.isUnconditional()
                 && write.tenure == here.homes.tenure(gather.shard)
                 && !write.tenure.isBackedBy(replica);
     }

@@ -1,18 +1,22 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.command.Draft;
 import dev.kvorum.core.command.Edit;
 import dev.kvorum.core.command.Meaning;
 import dev.kvorum.core.command.OlderNodes;
+import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.command.Receipts;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
-import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Limits;
 import dev.kvorum.core.version.Sibling;
@@ -28,14 +32,13 @@ final class Mutations {
 
     /** The result of applying a client write to an object. */
     sealed interface Result {
-        record Written(KvObject object, ClientReply.Written reply) implements Result {}
+        record Written(KvObject object, ClientReply reply) implements Result {}
 
-        record ConditionFailed() implements Result {}
+        /** A condition has failed, or a program has only read. This leaves no receipt, which would change the ETag. */
+        record Unchanged(ClientReply reply) implements Result {}
 
         record Refused(Failed failed) implements Result {}
     }
-
-    private static final Result CONDITION_FAILED = new Result.ConditionFailed();
 
     /**
      * How far the timestamp in a client's context may be ahead of the cluster's clock, if the key has none that high. A
@@ -47,11 +50,6 @@ final class Mutations {
 
     Mutations(LaneState here) {
         this.here = here;
-    }
-
-    /** Whether the result of the write is the same whatever object the key has now. */
-    static boolean isUnconditional(Operation.Write operation) {
-        return Meaning.isUnconditional(operation);
     }
 
     /** Whether the time of the write's context is hours ahead, and neither the key nor the horizon has reached it. */
@@ -71,37 +69,124 @@ final class Mutations {
             return refused(
                     ErrorCode.BAD_REQUEST, "context: its time is hours ahead of this cluster's: read the key again");
         }
-        long nowMs = here.wallMs();
-        write.judgedByMs = nowMs;
-        if (!OlderNodes.understand(write.request)) {
+        if (!OlderNodes.understand(write.request) && !here.table().has(Feature.LEADERS)) {
             return new Result.Refused(OlderNodes.TOO_OLD);
         }
-        Edit edit = Meaning.of(write.operation, write.key(), write.base, nowMs);
-        if (edit == null) {
-            return CONDITION_FAILED;
+        write.judgedByMs = here.wallMs();
+        Result result = write.request.id() == null && !Receipts.areIn(write.base) ? run(write) : runWithReceipts(write);
+        Failed overLimit = result instanceof Result.Written written ? overLimit(write, written.object) : null;
+        return overLimit == null ? result : new Result.Refused(overLimit);
+    }
+
+    private Result runWithReceipts(WriteOperation write) {
+        Receipts receipts = new Receipts(write.base, write.judgedByMs);
+        RequestId id = write.request.id();
+        if (id != null && receipts.find(id, write.request) instanceof ClientReply former) {
+            return former instanceof Failed failed ? new Result.Refused(failed) : repeat(write, id, former, receipts);
         }
-        Stamps stamps = Stamps.of(here, write);
-        boolean isDerived = edit.basis() != Edit.Basis.NONE && edit.kind() != Kind.TOMBSTONE;
-        Sibling current = write.base.newest(nowMs);
-        return written(
-                write,
-                edit,
-                edit.sibling(nextDot(write), isDerived ? stamps.derived() : stamps.now()),
-                switch (edit.basis()) {
-                    case NONE -> write.request.context();
-                    case VALUE -> withRead(write, current);
-                    case COPY ->
-                        Version.EMPTY.withDot(Objects.requireNonNull(current).dot());
-                });
+        Result result = run(write);
+        if (!(result instanceof Result.Written(KvObject object, ClientReply reply))) {
+            return result;
+        }
+        Failed refusal = id == null ? null : receipts.add(id, write.request, reply);
+        return refusal == null
+                ? new Result.Written(object.withReceipts(receipts.encode()), reply)
+                : new Result.Refused(refusal);
     }
 
     /**
-     * The version that a write such as an increment replaces: the client's context, plus the value from which the
-     * result was computed. Null if the client sent no context; the write then replaces all values.
+     * Answers a retry from its receipt, once W replicas hold the object: the first attempt may have reached only one.
+     * A value from before this home's take-over also needs a new timestamp, and so a new dot. A home in between may
+     * have stored a later value that lacks the write, which would win when that node returns.
      */
-    private static @Nullable Version withRead(WriteOperation write, @Nullable Sibling current) {
-        Version context = write.request.context();
-        return context == null || current == null ? context : context.withDot(current.dot());
+    private Result repeat(WriteOperation write, RequestId id, ClientReply former, Receipts receipts) {
+        Sibling newest = Objects.requireNonNull(write.base.latest());
+        if (Stamps.isCurrent(here, write, newest)) {
+            return new Result.Written(write.base, former);
+        }
+        long hlc = Stamps.of(here, write).derived();
+        Sibling fresh = Edit.copy(newest).sibling(nextDot(write), hlc);
+        KvObject object = holding(write, fresh, Version.EMPTY.withDot(newest.dot()));
+        ClientReply reply = former;
+        if (former instanceof ClientReply.Written first && first.context().covers(newest.dot())) {
+            // The value is still this client's own, so its context and ETag must name the new dot.
+            Version context = object.contextAfterWrite(first.context(), fresh.dot());
+            reply = new ClientReply.Written(
+                    context, hlc, object.digest(), first.result(), first.nowHlcMs(), Achieved.NOTHING, null);
+            receipts.replace(id, write.request, reply);
+        }
+        return new Result.Written(object.withReceipts(receipts.encode()), reply);
+    }
+
+    private Result run(WriteOperation write) {
+        if (write.operation instanceof Operation.Program program) {
+            return run(write, program);
+        }
+        Edit edit = Meaning.of(write.operation, write.key(), write.base, write.judgedByMs);
+        if (edit == null) {
+            return new Result.Unchanged(
+                    new ClientReply.ConditionFailed(write.base, write.judgedByMs, Achieved.NOTHING));
+        }
+        Stamps stamps = Stamps.of(here, write);
+        Sibling fresh = edit.sibling(nextDot(write), edit.isDerived() ? stamps.derived() : stamps.now());
+        return written(write, edit, holding(write, fresh, replaced(write, edit.basis())), fresh);
+    }
+
+    private Result run(WriteOperation write, Operation.Program program) {
+        if (!program.keys().stream().allMatch(write.key()::equals)) {
+            return new Result.Refused(Programs.CROSS_SLOT);
+        }
+        Draft draft = new Draft(new OneKey(write), write.judgedByMs);
+        // A horizon that a wrong clock has left far ahead would fail every watch of an absent key.
+        long horizonMs = here.horizons.ms(write.shard);
+        ClientReply reply = draft.run(program, horizonMs > write.judgedByMs ? 0 : horizonMs);
+        if (reply instanceof Failed failed) {
+            return new Result.Refused(failed);
+        }
+        KvObject object = draft.changed().get(write.key());
+        return object == null ? new Result.Unchanged(reply) : new Result.Written(object, reply);
+    }
+
+    /** Makes one write of all steps of a program. */
+    private final class OneKey implements Draft.Keys {
+        private final WriteOperation write;
+        private final Stamps stamps;
+        private final Dot dot;
+        private boolean isDerived = true;
+        private boolean isCopy = true;
+
+        OneKey(WriteOperation write) {
+            this.write = write;
+            this.stamps = Stamps.of(here, write);
+            this.dot = nextDot(write);
+        }
+
+        @Override
+        public KvObject object(Key key) {
+            return write.base;
+        }
+
+        @Override
+        public Sibling stamped(Edit edit) {
+            isDerived &= edit.isDerived();
+            isCopy &= edit.basis() == Edit.Basis.COPY;
+            return edit.sibling(dot, isDerived ? stamps.derived() : stamps.now());
+        }
+
+        @Override
+        public KvObject holding(Sibling fresh) {
+            return Mutations.this.holding(write, fresh, replaced(write, isCopy ? Edit.Basis.COPY : Edit.Basis.VALUE));
+        }
+    }
+
+    /**
+     * The version whose values a write replaces; null for all, as without a context. An increment also replaces the
+     * value from which it was computed, and a new expiry replaces only that.
+     */
+    private static @Nullable Version replaced(WriteOperation write, Edit.Basis basis) {
+        Version context = basis == Edit.Basis.COPY ? Version.EMPTY : write.request.context();
+        Sibling read = basis == Edit.Basis.NONE ? null : write.base.newest(write.judgedByMs);
+        return context == null || read == null ? context : context.withDot(read.dot());
     }
 
     /**
@@ -118,20 +203,12 @@ final class Mutations {
         return dot;
     }
 
-    /**
-     * Builds the object and the reply for a write of the value {@code fresh}, or refuses it if the object exceeds a
-     * limit.
-     *
-     * @param context the version whose values are replaced; null to replace all values that this node has seen of the
-     *     key
-     */
-    private Result written(WriteOperation write, Edit edit, Sibling fresh, @Nullable Version context) {
+    /** The object in which {@code fresh} has replaced the values of {@code context}, or all if that is null. */
+    private KvObject holding(WriteOperation write, Sibling fresh, @Nullable Version context) {
         Version replaced = context != null && here.table().keepsLastWrite(write.key())
                 ? context.merge(write.base.version())
                 : context;
-        KvObject object = replaced == null ? write.base.overwriteAll(fresh) : write.base.write(replaced, fresh);
-        Failed overLimit = overLimit(write, object);
-        return overLimit != null ? new Result.Refused(overLimit) : written(write, edit, object, fresh);
+        return replaced == null ? write.base.overwriteAll(fresh) : write.base.write(replaced, fresh);
     }
 
     /**

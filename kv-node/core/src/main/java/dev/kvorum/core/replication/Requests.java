@@ -125,7 +125,7 @@ final class Requests {
 
     private boolean isTooEarly(WriteOperation write, Claim tenure) {
         return (here.nowMs() < tenure.dependentFromMs || lacksBackers(write, tenure) || awaitsMove(write, tenure))
-                && !Mutations.isUnconditional(write.operation);
+                && !write.isUnconditional();
     }
 
     /**

@@ -42,6 +42,11 @@ record Stamps(long now, long derived) {
         return new Stamps(now, isExclusive ? Math.max(asked, after + 1) : now);
     }
 
+    /** Whether this home has stamped the value since its last take-over, and since the horizon. */
+    static boolean isCurrent(LaneState here, WriteOperation write, Sibling value) {
+        return here.isOwn(value.dot()) && value.hlc() >= Math.max(write.askedHlc, here.horizons.leastHlc(write.shard));
+    }
+
     private static long lastOf(KvObject object, LaneState here) {
         Sibling last = object.latest();
         return last == null ? 0 : last.hlc() + (here.isOwn(last.dot()) ? 0 : LEAP);

@@ -1,6 +1,7 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.shard.LaneState;
@@ -31,7 +32,7 @@ final class TakeOverReads {
      */
     int needed(WriteOperation write) {
         boolean saysWhatItOverwrites = write.request.context() != null
-                && Mutations.isUnconditional(write.operation)
+                && write.isUnconditional()
                 && !here.table().keepsLastWrite(write.key())
                 && !Mutations.hasUnknownTime(here, write);
         Row row = here.table().row(write.shard);
@@ -39,7 +40,9 @@ final class TakeOverReads {
         int others = Math.max(0, Math.min(toRead, row.mostOthersToRead()));
         write.askedHlc = here.nextHlc(0);
         boolean knowsNewest = here.homes.isSelf(write.shard) && here.votes() && wasRead(write, others);
-        if (saysWhatItOverwrites || knowsNewest) {
+        // No replica acknowledges a program that only reads, so a home that was replaced would not notice.
+        boolean onlyReads = write.operation instanceof Operation.Program program && program.onlyReads();
+        if (saysWhatItOverwrites || (knowsNewest && !onlyReads)) {
             return 0;
         }
         return withinReach(others, write, row);
@@ -57,7 +60,7 @@ final class TakeOverReads {
     }
 
     private int withinReach(int needed, WriteOperation write, Row row) {
-        if (!here.table().isSloppy(write.key()) || !Mutations.isUnconditional(write.operation)) {
+        if (!here.table().isSloppy(write.key()) || !write.isUnconditional()) {
             return needed;
         }
         int live = (int) row.voters().stream().filter(here.view()::isVoting).count();

@@ -1,5 +1,6 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.command.Meaning;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Levels;
@@ -56,7 +57,10 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
      */
     long judgedByMs;
 
-    ClientReply.@Nullable Written reply;
+    /** The answer, which waits until the object that it rests on is stored. */
+    @Nullable
+    ClientReply reply;
+
     long takeOver;
 
     /**
@@ -175,6 +179,11 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     @Override
     public Key key() {
         return request.key();
+    }
+
+    /** False for a dependent write. One with an id depends on the key's receipts. */
+    boolean isUnconditional() {
+        return request.id() == null && Meaning.isUnconditional(operation);
     }
 
     Levels levels() {

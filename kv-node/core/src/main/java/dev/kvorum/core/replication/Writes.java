@@ -24,6 +24,7 @@ import dev.kvorum.core.shard.LongMap;
 import dev.kvorum.core.shard.Timers;
 import dev.kvorum.core.version.KvObject;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -187,12 +188,15 @@ final class Writes {
     private @Nullable WriteOperation apply(WriteOperation write, @Nullable WriteOperation lead) {
         switch (mutations.apply(write)) {
             case Mutations.Result.Refused(Failed failed) -> end(write, failed);
-            case Mutations.Result.ConditionFailed() -> write.phase = Phase.CONDITION_FAILED;
-            case Mutations.Result.Written(KvObject object, ClientReply.Written reply) -> {
+            case Mutations.Result.Unchanged(ClientReply reply) -> {
+                write.phase = Phase.CONDITION_FAILED;
+                write.reply = reply;
+            }
+            case Mutations.Result.Written(KvObject object, ClientReply reply) -> {
                 write.phase = Phase.ACKING;
                 write.reply = reply;
                 takeOverReads.remember(write);
-                (lead == null ? write : lead).isDependent |= !Mutations.isUnconditional(write.operation);
+                (lead == null ? write : lead).isDependent |= !write.isUnconditional();
                 if (lead == null) {
                     write.written = object;
                     return write;
@@ -263,7 +267,7 @@ final class Writes {
         }
         Achieved byHome = here.achieved(
                 List.of(here.self), write.levels().durability(), here.entry(write.shard), Repair.NONE_NEEDED);
-        end(write, new ClientReply.ConditionFailed(write.base, write.judgedByMs, byHome));
+        end(write, Objects.requireNonNull(write.reply).with(byHome));
     }
 
     void onConditionUnseen(WriteOperation write) {
@@ -312,7 +316,7 @@ final class Writes {
 
     private void answerIfHeld(WriteOperation lead) {
         for (WriteOperation write = lead; write != null; write = write.next) {
-            ClientReply.Written reply = write.reply;
+            ClientReply reply = write.phase == Phase.ACKING ? write.reply : null;
             Achieved achieved = reply == null || write.isAnswered() ? null : quorums.achieved(write);
             if (reply != null && achieved != null) {
                 end(write, reply.with(achieved));

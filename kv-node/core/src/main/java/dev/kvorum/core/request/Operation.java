@@ -14,6 +14,29 @@ public sealed interface Operation {
         return this;
     }
 
+    /** The bytes of values that the operation carries; for a program also those of its keys. */
+    default long sizeBytes() {
+        return switch (this) {
+            case Read _, Delete _, Expire _, Add _ -> 0;
+            case Put put -> put.value.length;
+            case Append append -> append.tail.length;
+            case WithPrevious asking -> asking.write.sizeBytes();
+            case Program program ->
+                program.steps.stream()
+                                .mapToLong(step -> step.key().bytes().length
+                                        + step.operation().sizeBytes())
+                                .sum()
+                        + program.watched.stream()
+                                .mapToLong(each -> each.key().bytes().length)
+                                .sum();
+        };
+    }
+
+    /** For how many single requests the operation counts where load is measured. */
+    default int weight() {
+        return this instanceof Program program ? Math.max(1, program.steps.size() + program.watched.size()) : 1;
+    }
+
     /** Reads all siblings of the key and their version. */
     record Read() implements Operation {}
 
@@ -107,6 +130,10 @@ public sealed interface Operation {
         @Override
         public Condition condition() {
             return Condition.NONE;
+        }
+
+        public boolean onlyReads() {
+            return steps.stream().allMatch(step -> step.operation() instanceof Read);
         }
 
         /** The keys of the steps, then the watched keys, each once. */

@@ -80,6 +80,7 @@ public final class KvObject {
     /**
      * The time from which all values of the key are tombstones or expired, in milliseconds since 1970; it may lie in
      * the future. {@link Long#MAX_VALUE} if a value never expires, or if the key has neither values nor tombstones.
+     * A key with receipts dies only when these have expired too, or a retry would be applied again.
      */
     public long deadSinceMs() {
         return deadSinceMs(0);
@@ -94,7 +95,25 @@ public final class KvObject {
             }
             sinceMs = Math.max(sinceMs, Math.max(sibling.expiresAtMs(), Hlc.millis(sibling.hlc()) - leadMs + 1));
         }
-        return sinceMs;
+        return KvObjectCodec.hasReceipts(siblings)
+                ? sinceMs + Math.min(Limits.RECEIPT_MS, Long.MAX_VALUE - sinceMs)
+                : sinceMs;
+    }
+
+    /** Gives receipts to the latest sibling, which must not have been stored or sent yet. */
+    public KvObject withReceipts(byte[] receipts) {
+        Sibling[] changed = siblings.clone();
+        int place = Arrays.asList(siblings).indexOf(latest());
+        changed[place] = siblings[place].withReceipts(receipts);
+        return new KvObject(changed, version);
+    }
+
+    /** The object as a reply shows it, with the same digest. It must not be stored. */
+    public KvObject withoutReceipts() {
+        return KvObjectCodec.hasReceipts(siblings)
+                ? new KvObject(
+                        Arrays.stream(siblings).map(Sibling::withoutReceipts).toArray(Sibling[]::new), version)
+                : this;
     }
 
     /** The size of all values together in bytes, without their metadata. */

@@ -11,12 +11,15 @@ import java.util.zip.CRC32C;
  * all before (4 bytes).
  *
  * <p>Each sibling is written as: actor (8 bytes), sequence, kind (1 byte), content type, expiry, timestamp (8 bytes),
- * request id, content. A common content type is written as its index in {@link #USUAL_TYPES}, any other as 0 and its
+ * receipts, content. A common content type is written as its index in {@link #USUAL_TYPES}, any other as 0 and its
  * text. Numbers for which no size is given are variable-length.
+ *
+ * <p>An object with receipts has form 2, which nodes below feature level 9 cannot read. Any other has form 1.
  */
 final class KvObjectCodec {
 
     private static final int FORM = 1;
+    private static final int FORM_WITH_RECEIPTS = 2;
     private static final int CHECKSUM_BYTES = Integer.BYTES;
     private static final int LEAST_BYTES_PER_SIBLING = 2 * Long.BYTES + 6;
     private static final int USUAL_OVERHEAD_BYTES = 80;
@@ -39,13 +42,22 @@ final class KvObjectCodec {
 
     static byte[] encode(Sibling[] siblings, Version version) {
         WireWriter out = new WireWriter(capacity(siblings));
-        out.putByte(FORM);
+        out.putByte(hasReceipts(siblings) ? FORM_WITH_RECEIPTS : FORM);
         version.write(out);
         out.putVar(siblings.length);
         for (Sibling sibling : siblings) {
             write(sibling, out);
         }
         return out.putInt(checksum(out.array(), 0, out.size())).toBytes();
+    }
+
+    static boolean hasReceipts(Sibling[] siblings) {
+        for (Sibling sibling : siblings) {
+            if (sibling.receipts().length > 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     static boolean isIntact(byte[] bytes, int offset, int length) {
@@ -61,8 +73,8 @@ final class KvObjectCodec {
         }
         WireReader in = new WireReader(bytes, 0, end);
         int form = in.getByte();
-        if (form != FORM) {
-            throw new MalformedException("object in form " + form + ", this node reads form " + FORM);
+        if (form != FORM && form != FORM_WITH_RECEIPTS) {
+            throw new MalformedException("object in form " + form + ", this node reads forms 1 and 2");
         }
         Version version = Version.read(in);
         Sibling[] siblings = new Sibling[in.getCount(LEAST_BYTES_PER_SIBLING)];
@@ -83,7 +95,7 @@ final class KvObjectCodec {
             out.putText(sibling.contentType());
         }
         out.putVar(sibling.expiresAtMs()).putLong(sibling.hlc());
-        out.putBytes(sibling.requestId()).putBytes(sibling.value());
+        out.putBytes(sibling.receipts()).putBytes(sibling.value());
     }
 
     private static Sibling read(WireReader in) {
@@ -93,14 +105,14 @@ final class KvObjectCodec {
         String contentType = readType(in);
         long expiresAtMs = in.getVar();
         long hlc = in.getLong();
-        byte[] requestId = in.getBytes();
+        byte[] receipts = in.getBytes();
         byte[] value = in.getBytes();
         expect(sequence > 0, "a sequence above 2^63", in);
         expect(expiresAtMs >= 0, "an expiry above 2^63", in);
-        expect(requestId.length <= Limits.REQUEST_ID_MOST_BYTES, "a request id above its limit", in);
+
         expect(contentType.length() <= Limits.CONTENT_TYPE_MOST_CHARACTERS, "a content type above its limit", in);
         expect(kind != Kind.TOMBSTONE || value.length == 0, "a value in a tombstone", in);
-        return new Sibling(new Dot(actor, sequence), kind, contentType, expiresAtMs, hlc, requestId, value);
+        return new Sibling(new Dot(actor, sequence), kind, contentType, expiresAtMs, hlc, receipts, value);
     }
 
     private static String readType(WireReader in) {
@@ -132,7 +144,7 @@ final class KvObjectCodec {
     private static int capacity(Sibling[] siblings) {
         int capacity = USUAL_OVERHEAD_BYTES;
         for (Sibling sibling : siblings) {
-            capacity += USUAL_OVERHEAD_BYTES + sibling.value().length;
+            capacity += USUAL_OVERHEAD_BYTES + sibling.value().length + sibling.receipts().length;
         }
         return capacity;
     }

@@ -4,8 +4,8 @@ import java.util.zip.CRC32C;
 
 /**
  * A 64-bit hash of a stored object, equal on all replicas with equal state. It includes the version and, for each
- * sibling, its dot, kind, content type, expiry, timestamp and content checksum. Request ids are left out, so that
- * replicas may forget them at different times.
+ * sibling, its dot, kind, content type, expiry, timestamp and content checksum. Receipts are left out, because they
+ * contain digests. They never change under one dot.
  */
 final class KvObjectDigest {
 

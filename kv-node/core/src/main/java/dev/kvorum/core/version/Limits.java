@@ -37,8 +37,8 @@ public final class Limits {
     /** The longest content type, in characters. */
     public static final int CONTENT_TYPE_MOST_CHARACTERS = 255;
 
-    /** The longest request id, in bytes. */
-    public static final int REQUEST_ID_MOST_BYTES = 64;
+    /** How long a sibling passes a receipt on to the writes that replace it. */
+    public static final long RECEIPT_MS = 60_000;
 
     /** The longest context token, in characters. */
     public static final int CONTEXT_MOST_CHARACTERS = 4_096;

@@ -12,13 +12,13 @@ import java.util.Arrays;
  * @param contentType as the client gave it; at most {@link Limits#CONTENT_TYPE_MOST_CHARACTERS}
  * @param expiresAtMs wall-clock milliseconds since 1970 from which on this counts as a tombstone; 0 for never
  * @param hlc the home's timestamp, see {@link Hlc}
- * @param requestId reserved for an id by which a repeated request is recognised; empty so far. At most {@link
- *     Limits#REQUEST_ID_MOST_BYTES}; not part of the {@link KvObject#digest}
+ * @param receipts the encoded replies to recent writes with an id whose effect this value includes; mostly empty. Not
+ *     part of the {@link KvObject#digest}
  * @param value empty in a tombstone
  */
 @SuppressWarnings("ArrayRecordComponent") // equals() is overridden for arrays; copying them would slow down reads
 public record Sibling(
-        Dot dot, Kind kind, String contentType, long expiresAtMs, long hlc, byte[] requestId, byte[] value) {
+        Dot dot, Kind kind, String contentType, long expiresAtMs, long hlc, byte[] receipts, byte[] value) {
 
     private static final byte[] NOTHING = {};
 
@@ -29,12 +29,21 @@ public record Sibling(
                 contentType.length() <= Limits.CONTENT_TYPE_MOST_CHARACTERS,
                 "content type of %d characters",
                 contentType.length());
-        Invariants.check(requestId.length <= Limits.REQUEST_ID_MOST_BYTES, "request id of %d bytes", requestId.length);
     }
 
-    /** The tombstone that a deletion leaves. If the deletion has no request id, {@code requestId} is empty. */
-    public static Sibling tombstone(Dot dot, long hlc, byte[] requestId) {
-        return new Sibling(dot, Kind.TOMBSTONE, "", 0, hlc, requestId, NOTHING);
+    /** The tombstone that a deletion leaves. */
+    public static Sibling tombstone(Dot dot, long hlc, byte[] receipts) {
+        return new Sibling(dot, Kind.TOMBSTONE, "", 0, hlc, receipts, NOTHING);
+    }
+
+    public Sibling withReceipts(byte[] others) {
+        return Arrays.equals(receipts, others)
+                ? this
+                : new Sibling(dot, kind, contentType, expiresAtMs, hlc, others, value);
+    }
+
+    public Sibling withoutReceipts() {
+        return withReceipts(NOTHING);
     }
 
     /** Whether clients are shown this value: it is neither a tombstone nor expired. */
@@ -56,7 +65,7 @@ public record Sibling(
                         && expiresAtMs == sibling.expiresAtMs
                         && hlc == sibling.hlc
                         && contentType.equals(sibling.contentType)
-                        && Arrays.equals(requestId, sibling.requestId)
+                        && Arrays.equals(receipts, sibling.receipts)
                         && Arrays.equals(value, sibling.value));
     }
 

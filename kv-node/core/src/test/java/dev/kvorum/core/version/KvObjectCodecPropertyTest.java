@@ -104,19 +104,23 @@ class KvObjectCodecPropertyTest {
         KvObject object = KvObject.ABSENT.write(Version.EMPTY.withDot(new Dot(0xB, 7)), value);
 
         assertThat(HexFormat.of().formatHex(object.encode()))
-                .startsWith("01" + "02" + "000000000000000a" + "ac02" + "00" + "000000000000000b" + "00" + "01" + "07"
+                .startsWith("02" + "02" + "000000000000000a" + "ac02" + "00" + "000000000000000b" + "00" + "01" + "07"
                         + "01" + "000000000000000a" + "ac02" + "02" + "03" + "00" + "0000000000000009" + "026964"
                         + "027b7d")
                 .hasSize(2 * (52 + Integer.BYTES));
+        assertThat(HexFormat.of().formatHex(object.withoutReceipts().encode()))
+                .startsWith("01")
+                .contains("0000000000000009" + "00" + "027b7d")
+                .hasSize(2 * (50 + Integer.BYTES));
     }
 
     @Test
     void laterFormIsNamed() {
-        byte[] later = sealed(new byte[] {2, 0, 0});
+        byte[] later = sealed(new byte[] {3, 0, 0});
 
         assertThatThrownBy(() -> KvObject.decode(later))
                 .isInstanceOf(MalformedException.class)
-                .hasMessageContaining("form 2");
+                .hasMessageContaining("form 3");
     }
 
     @Test

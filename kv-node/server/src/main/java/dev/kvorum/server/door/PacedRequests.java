@@ -41,21 +41,22 @@ public final class PacedRequests implements Requests {
 
     @Override
     public void submit(ClientRequest request, ReplySink sink) {
-        if (line.isEmpty() && hasRoom()) {
+        if (line.isEmpty() && hasRoom(request)) {
             begin(request, sink);
         } else {
             line.add(new Waiting(request, sink, clockMs.getAsLong()));
         }
     }
 
-    private boolean hasRoom() {
-        return inFlight == 0 || (inFlight + 1) * objects.expectedBytes() <= mostBytes;
+    private boolean hasRoom(ClientRequest request) {
+        return inFlight == 0 || (inFlight + request.operation().weight()) * objects.expectedBytes() <= mostBytes;
     }
 
     private void begin(ClientRequest request, ReplySink sink) {
-        inFlight++;
+        int weight = request.operation().weight();
+        inFlight += weight;
         next.submit(request, reply -> {
-            inFlight--;
+            inFlight -= weight;
             note(reply);
             try {
                 sink.reply(reply);
@@ -82,7 +83,7 @@ public final class PacedRequests implements Requests {
             return;
         }
         beginning = true;
-        while (!line.isEmpty() && hasRoom()) {
+        while (!line.isEmpty() && hasRoom(line.element().request())) {
             beginOrFail(line.remove());
         }
         beginning = false;
