@@ -1,5 +1,16 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.lane.Journal;
+import dev.kvorum.core.lane.LeaderMessage;
+import dev.kvorum.core.lane.LeaderMessage.Accepted;
+import dev.kvorum.core.lane.LeaderMessage.Confirm;
+import dev.kvorum.core.lane.LeaderMessage.Confirmed;
+import dev.kvorum.core.lane.LeaderMessage.Outbid;
+import dev.kvorum.core.lane.LeaderMessage.Prepare;
+import dev.kvorum.core.lane.LeaderMessage.Promised;
+import dev.kvorum.core.lane.LeaderMessage.Propose;
+import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
+import dev.kvorum.core.lane.LeaderMessage.Started;
 import dev.kvorum.core.lane.Pace;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.CopyHashAnswer;
@@ -21,6 +32,7 @@ import dev.kvorum.core.lane.ReplicationMessage.SweepDone;
 import dev.kvorum.core.lane.ReplicationMessage.SweepStep;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.lane.Term;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -58,6 +70,9 @@ final class Samples {
     ReplicationMessage message() {
         long id = random.nextLong(1, Long.MAX_VALUE);
         long epoch = random.nextLong(1, 1_000);
+        if (random.nextInt(6) == 0) {
+            return ofLeader(id, new Term(epoch, random.nextInt(999), random.nextLong()));
+        }
         int kind = random.nextInt(19);
         if (kind == 18) {
             return agreeing(id, epoch);
@@ -87,6 +102,21 @@ final class Samples {
             case 5 ->
                 new ReplicationMessage.ReadAnswer(id, epoch, random.nextLong(), random.nextBoolean() ? object() : null);
             default -> new Refused(id, one(Refused.Reason.values()), random.nextBoolean() ? entry() : null);
+        };
+    }
+
+    private LeaderMessage ofLeader(long id, Term term) {
+        int shard = random.nextInt(4_096);
+        var journal = new Journal(new Term(1, 2, random.nextLong()), random.nextInt(999), random.nextLong(), page());
+        return switch (random.nextInt(8)) {
+            case 0 -> new Prepare(id, shard, term);
+            case 1 -> new Promised(id, shard, term, journal, random.nextLong());
+            case 2 -> new Propose(id, shard, journal);
+            case 3 -> new Accepted(id, shard, term, journal.round());
+            case 4 -> new Outbid(id, shard, term);
+            case 5 -> new Confirm(id, List.of(new ShardTerm(shard, term), new ShardTerm(0, journal.term())));
+            case 6 -> new Confirmed(id, List.of(new ShardTerm(shard, term)));
+            default -> new Started(id, SlotRange.ofSlot(shard), term, journal.term(), journal.round(), 3, 2);
         };
     }
 

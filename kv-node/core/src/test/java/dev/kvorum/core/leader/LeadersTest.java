@@ -1,0 +1,181 @@
+package dev.kvorum.core.leader;
+
+import static dev.kvorum.core.leader.ThreeLanes.KEY;
+import static dev.kvorum.core.leader.ThreeLanes.key;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.lane.LeaderMessage;
+import dev.kvorum.core.lane.LeaderMessage.Accepted;
+import dev.kvorum.core.lane.LeaderMessage.Confirm;
+import dev.kvorum.core.lane.LeaderMessage.Confirmed;
+import dev.kvorum.core.lane.LeaderMessage.Prepare;
+import dev.kvorum.core.lane.LeaderMessage.Propose;
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationMessage.HashedRead;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.Condition;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Expiry;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.Level;
+import dev.kvorum.core.version.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class LeadersTest {
+    private static final Operation READ = new Operation.Read();
+    private static final Operation INCREMENT = new Operation.Add(1);
+    private static final List<Key> KEYS =
+            IntStream.range(0, 100).mapToObj(i -> key("k" + i)).toList();
+
+    private final ThreeLanes nodes = new ThreeLanes(BucketSettings.led("default"));
+
+    private long increment(int node, Key key) {
+        return number(nodes.submit(node, key, INCREMENT));
+    }
+
+    private long number(long request) {
+        assertThat(nodes.reply(request).failure()).isNull();
+        return ((ClientReply.Written) nodes.reply(request)).result().number();
+    }
+
+    private Failed failure(long request) {
+        return Objects.requireNonNull(nodes.reply(request).failure());
+    }
+
+    private void refuseObjects(boolean refuses) {
+        nodes.disks.forEach(disk -> disk.refusesObjects = refuses);
+    }
+
+    @Test
+    void clusterWithoutLeaderBucketHoldsNoElections() {
+        var quorum = new ThreeLanes(new BucketSettings(
+                "default",
+                BucketSettings.Mode.QUORUM,
+                BucketSettings.Conflict.SIBLINGS,
+                Level.QUORUM,
+                Level.QUORUM,
+                false));
+        assertThat(quorum.reply(quorum.submit(0, KEY, INCREMENT)).failure()).isNull();
+        assertThat(quorum.count(LeaderMessage.class)).isZero();
+        assertThat(quorum.disks).allMatch(disk -> disk.notes.isEmpty());
+    }
+
+    @Test
+    void idleClusterEmptiesItsJournalsAndThenWritesNothing() {
+        increment(1, KEY);
+        nodes.run(1_000);
+        nodes.sent.clear();
+        nodes.disks.forEach(disk -> disk.writes = 0);
+        nodes.run(5_000);
+        assertThat(nodes.count(LeaderMessage.class)).isZero();
+        for (ThreeLanes.Disk disk : nodes.disks) {
+            assertThat(disk.writes).isZero();
+            assertThat(disk.objects).containsOnlyKeys(KEY);
+            assertThat(disk.notes.values())
+                    .hasSize(8)
+                    .allMatch(note -> Promises.journalOf(note).objects().isEmpty());
+        }
+    }
+
+    @Test
+    void readsOfOneTurnShareOneConfirmOnceTheShardsAgree() {
+        KEYS.forEach(key -> nodes.reply(nodes.submit(0, key, READ)));
+        assertThat(nodes.count(HashedRead.class))
+                .as("one for each shard and peer")
+                .isEqualTo(16);
+        nodes.sent.clear();
+        List<Long> reads = KEYS.stream().map(key -> nodes.submit(0, key, READ)).toList();
+        assertThat(reads).allMatch(read -> nodes.reply(read) instanceof ClientReply.Value);
+        assertThat(nodes.sent)
+                .extracting(ThreeLanes.Sent::message)
+                .hasExactlyElementsOfTypes(Confirm.class, Confirmed.class);
+    }
+
+    @Test
+    void readTurnsToAnotherReplicaAndFailsWithoutAny() {
+        nodes.reply(nodes.submit(0, KEY, READ));
+        nodes.lost = sent -> sent.message() instanceof Confirm && sent.to() == 1;
+        assertThat(nodes.reply(nodes.submit(0, KEY, READ)).failure()).isNull();
+        nodes.lost = sent -> sent.message() instanceof Confirm;
+        assertThat(failure(nodes.submit(0, KEY, READ)).outcome()).isEqualTo(Outcome.NOT_APPLIED);
+    }
+
+    @Test
+    void undecidedWriteIsNeitherShownNorStored() {
+        nodes.lost = sent -> sent.message() instanceof Propose;
+        long write = nodes.submit(0, KEY, INCREMENT);
+        long read = nodes.submit(0, KEY, READ);
+        assertThat(failure(write).outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(failure(read).code()).isEqualTo(ErrorCode.TIMEOUT);
+        assertThat(nodes.disks).allMatch(disk -> disk.objects.isEmpty());
+    }
+
+    @Test
+    void successorFindsAWriteThatItsOwnStoreLacks() {
+        nodes.disks.get(1).refusesObjects = true;
+        increment(0, KEY);
+        nodes.run(1_000);
+        nodes.kill(0);
+        assertThat(increment(2, KEY)).isEqualTo(2);
+    }
+
+    @Test
+    void unpublishedWritesOutliveASplitAndRestarts() {
+        refuseObjects(true);
+        KEYS.forEach(key -> increment(0, key));
+        nodes.lost = sent -> sent.message() instanceof Prepare prepare && prepare.shard() >= 8;
+        nodes.renewEpochs(1);
+        nodes.run(100);
+        IntStream.range(0, 3).forEach(nodes::kill);
+        nodes.lost = sent -> false;
+        nodes.start(1);
+        nodes.start(2);
+        assertThat(KEYS).allMatch(key -> increment(2, key) == 2);
+    }
+
+    @Test
+    void writesInFlightAtANewEpochCountOnce() {
+        nodes.lost = sent -> sent.message() instanceof Accepted;
+        List<Long> writes = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            writes.add(nodes.submit(1, KEY, INCREMENT));
+            nodes.run(10);
+        }
+        assertThat(writes).noneMatch(nodes::isAnswered);
+        nodes.lost = sent -> false;
+        nodes.renewEpochs(0);
+        assertThat(writes).extracting(this::number).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void writesWaitWhileTheJournalsAreFullAndReadsGoOn() {
+        refuseObjects(true);
+        var put = new Operation.Put(Kind.BYTES, "", new byte[10_000], Expiry.NEVER, Condition.NONE);
+        List<Long> writes = IntStream.range(0, 600)
+                .mapToObj(i -> nodes.submit(0, key("k" + i), put))
+                .toList();
+        nodes.run(50);
+        assertThat(nodes.leaders(0).journalBytes()).isBetween(4L << 20, (4L << 20) + 11_000);
+        assertThat(nodes.reply(nodes.submit(0, KEY, READ)).failure()).isNull();
+        refuseObjects(false);
+        assertThat(writes).allMatch(write -> nodes.reply(write) instanceof ClientReply.Written);
+        assertThat(nodes.leaders(0).journalBytes()).isZero();
+    }
+
+    @Test
+    void fullDisksRefuseWritesButElectALeaderForReads() {
+        increment(0, KEY);
+        IntStream.range(0, 3).forEach(node -> nodes.tell(node, new ReplicationInput.DiskFull()));
+        nodes.kill(0);
+        assertThat(failure(nodes.submit(2, KEY, INCREMENT)).code()).isEqualTo(ErrorCode.STORAGE_FULL);
+        assertThat(nodes.reply(nodes.submit(2, KEY, READ)).revision()).isPositive();
+    }
+}

@@ -1,0 +1,217 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.lane.HashTree;
+import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.lane.ReplicationConfig;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationEffect.Store;
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Levels;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ports;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.core.version.KvObject;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** The lanes of three nodes, each a replica of all shards, on instant disks and links. Node 0 is the preferred home. */
+final class ThreeLanes {
+    static final Key KEY = key("key");
+
+    record Sent(int from, int to, ReplicationMessage message) {}
+
+    private record Input(int node, ReplicationInput input) {}
+
+    static final class Disk {
+        final Map<Key, KvObject> objects = new HashMap<>();
+        final HashTree tree = new HashTree();
+        final TreeMap<byte[], Note> notes = new TreeMap<>(Arrays::compareUnsigned);
+        boolean refusesObjects;
+        int writes;
+    }
+
+    final List<Disk> disks = List.of(new Disk(), new Disk(), new Disk());
+    final List<Sent> sent = new ArrayList<>();
+    Predicate<Sent> lost = message -> false;
+
+    private final BucketSettings bucket;
+    private final Map<Integer, Replication> running = new TreeMap<>();
+    private final ArrayDeque<Input> inputs = new ArrayDeque<>();
+    private final Map<Long, ClientReply> replies = new HashMap<>();
+    private final SplittableRandom random = new SplittableRandom(1);
+    private ReplicationInput.RingChanged ring;
+    private long nowMs = 1_000;
+    private long requests;
+
+    ThreeLanes(BucketSettings bucket) {
+        this.bucket = bucket;
+        ring = ring(bucket, 1, 0);
+        IntStream.range(0, 3).forEach(this::start);
+        run(3_000);
+    }
+
+    static Key key(String name) {
+        return new Key(0, name.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static NodeId id(int node) {
+        return new NodeId(node, 0, node);
+    }
+
+    private static ReplicationInput.RingChanged ring(BucketSettings bucket, long epoch, int splits) {
+        List<RingNode> nodes = IntStream.range(0, 3)
+                .mapToObj(i -> new RingNode(id(i), "n" + i, "z" + i, 1, "h" + i, new Ports(1, 2, 3, 4, 5)))
+                .toList();
+        List<ShardEntry> entries = IntStream.range(0, 8 << splits)
+                .mapToObj(shard -> new ShardEntry(shard, epoch, List.of(id(0), id(1), id(2))))
+                .toList();
+        return new ReplicationInput.RingChanged(
+                Ring.at("c", epoch, 3, nodes, new Ring.Shards(entries, splits)),
+                List.of(bucket),
+                entries.stream().map(Row::whole).toList(),
+                new TreeSet<>(),
+                EnumSet.of(Feature.SLOT_AGREEMENT, Feature.LEADERS));
+    }
+
+    void renewEpochs(int splits) {
+        ring = ring(bucket, ring.ring().epoch() + 1, splits);
+        running.keySet().forEach(node -> tell(node, ring));
+    }
+
+    void start(int node) {
+        var machine = new Replication(id(node), ReplicationConfig.standard(), Lane.WHOLE, random.split());
+        machine.restore(List.copyOf(disks.get(node).notes.values()));
+        tell(node, ring);
+        tell(node, new ReplicationInput.StandingChanged(Standing.VOTING));
+        tell(node, new ReplicationInput.Tick(nowMs));
+        tell(node, new ReplicationInput.MembersChanged(new TreeSet<>(List.of(id(0), id(1), id(2)))));
+        for (int peer : running.keySet()) {
+            tell(node, new ReplicationInput.LinkOpened(id(peer)));
+            tell(peer, new ReplicationInput.LinkOpened(id(node)));
+        }
+        running.put(node, machine);
+    }
+
+    void kill(int node) {
+        running.remove(node);
+        running.keySet().forEach(peer -> tell(peer, new ReplicationInput.LinkClosed(id(node))));
+        run(0);
+    }
+
+    Leaders leaders(int node) {
+        return Objects.requireNonNull(running.get(node)).leaders();
+    }
+
+    void tell(int node, ReplicationInput input) {
+        inputs.add(new Input(node, input));
+    }
+
+    /** Queues a request, and returns the number for {@link #reply}. */
+    long submit(int node, Key key, Operation operation) {
+        var request = new ClientRequest(key, operation, new Levels(2, 2, Durability.FSYNC, 1), null, 0, 2_000);
+        tell(node, new ReplicationInput.Submit(++requests, request));
+        return requests;
+    }
+
+    boolean isAnswered(long request) {
+        return replies.containsKey(request);
+    }
+
+    /** Runs until the request is answered. */
+    ClientReply reply(long request) {
+        run(0);
+        for (int ticks = 0; ticks < 300 && !isAnswered(request); ticks++) {
+            run(10);
+        }
+        return Objects.requireNonNull(replies.get(request), "no answer");
+    }
+
+    long count(Class<?> kind) {
+        return sent.stream().map(Sent::message).filter(kind::isInstance).count();
+    }
+
+    void run(int ms) {
+        drain();
+        for (int passed = 0; passed < ms; passed += 10) {
+            nowMs += 10;
+            running.keySet().forEach(node -> tell(node, new ReplicationInput.Tick(nowMs)));
+            drain();
+        }
+    }
+
+    private void drain() {
+        while (!inputs.isEmpty()) {
+            Input next = inputs.remove();
+            Replication machine = running.get(next.node);
+            if (machine != null) {
+                machine.step(nowMs, next.input, effect -> perform(next.node, effect));
+            }
+        }
+    }
+
+    private void perform(int node, ReplicationEffect effect) {
+        Disk disk = disks.get(node);
+        switch (effect) {
+            case ReplicationEffect.Send(NodeId to, ReplicationMessage message) ->
+                send(new Sent(node, to.low(), message));
+            case ReplicationEffect.Reply(long id, ClientReply reply) -> replies.put(id, reply);
+            case ReplicationEffect.Resume(long id) -> tell(node, new ReplicationInput.Resumed(id));
+            case ReplicationEffect.Load(long id, Key key) ->
+                tell(node, new ReplicationInput.Loaded(id, disk.objects.getOrDefault(key, KvObject.ABSENT)));
+            case ReplicationEffect.ReadHashes(long id, List<SlotRange> ranges) ->
+                tell(node, new ReplicationInput.HashesRead(id, disk.tree.hashes(ranges)));
+            case Store store -> tell(node, store(disk, store));
+            case ReplicationEffect.WriteJournals(long id, List<Note> notes) -> {
+                disk.writes++;
+                notes.forEach(note -> disk.notes.put(note.name(), note));
+                tell(node, new NotesWritten(id));
+            }
+            default -> {}
+        }
+    }
+
+    private void send(Sent one) {
+        sent.add(one);
+        if (!lost.test(one)) {
+            tell(one.to, new ReplicationInput.Received(id(one.from), one.message));
+        }
+    }
+
+    private static ReplicationInput store(Disk disk, Store store) {
+        if (disk.refusesObjects) {
+            return new ReplicationInput.StoreFailed(store.storeId());
+        }
+        disk.writes++;
+        disk.objects.put(store.key(), store.object());
+        disk.tree.apply(store.key().slot(), store.hashChange());
+        return new ReplicationInput.Stored(store.storeId());
+    }
+}
