@@ -112,14 +112,14 @@ final class RepairCodec {
         };
     }
 
-    private static void writeKey(@Nullable Key key, WireWriter out) {
+    static void writeKey(@Nullable Key key, WireWriter out) {
         out.putByte(key == null ? 0 : 1);
         if (key != null) {
             key.write(out);
         }
     }
 
-    private static @Nullable Key readKey(WireReader in) {
+    static @Nullable Key readKey(WireReader in) {
         return in.getByte() == 0 ? null : Key.read(in);
     }
 
@@ -132,7 +132,7 @@ final class RepairCodec {
         return readList(in, Long.BYTES, in::getLong);
     }
 
-    private static void writeObjects(List<StoredObject> objects, WireWriter out) {
+    static void writeObjects(List<StoredObject> objects, WireWriter out) {
         out.putVar(objects.size());
         for (StoredObject stored : objects) {
             stored.key().write(out);
@@ -140,7 +140,7 @@ final class RepairCodec {
         }
     }
 
-    private static List<StoredObject> readObjects(WireReader in) {
+    static List<StoredObject> readObjects(WireReader in) {
         return readList(in, LEAST_STORED_BYTES, () -> new StoredObject(Key.read(in), KvObject.decode(in.getBytes())));
     }
 

@@ -42,7 +42,7 @@ public final class ReplicationCodec {
     private static final int READ_ANSWER = 6;
     private static final int REFUSED = 7;
     // Message kinds 8, 9, 15 to 19, 40 and 41 are defined in RepairCodec, 20 to 25 in UpkeepCodec, 26 to 28 in
-    // AgreementCodec, and 50 to 57 in LeaderCodec.
+    // AgreementCodec, 50 to 57 in LeaderCodec, and 100 in WatchCodec.
     private static final int PROBE = 10;
     private static final int PROBE_ANSWER = 11;
     private static final int NOT_HOME = 12;
@@ -174,14 +174,14 @@ public final class ReplicationCodec {
         out.putEnum(standing).putEnum(pace).putLong(wallMs);
     }
 
-    private static void writeObject(@Nullable KvObject object, WireWriter out) {
+    static void writeObject(@Nullable KvObject object, WireWriter out) {
         out.putByte(object == null ? 0 : 1);
         if (object != null) {
             out.putBytes(object.encode());
         }
     }
 
-    private static @Nullable KvObject readObject(WireReader in) {
+    static @Nullable KvObject readObject(WireReader in) {
         return in.getByte() == 0 ? null : KvObject.decode(in.getBytes());
     }
 

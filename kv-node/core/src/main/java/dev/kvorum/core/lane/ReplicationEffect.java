@@ -20,6 +20,9 @@ public sealed interface ReplicationEffect {
     /** Answer the client request that came with {@link ReplicationInput.Submit} and this id. */
     record Reply(long requestId, ClientReply reply) implements ReplicationEffect {}
 
+    /** Answer the question that came with {@link ReplicationInput.AskLeader} and this id. */
+    record LeaderAnswered(long requestId, WatchMessage.Answer answer) implements ReplicationEffect {}
+
     /**
      * Write this object to the disk under the key. Objects must be written in the order in which they are emitted, so
      * once a later one is durable, all earlier ones are too. If a write fails, so must each later one of its key that

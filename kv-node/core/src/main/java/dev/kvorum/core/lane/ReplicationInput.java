@@ -31,6 +31,12 @@ public sealed interface ReplicationInput {
     /** A client request. Answered by exactly one {@link ReplicationEffect.Reply} with the same id. */
     record Submit(long requestId, ClientRequest request) implements ReplicationInput {}
 
+    /**
+     * A door's question for the leader of a shard of this lane. Answered by exactly one {@link
+     * ReplicationEffect.LeaderAnswered} with the same id, on the lane's own event loop.
+     */
+    record AskLeader(long requestId, int lane, WatchMessage.Question question) implements ReplicationInput {}
+
     /** A message from the same lane on another node. */
     record Received(NodeId from, ReplicationMessage message) implements ReplicationInput {}
 

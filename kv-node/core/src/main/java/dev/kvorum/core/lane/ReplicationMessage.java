@@ -245,6 +245,9 @@ public sealed interface ReplicationMessage {
     /** The messages of leader mode. */
     sealed interface OfLeader extends ReplicationMessage permits LeaderMessage {}
 
+    /** The messages of watches, and of scans of leader buckets. */
+    sealed interface OfWatch extends Upkeep permits WatchMessage {}
+
     /** The messages of hinted handoff. */
     sealed interface Handing extends Upkeep {}
 

@@ -31,6 +31,7 @@ final class UpkeepCodec {
     static void write(Upkeep message, WireWriter out) {
         switch (message) {
             case Comparing comparing -> RepairCodec.write(comparing, out);
+            case WatchMessage watch -> WatchCodec.write(watch, out);
             case KeepHint hint -> {
                 hint.replica().write(out.putByte(KEEP_HINT).putLong(hint.id()));
                 hint.key().write(out);
@@ -66,6 +67,7 @@ final class UpkeepCodec {
                         in.getVar(),
                         readKeys(in));
             case SWEEP_DONE -> new SweepDone(id, readKeys(in));
+            case WatchCodec.KIND -> WatchCodec.read(id, in);
             default -> RepairCodec.read(kind, id, in);
         };
     }

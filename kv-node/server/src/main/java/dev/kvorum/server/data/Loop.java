@@ -6,6 +6,7 @@ import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.StreamEffect;
+import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.node.data.LaneLoop;
 import dev.kvorum.core.node.data.Lanes;
 import dev.kvorum.core.node.data.LoopInput;
@@ -44,7 +45,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +107,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     private final Outbox outbox;
     private final Budget budget;
     private final Map<Long, ReplySink> sinks = new HashMap<>();
+    private final Map<Long, Consumer<WatchMessage.Answer>> askers = new HashMap<>();
     private final Queue<LoopInput> handed = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean woken = new AtomicBoolean();
     private final EnumMap<Event, long[]> events = new EnumMap<>(Event.class);
@@ -184,6 +188,26 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
             begun.ask(Clock.nowMs(), id, request);
         } catch (Throwable bug) {
             onBug(request, bug);
+        }
+    }
+
+    /** Passes a question for a shard's leader to a lane of this loop. For any thread. */
+    public void askLeader(int lane, WatchMessage.Question question, Consumer<WatchMessage.Answer> sink) {
+        context.runOnContext(here -> {
+            if (data == null) {
+                sink.accept(WatchMessage.Unanswered.UNAVAILABLE);
+            } else {
+                askers.put(++lastRequestId, sink);
+                step(new ReplicationInput.AskLeader(lastRequestId, lane, question));
+            }
+        });
+    }
+
+    private void answerAsker(long requestId, WatchMessage.Answer answer) {
+        try {
+            Objects.requireNonNull(askers.remove(requestId)).accept(answer);
+        } catch (RejectedExecutionException stopping) {
+            LOG.debug("the event loop of a watch or scan has stopped before its answer came");
         }
     }
 
@@ -308,6 +332,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
             case ReplicationEffect.Send(NodeId to, ReplicationMessage message) -> outbox.send(to, message);
             // Nothing to do: LaneLoop delivers a client's reply separately, by calling answer().
             case ReplicationEffect.Reply ignored -> {}
+            case ReplicationEffect.LeaderAnswered(long id, var answer) -> answerAsker(id, answer);
             case ReplicationEffect.Store write -> store().submit(write);
             case ReplicationEffect.Overwritten ignored -> {}
             case ReplicationEffect.Load(long loadId, Key key) -> store().load(loadId, key);

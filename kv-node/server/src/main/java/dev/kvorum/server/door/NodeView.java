@@ -70,6 +70,9 @@ public interface NodeView {
      */
     ClusterKeys clusterKeys();
 
+    /** Reaches the leaders of shards. Called only when {@link #founded} is not null. */
+    ShardLeaders leaders();
+
     /** All members including this node, in a stable order. */
     List<MemberRow> members();
 

@@ -39,6 +39,7 @@ import dev.kvorum.server.door.MemberRow;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.door.RepairControl;
+import dev.kvorum.server.door.ShardLeaders;
 import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.net.PeerTls;
 import dev.kvorum.server.peer.Addresses;
@@ -489,6 +490,16 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     @Override
     public ClusterKeys clusterKeys() {
         return ownCluster.clusterKeys();
+    }
+
+    @Override
+    public ShardLeaders leaders() {
+        return (question, sink) -> {
+            int lane = lanes.of(Objects.requireNonNull(founded)
+                    .ring()
+                    .shardOf(question.slots().first()));
+            loops.get(lanes.loopOf(lane)).askLeader(lane, question, sink);
+        };
     }
 
     @Override

@@ -20,7 +20,16 @@ final class HomeEntries {
 
     private static final PageLimits CHUNK = new PageLimits(256, 1 << 20);
 
-    private final NodeStorage storage;
+    /** Reads the slots from {@code first} to below {@code end} in chunks, like {@link NodeStorage#scan}. */
+    interface Source {
+        Scan read(int first, int end, Optional<byte[]> cursor) throws IOException;
+
+        static Source of(NodeStorage storage) {
+            return (first, end, cursor) -> storage.scan(first, end, cursor, CHUNK);
+        }
+    }
+
+    private final Source source;
     private final IntPredicate isHome;
     private final int end;
     private int rangeFrom;
@@ -34,8 +43,8 @@ final class HomeEntries {
      *
      * @param isHome tells whether this node is the home of a slot; other slots are skipped
      */
-    HomeEntries(NodeStorage storage, IntPredicate isHome, int first, int end) {
-        this.storage = storage;
+    HomeEntries(Source source, IntPredicate isHome, int first, int end) {
+        this.source = source;
         this.isHome = isHome;
         this.end = end;
         this.rangeEnd = first;
@@ -66,12 +75,12 @@ final class HomeEntries {
         }
     }
 
-    /** Reads the next chunk of objects from the local store; false when all slots to be scanned have been read. */
+    /** Reads the next chunk of objects; false when all slots to be scanned have been read. */
     private boolean fill() throws IOException {
         if (cursor == null && !nextRange()) {
             return false;
         }
-        switch (storage.scan(rangeFrom, rangeEnd, Optional.ofNullable(cursor), CHUNK)) {
+        switch (source.read(rangeFrom, rangeEnd, Optional.ofNullable(cursor))) {
             case Scan.Page(var entries, var next) -> {
                 chunk = entries.iterator();
                 cursor = next;

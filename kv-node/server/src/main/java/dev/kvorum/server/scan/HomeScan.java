@@ -1,5 +1,7 @@
 package dev.kvorum.server.scan;
 
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.node.link.ScanMessage.Wanted;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Slots;
@@ -85,13 +87,13 @@ public final class HomeScan implements HomeKeys {
 
     @Override
     public Future<Answer> page(int bucket, long cursor, int most, Wanted wanted) {
-        return onWorker(() -> walk(cursor, most, (entry, nowMs) -> isWanted(entry, bucket, nowMs, wanted)));
+        return onWorker(() -> walk(bucket, cursor, most, (entry, nowMs) -> isWanted(entry, bucket, nowMs, wanted)));
     }
 
     @Override
     public Future<Answer> count(int bucket, int first, int last, Predicate<byte[]> counted) {
         return onWorker(
-                () -> count(new HomeEntries(storage, isHome, first, last + 1), bucket, counted, Long.MAX_VALUE));
+                () -> count(new HomeEntries(source(bucket), isHome, first, last + 1), bucket, counted, Long.MAX_VALUE));
     }
 
     @Override
@@ -104,10 +106,16 @@ public final class HomeScan implements HomeKeys {
         return onWorker(() -> estimate(bucket, counted, isHeld, Slots.COUNT));
     }
 
+    private HomeEntries.Source source(int bucket) {
+        return Objects.requireNonNull(node.founded()).buckets().get(bucket).isLed()
+                ? new LedEntries(node, bucket)
+                : HomeEntries.Source.of(storage);
+    }
+
     /** Counts the first objects of the sampled slots, and scales the result to so many slots. */
     private Counted estimate(int bucket, Predicate<byte[]> counted, IntPredicate isSampled, long slots)
             throws IOException {
-        HomeEntries entries = new HomeEntries(storage, isSampled, 0, Slots.COUNT);
+        HomeEntries entries = new HomeEntries(HomeEntries.Source.of(storage), isSampled, 0, Slots.COUNT);
         Counted sample = count(entries, bucket, counted, SAMPLE_MOST);
         Scan.Entry unread = entries.peek();
         long read = Math.max(1, slots(isSampled, unread == null ? Slots.COUNT : unread.slot() + 1));
@@ -153,6 +161,8 @@ public final class HomeScan implements HomeKeys {
         try {
             CommitBarrier.await(storage);
             return reading.read();
+        } catch (LedEntries.Unavailable silent) {
+            return refused(ErrorCode.QUORUM_UNAVAILABLE, String.valueOf(silent.getMessage()));
         } catch (IOException unreadable) {
             return refused(ErrorCode.FENCED, "the store of this node cannot be read: " + unreadable.getMessage());
         }
@@ -180,9 +190,9 @@ public final class HomeScan implements HomeKeys {
         boolean takes(Scan.Entry entry, long nowMs) throws IOException;
     }
 
-    private Page walk(long cursor, int most, Choice choice) throws IOException {
+    private Page walk(int bucket, long cursor, int most, Choice choice) throws IOException {
         int firstSlot = (int) (cursor >>> NUMBER_BITS);
-        HomeEntries entries = new HomeEntries(storage, isHome, firstSlot, Slots.COUNT);
+        HomeEntries entries = new HomeEntries(source(bucket), isHome, firstSlot, Slots.COUNT);
         List<byte[]> keys = new ArrayList<>();
         int visited = 0;
         for (Scan.Entry next = entries.peek(); next != null; next = entries.peek()) {

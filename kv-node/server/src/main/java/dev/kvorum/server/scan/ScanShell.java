@@ -77,6 +77,11 @@ public final class ScanShell implements ClusterKeys {
                 context.executeBlocking(() -> own.read(read), true)
                         .onSuccess(listed -> step(new ScanInput.StoreAnswered(read, Objects.requireNonNull(listed))))
                         .onFailure(unread -> step(new ScanInput.StoreFailed(read)));
+            case ScanEffect.AskLeader asked ->
+                node.leaders()
+                        .ask(
+                                asked.flush(),
+                                answer -> context.runOnContext(here -> step(new ScanInput.FlushEnded(asked, answer))));
             case ScanEffect.Reply(long requestId, Listing listing) ->
                 Objects.requireNonNull(clients.remove(requestId)).complete(listing);
             case ScanEffect.AwaitTick(int delayMs) ->

@@ -2,6 +2,7 @@ package dev.kvorum.server.door;
 
 import dev.kvorum.core.access.Users;
 import dev.kvorum.core.authority.rules.Rules;
+import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
@@ -26,6 +27,7 @@ public final class FakeNode implements NodeView {
     public static final Bootstrap DOCUMENT = document();
     public static final Ring RING = ring(DOCUMENT);
 
+    private volatile ShardLeaders leaders = (question, sink) -> sink.accept(WatchMessage.Unanswered.UNAVAILABLE);
     private volatile Ring ring = RING;
     private volatile long stillForMs;
     private volatile long clockLeadMs;
@@ -265,6 +267,15 @@ public final class FakeNode implements NodeView {
         return List.of(
                 Reading.of("ring_epoch", "The epoch of the ring in force.", 1),
                 Reading.of("queue_bytes", "Bytes that wait.", "queue", "committer", 4_096));
+    }
+
+    @Override
+    public ShardLeaders leaders() {
+        return leaders;
+    }
+
+    public void leaders(ShardLeaders next) {
+        leaders = next;
     }
 
     @Override

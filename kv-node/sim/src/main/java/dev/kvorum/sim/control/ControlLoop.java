@@ -18,6 +18,7 @@ import dev.kvorum.core.node.scan.StoreRead;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.sim.engine.Dice;
+import dev.kvorum.sim.world.Loop;
 import dev.kvorum.sim.world.Node;
 import java.util.List;
 import java.util.Objects;
@@ -80,6 +81,8 @@ final class ControlLoop {
         switch (effect) {
             case ScanEffect.Send(NodeId to, ScanMessage message) -> all.send(node, to, message);
             case ScanEffect.ReadStore(StoreRead read) -> node.later(workerUs(), () -> read(read));
+            case ScanEffect.AskLeader asked ->
+                Loop.askLeader(node, asked.flush(), answer -> step(new ScanInput.FlushEnded(asked, answer)));
             case ScanEffect.Reply(long requestId, Listing listing) -> {
                 Consumer<Listing> client =
                         Objects.requireNonNull(clients.remove(requestId), "a page is answered twice");

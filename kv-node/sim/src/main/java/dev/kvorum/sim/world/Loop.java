@@ -9,6 +9,7 @@ import dev.kvorum.core.lane.ReplicationInput.Rehashed;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.StreamEffect;
+import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.data.LaneLoop;
 import dev.kvorum.core.node.data.Lanes;
@@ -24,6 +25,9 @@ import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 /**
@@ -42,6 +46,8 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     private final LaneLoop data;
     private final FrameWriter[] frames;
     private final long begunMs;
+    private final TreeMap<Long, Consumer<WatchMessage.Answer>> askers = new TreeMap<>();
+    private long lastAskerId;
     private long[] homeSinceUs;
     private Decided known;
     private long lastHandedUs;
@@ -85,6 +91,22 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         showDoubts();
         data.ask(node.nowMs(), requestId, request);
         flush();
+    }
+
+    /** Passes a question for a shard's leader to its lane. There is no answer if the process ends first. */
+    public static void askLeader(Node node, WatchMessage.Question question, Consumer<WatchMessage.Answer> sink) {
+        node.later(node.handUs(), () -> {
+            Lanes lanes = node.loop(0).lanes;
+            int lane = lanes.of(node.ring().shardOf(question.slots().first()));
+            Loop loop = node.loop(lanes.loopOf(lane));
+            loop.askers.put(++loop.lastAskerId, sink);
+            loop.step(new ReplicationInput.AskLeader(loop.lastAskerId, lane, question));
+        });
+    }
+
+    private void answerAsker(long requestId, WatchMessage.Answer answer) {
+        var sink = Objects.requireNonNull(askers.remove(requestId), "a question is answered twice");
+        node.later(node.handUs(), () -> sink.accept(answer));
     }
 
     void step(ReplicationInput input) {
@@ -178,6 +200,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             case ReplicationEffect.Send(var to, ReplicationMessage message) -> send(world.indexOf(to), message);
             case ReplicationEffect.Reply(long requestId, var reply) ->
                 world.witness().onReply(node, reply);
+            case ReplicationEffect.LeaderAnswered(long id, var answer) -> answerAsker(id, answer);
             case ReplicationEffect.Store store -> store(store);
             case ReplicationEffect.Overwritten(Key key, KvObject object) -> witness(key, object);
             case ReplicationEffect.Load(long loadId, Key key) -> load(loadId, key);

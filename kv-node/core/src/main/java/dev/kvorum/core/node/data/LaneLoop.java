@@ -190,6 +190,7 @@ public final class LaneLoop {
             case Rehashed done -> step(laneOf(done.id()), input);
             case ReplicationInput.OfNotes answer -> step(laneOf(answer.id()), input);
             case ReplicationInput.Resumed(long id) -> step(laneOf(id), input);
+            case ReplicationInput.AskLeader ask -> step(ask.lane(), input);
             case StreamInput news -> step(laneOf(news.id()), input);
             case CheckAsked _, Tick _, RingChanged _ -> stepAll(input);
             case ReplicationInput.MembersChanged ignored -> stepAll(input);

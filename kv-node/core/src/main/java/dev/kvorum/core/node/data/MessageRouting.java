@@ -1,5 +1,6 @@
 package dev.kvorum.core.node.data;
 
+import dev.kvorum.core.feed.Watching;
 import dev.kvorum.core.handoff.Hints;
 import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.LeaderMessage.Confirm;
@@ -31,6 +32,7 @@ import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Yield;
 import dev.kvorum.core.lane.ReplicationMessage.Yielded;
+import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.leader.Leaders;
 import dev.kvorum.core.rebalance.Strays;
 import dev.kvorum.core.removal.Removal;
@@ -60,6 +62,7 @@ final class MessageRouting {
     private final Removal removal;
     private final Strays strays;
     private final Leaders leaders;
+    private final Watching watching;
 
     MessageRouting(Replication machine) {
         here = machine.here;
@@ -74,6 +77,7 @@ final class MessageRouting {
         removal = machine.removal;
         strays = machine.strays;
         leaders = machine.leaders;
+        watching = machine.watching;
     }
 
     void onMessage(NodeId from, ReplicationMessage message) {
@@ -148,6 +152,7 @@ final class MessageRouting {
         switch (message) {
             case Comparing comparing -> repair.onMessage(from, comparing);
             case Sweeping sweeping -> removal.onMessage(from, sweeping);
+            case WatchMessage watch -> watching.onMessage(from, watch);
             case KeepHint hint -> hints.onKeepHint(from, hint);
             case HintKept kept -> {
                 hints.onHintKept(kept);

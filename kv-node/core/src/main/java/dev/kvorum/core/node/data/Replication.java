@@ -1,5 +1,6 @@
 package dev.kvorum.core.node.data;
 
+import dev.kvorum.core.feed.Watching;
 import dev.kvorum.core.handoff.Hints;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Note;
@@ -83,6 +84,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     final Removal removal;
     final Strays strays;
     final Leaders leaders;
+    final Watching watching;
     private final Departures departures;
     private final MessageRouting messages;
 
@@ -109,6 +111,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         settling = new Settling(here, this::hasEarlierWork, objects, replica);
         removal = new Removal(here, objects, settling, repair, leaders);
         departures = new Departures(here, settling, lane, strays);
+        watching = new Watching(here, leaders);
         messages = new MessageRouting(this);
     }
 
@@ -224,6 +227,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             case Rehashed done -> repair.onRehashed(done);
             case OfNotes answer -> onNotes(answer);
             case StreamInput news -> repair.onStream(news);
+            case ReplicationInput.AskLeader ask -> watching.onAsked(ask.requestId(), ask.question());
             case CheckAsked() -> repair.onCheckAsked();
             case RingChanged change -> onRingChanged(change);
             case MembersChanged(SortedSet<NodeId> alive) -> links.onAlive(alive);
@@ -255,6 +259,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         repair.onScanned(page);
         removal.onScanned(page);
         strays.onScanned(page);
+        watching.onScanned(page);
     }
 
     private void onScanFailed(long scanId) {
@@ -262,6 +267,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         repair.onFailed(scanId);
         removal.onScanFailed(scanId);
         strays.onScanFailed(scanId);
+        watching.onScanFailed(scanId);
     }
 
     private void onNotes(OfNotes answer) {
@@ -294,6 +300,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         removal.onTick();
         departures.onTick();
         strays.onTick();
+        watching.onTick();
         for (var timer = here.timers.due(here.nowMs()); timer != null; timer = here.timers.due(here.nowMs())) {
             onDue(timer.cause(), timer.operationId());
         }
@@ -357,6 +364,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         here.becomeView(view);
         claims.onChanged();
         coordinator.onViewChanged(former);
+        watching.onViewChanged();
         missingShards.reconsider();
     }
 

@@ -1,5 +1,6 @@
 package dev.kvorum.core.node.scan;
 
+import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.node.link.ScanMessage.Ask;
@@ -12,6 +13,7 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.step.Machine;
@@ -57,6 +59,8 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
             case ScanInput.StoreAnswered(StoreRead read, Listed listed) -> onRead(nowMs, read, listed, out);
             case ScanInput.StoreFailed(StoreRead read) ->
                 onRead(nowMs, read, new Declined(read.ask().id()), out);
+            case ScanInput.FlushEnded ended ->
+                pageAwaiting(ended.asked().id()).ifPresent(page -> onFlushEnded(nowMs, page, ended, out));
             case ScanInput.Tick() -> onTick(nowMs, out);
         }
     }
@@ -84,6 +88,15 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
     private void onListed(long nowMs, Page page, NodeId from, Listed listed, Consumer<? super ScanEffect> out) {
         if (page.advancesBy(from, listed)) {
             goOn(nowMs, page, out);
+        }
+    }
+
+    private void onFlushEnded(long nowMs, Page page, ScanInput.FlushEnded ended, Consumer<? super ScanEffect> out) {
+        if (ended.answer() instanceof WatchMessage.Flushed) {
+            page.onFlushed(ended.asked().flush().slots());
+            goOn(nowMs, page, out);
+        } else {
+            page.onDeclined(self);
         }
     }
 
@@ -144,6 +157,8 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
         Failed refusal = refusal(row, page.ageMs(nowMs));
         if (refusal != null) {
             end(page, new Listing.Unavailable(refusal), out);
+        } else if (observed().state().buckets().get(page.rest().bucket()).isLed() && !page.isFlushed()) {
+            flush(nowMs, page, row, out);
         } else {
             ask(nowMs, page, row, out);
         }
@@ -161,6 +176,13 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
             return standing.refusal();
         }
         return Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, "too few replicas of shard " + row.shard() + " answer");
+    }
+
+    /** In a leader bucket, an acknowledged write may be only in the journal, which no scan reads. */
+    private void flush(long nowMs, Page page, Row row, Consumer<? super ScanEffect> out) {
+        page.await(new Round(++lastId, List.of(self), 1, nowMs + config.answerMs()));
+        out.accept(new ScanEffect.AskLeader(
+                lastId, new WatchMessage.Flush(SlotRange.of(observed().ring(), row.shard()))));
     }
 
     private void ask(long nowMs, Page page, Row row, Consumer<? super ScanEffect> out) {

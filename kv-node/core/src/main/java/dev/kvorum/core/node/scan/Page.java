@@ -5,6 +5,7 @@ import dev.kvorum.core.node.link.ScanMessage.Wanted;
 import dev.kvorum.core.node.link.ScanPosition;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +22,7 @@ final class Page {
     private final List<Key> disputed = new ArrayList<>();
     private ScanPosition reached;
     private @Nullable Round round;
+    private int flushedEnd;
 
     Page(long requestId, Wanted wanted, long begunMs) {
         this.requestId = requestId;
@@ -47,6 +49,15 @@ final class Page {
 
     boolean isWhole() {
         return reached.isEnd() || keys.size() == wanted.limit();
+    }
+
+    /** Whether the slot that comes next was flushed for this page. */
+    boolean isFlushed() {
+        return reached.slot() < flushedEnd;
+    }
+
+    void onFlushed(SlotRange slots) {
+        flushedEnd = slots.end();
     }
 
     Wanted rest() {

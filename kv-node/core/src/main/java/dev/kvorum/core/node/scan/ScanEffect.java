@@ -1,5 +1,6 @@
 package dev.kvorum.core.node.scan;
 
+import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.ring.NodeId;
 
@@ -11,6 +12,9 @@ public sealed interface ScanEffect {
 
     /** Read the store, and answer with {@link ScanInput.StoreAnswered} or {@link ScanInput.StoreFailed}. */
     record ReadStore(StoreRead read) implements ScanEffect {}
+
+    /** Pass the flush to the node's lanes, and answer with {@link ScanInput.FlushEnded}. */
+    record AskLeader(long id, WatchMessage.Flush flush) implements ScanEffect {}
 
     /** Answer a client's {@link ScanInput.PageAsked}. */
     record Reply(long requestId, Listing listing) implements ScanEffect {}

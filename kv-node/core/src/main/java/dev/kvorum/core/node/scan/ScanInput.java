@@ -1,6 +1,7 @@
 package dev.kvorum.core.node.scan;
 
 import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.node.link.ScanMessage.Listed;
@@ -33,6 +34,8 @@ public sealed interface ScanInput {
     record StoreAnswered(StoreRead read, Listed listed) implements ScanInput {}
 
     record StoreFailed(StoreRead read) implements ScanInput {}
+
+    record FlushEnded(ScanEffect.AskLeader asked, WatchMessage.Answer answer) implements ScanInput {}
 
     /** The delay of a {@link ScanEffect.AwaitTick} has passed. */
     record Tick() implements ScanInput {}

@@ -1,0 +1,132 @@
+package dev.kvorum.core.feed;
+
+import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.WatchMessage.Answer;
+import dev.kvorum.core.lane.WatchMessage.Changes;
+import dev.kvorum.core.lane.WatchMessage.Flush;
+import dev.kvorum.core.lane.WatchMessage.Flushed;
+import dev.kvorum.core.lane.WatchMessage.KeyState;
+import dev.kvorum.core.lane.WatchMessage.Lag;
+import dev.kvorum.core.lane.WatchMessage.Poll;
+import dev.kvorum.core.lane.WatchMessage.Question;
+import dev.kvorum.core.lane.WatchMessage.States;
+import dev.kvorum.core.lane.WatchMessage.Unanswered;
+import dev.kvorum.core.lane.watch.Bookmark;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.shard.LaneState;
+import dev.kvorum.core.version.Hlc;
+import dev.kvorum.core.version.KvObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/** Answers the doors' questions as a shard's leader. */
+final class Polls {
+    private final LaneState here;
+    private final Leading leading;
+    private final Feeds feeds;
+    private final MajorityScans scans;
+
+    Polls(LaneState here, Leading leading, Feeds feeds, MajorityScans scans) {
+        this.here = here;
+        this.leading = leading;
+        this.feeds = feeds;
+        this.scans = scans;
+    }
+
+    void onQuestion(Question question, Consumer<Answer> door) {
+        int shard = Watching.shardOf(here, question.slots());
+        if (shard < 0 || !leading.leads(shard) || here.hasStopped(shard)) {
+            door.accept(Unanswered.UNAVAILABLE);
+            return;
+        }
+        switch (question) {
+            case Flush _ ->
+                leading.flush(
+                        shard,
+                        time -> door.accept(time.isEmpty() ? Unanswered.UNAVAILABLE : new Flushed(time.getAsLong())));
+            case Poll poll -> onPoll(shard, poll, door);
+        }
+    }
+
+    private void onPoll(int shard, Poll poll, Consumer<Answer> door) {
+        Feed feed = feeds.of(shard, poll);
+        if (!here.table().isLed(new Key(poll.selection().bucket(), new byte[1]))) {
+            // The door knows of a new bucket before this node does.
+            door.accept(Unanswered.UNAVAILABLE);
+        } else if (poll.bookmark().scan() != null) {
+            scans.read(
+                    shard,
+                    poll,
+                    page -> door.accept(page.isEmpty() ? Unanswered.UNAVAILABLE : onPage(shard, poll, page.get())));
+        } else if (feed != null && feed.continues(poll.bookmark())) {
+            feed.serve(poll, door);
+        } else {
+            subscribe(shard, poll, door);
+        }
+    }
+
+    /** The flush also proves that this node still leads. A former leader could show a state older than one seen. */
+    private void subscribe(int shard, Poll poll, Consumer<Answer> door) {
+        Feed feed = feeds.open(shard, poll);
+        if (feed == null) {
+            door.accept(Unanswered.OVERLOADED);
+        } else {
+            leading.flush(
+                    shard,
+                    time -> door.accept(
+                            time.isEmpty() || feed.isOver()
+                                    ? Unanswered.UNAVAILABLE
+                                    : onFlushed(feed, poll, time.getAsLong())));
+        }
+    }
+
+    private Answer onFlushed(Feed feed, Poll poll, long time) {
+        feed.onFlushed(time);
+        Bookmark bookmark = poll.bookmark();
+        // A bookmark from the future is left over from writes that the shard has lost.
+        if (bookmark.after() > time || bookmark.isBehind(here.horizons.ms(feed.shard))) {
+            return Unanswered.FORGOTTEN;
+        }
+        return feed.continues(bookmark)
+                ? feed.changes(poll)
+                : new Changes(List.of(), bookmark.scanningAfter(time, feed.id), Lag.SOME);
+    }
+
+    private Answer onPage(int shard, Poll poll, States page) {
+        Bookmark bookmark = poll.bookmark();
+        if (bookmark.isBehind(page.horizonMs())) {
+            return Unanswered.FORGOTTEN;
+        }
+        Feed feed = feeds.of(shard, poll);
+        if (feed != null) {
+            feed.onPage(page);
+        }
+        Bookmark.Scanning scan = Objects.requireNonNull(bookmark.scan());
+        List<StoredObject> objects = new ArrayList<>();
+        for (KeyState state : page.keys()) {
+            KvObject object = state.object();
+            // An expired value is left out, because its deletion follows. A first listing needs no tombstones.
+            if (object != null
+                    && (object.newest(Hlc.millis(scan.flushed())) != null
+                            || (state.expiresAtMs() == 0 && bookmark.after() > 0))) {
+                objects.add(new StoredObject(state.key(), object));
+            }
+        }
+        return new Changes(objects, advanced(bookmark, scan, page, feed == null ? 0 : feed.id), Lag.SOME);
+    }
+
+    private static Bookmark advanced(Bookmark bookmark, Bookmark.Scanning scan, States page, long feedId) {
+        long cursor = scan.cursor();
+        for (KeyState state : page.keys()) {
+            cursor = state.expiresAtMs() == 0 ? cursor : Expiries.before(state.expiresAtMs(), cursor);
+        }
+        if (page.reached() == null) {
+            return new Bookmark(scan.flushed(), cursor, feedId, null);
+        }
+        var next = new Bookmark.Scanning(scan.flushed(), cursor, page.reached());
+        return new Bookmark(bookmark.after(), bookmark.cursor(), feedId, next);
+    }
+}

@@ -1,0 +1,88 @@
+package dev.kvorum.core.feed;
+
+import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.ReplicationInput.Scanned;
+import dev.kvorum.core.lane.WatchMessage;
+import dev.kvorum.core.lane.WatchMessage.Answer;
+import dev.kvorum.core.lane.WatchMessage.FromLeader;
+import dev.kvorum.core.lane.WatchMessage.NoStates;
+import dev.kvorum.core.lane.WatchMessage.Question;
+import dev.kvorum.core.lane.WatchMessage.ReadStates;
+import dev.kvorum.core.lane.WatchMessage.States;
+import dev.kvorum.core.lane.WatchMessage.ToLeader;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.shard.LaneState;
+
+/** Serves watches and scans in one lane: as the door's node, as a leader, and as a replica. */
+public final class Watching {
+    private static final int LOOK_EVERY_MS = 100;
+
+    private final LaneState here;
+    private final Questions questions;
+    private final StateReads reads;
+    private final MajorityScans scans;
+    private final Feeds feeds;
+    private final Polls polls;
+    private long nextLookMs = Long.MIN_VALUE;
+
+    public Watching(LaneState here, Leading leading) {
+        this.here = here;
+        questions = new Questions(here, this::send);
+        reads = new StateReads(here, this::send);
+        scans = new MajorityScans(here, leading, this::send);
+        feeds = new Feeds(here, leading);
+        polls = new Polls(here, leading, feeds, scans);
+        leading.listen(feeds);
+    }
+
+    /** The shard that holds all of these slots; -1 if there is none, as after a split that the asker has not seen. */
+    static int shardOf(LaneState here, SlotRange slots) {
+        int shard = here.hasRing() ? here.ring().shardOf(slots.first()) : -1;
+        return shard >= 0 && shard == here.ring().shardOf(slots.end() - 1) ? shard : -1;
+    }
+
+    public void onAsked(long requestId, Question question) {
+        questions.ask(requestId, question);
+    }
+
+    public void onMessage(NodeId from, WatchMessage message) {
+        switch (message) {
+            case ToLeader(long id, Question question) ->
+                polls.onQuestion(question, answer -> send(from, new FromLeader(id, answer)));
+            case FromLeader(long id, Answer answer) -> questions.end(id, answer);
+            case ReadStates read -> reads.onRead(from, read);
+            case States states -> scans.onStates(from, states);
+            case NoStates(long id) -> scans.onRefused(from, id);
+        }
+    }
+
+    public void onScanned(Scanned page) {
+        reads.end(page.scanId(), page);
+    }
+
+    public void onScanFailed(long scanId) {
+        reads.end(scanId, null);
+    }
+
+    public void onViewChanged() {
+        questions.look();
+    }
+
+    public void onTick() {
+        if (here.nowMs() >= nextLookMs) {
+            nextLookMs = here.nowMs() + LOOK_EVERY_MS;
+            questions.look();
+            scans.look();
+            feeds.look();
+        }
+    }
+
+    private void send(NodeId to, WatchMessage message) {
+        if (to.equals(here.self)) {
+            onMessage(to, message);
+        } else {
+            here.send(to, message);
+        }
+    }
+}

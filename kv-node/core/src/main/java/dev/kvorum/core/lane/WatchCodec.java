@@ -1,0 +1,120 @@
+package dev.kvorum.core.lane;
+
+import dev.kvorum.core.lane.WatchMessage.Changes;
+import dev.kvorum.core.lane.WatchMessage.Flush;
+import dev.kvorum.core.lane.WatchMessage.Flushed;
+import dev.kvorum.core.lane.WatchMessage.FromLeader;
+import dev.kvorum.core.lane.WatchMessage.KeyState;
+import dev.kvorum.core.lane.WatchMessage.Lag;
+import dev.kvorum.core.lane.WatchMessage.NoStates;
+import dev.kvorum.core.lane.WatchMessage.Poll;
+import dev.kvorum.core.lane.WatchMessage.ReadStates;
+import dev.kvorum.core.lane.WatchMessage.States;
+import dev.kvorum.core.lane.WatchMessage.ToLeader;
+import dev.kvorum.core.lane.WatchMessage.Unanswered;
+import dev.kvorum.core.lane.watch.Bookmark;
+import dev.kvorum.core.lane.watch.Selection;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+
+/** The part of {@link ReplicationCodec} for a {@link WatchMessage}. A byte after the id tells which it is. */
+final class WatchCodec {
+    static final int KIND = 100;
+
+    private static final int FLUSH = 0;
+    private static final int POLL = 1;
+    private static final int FLUSHED = 2;
+    private static final int CHANGES = 3;
+    private static final int UNANSWERED = 4;
+    private static final int READ_STATES = 5;
+    private static final int STATES = 6;
+    private static final int NO_STATES = 7;
+
+    private WatchCodec() {}
+
+    static void write(WatchMessage message, WireWriter out) {
+        out.putByte(KIND).putLong(message.id());
+        switch (message) {
+            case ToLeader(long _, Flush flush) -> flush.slots().write(out.putByte(FLUSH));
+            case ToLeader(long _, Poll poll) -> writePoll(poll, out.putByte(POLL));
+            case FromLeader(long _, Flushed flushed) -> out.putByte(FLUSHED).putLong(flushed.time());
+            case FromLeader(long _, Changes changes) -> {
+                RepairCodec.writeObjects(changes.objects(), out.putByte(CHANGES));
+                writeBookmark(changes.next(), out);
+                out.putEnum(changes.lag());
+            }
+            case FromLeader(long _, Unanswered why) -> out.putByte(UNANSWERED).putEnum(why);
+            case ReadStates read ->
+                writePoll(read.poll(), out.putByte(READ_STATES).putVar(read.epoch()));
+            case States states -> writeStates(states, out.putByte(STATES));
+            case NoStates _ -> out.putByte(NO_STATES);
+        }
+    }
+
+    static WatchMessage read(long id, WireReader in) {
+        int kind = in.getByte();
+        return switch (kind) {
+            case FLUSH -> new ToLeader(id, new Flush(SlotRange.read(in)));
+            case POLL -> new ToLeader(id, readPoll(in));
+            case FLUSHED -> new FromLeader(id, new Flushed(in.getLong()));
+            case CHANGES ->
+                new FromLeader(
+                        id, new Changes(RepairCodec.readObjects(in), readBookmark(in), in.getEnum(Lag.values())));
+            case UNANSWERED -> new FromLeader(id, in.getEnum(Unanswered.values()));
+            case READ_STATES -> new ReadStates(id, in.getVar(), readPoll(in));
+            case STATES ->
+                new States(
+                        id,
+                        RepairCodec.readList(in, Long.BYTES, () -> readState(in)),
+                        RepairCodec.readKey(in),
+                        in.getVar());
+            case NO_STATES -> new NoStates(id);
+            default -> throw new MalformedException("unknown kind of watch message " + kind);
+        };
+    }
+
+    private static void writePoll(Poll poll, WireWriter out) {
+        poll.selection().write(out);
+        writeBookmark(poll.bookmark(), out);
+        out.putVar(poll.pageBytes()).putEnum(poll.lag());
+    }
+
+    private static Poll readPoll(WireReader in) {
+        return new Poll(Selection.read(in), readBookmark(in), (int) in.getVar(), in.getEnum(Lag.values()));
+    }
+
+    private static void writeBookmark(Bookmark bookmark, WireWriter out) {
+        Bookmark.Scanning scan = bookmark.scan();
+        out.putLong(bookmark.after()).putLong(bookmark.cursor()).putLong(bookmark.feedId());
+        out.putByte(scan == null ? 0 : 1);
+        if (scan != null) {
+            RepairCodec.writeKey(scan.reached(), out.putLong(scan.flushed()).putLong(scan.cursor()));
+        }
+    }
+
+    private static Bookmark readBookmark(WireReader in) {
+        return new Bookmark(
+                in.getLong(),
+                in.getLong(),
+                in.getLong(),
+                in.getByte() == 0 ? null : new Bookmark.Scanning(in.getLong(), in.getLong(), RepairCodec.readKey(in)));
+    }
+
+    private static void writeStates(States states, WireWriter out) {
+        out.putVar(states.keys().size());
+        for (KeyState state : states.keys()) {
+            state.key().write(out);
+            ReplicationCodec.writeObject(
+                    state.object(), out.putLong(state.revision()).putVar(state.expiresAtMs()));
+        }
+        RepairCodec.writeKey(states.reached(), out);
+        out.putVar(states.horizonMs());
+    }
+
+    private static KeyState readState(WireReader in) {
+        return new KeyState(Key.read(in), in.getLong(), in.getVar(), ReplicationCodec.readObject(in));
+    }
+}

@@ -1,0 +1,106 @@
+package dev.kvorum.core.lane;
+
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.watch.Bookmark;
+import dev.kvorum.core.lane.watch.Selection;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The messages by which watches and scans reach a shard's leader, and by which it scans the shard's replicas. */
+public sealed interface WatchMessage extends ReplicationMessage.OfWatch {
+    /** What a door asks of the leader of a shard. Asking twice does no harm. */
+    sealed interface Question {
+        /** They must lie within one shard. */
+        SlotRange slots();
+    }
+
+    /** Asks that every acknowledged write of the slots be in the stores of a majority. */
+    record Flush(SlotRange slots) implements Question {}
+
+    /**
+     * Asks for the changes that follow a bookmark.
+     *
+     * @param pageBytes the size at which the answer ends. One transaction or one object may exceed it
+     * @param lag as in the previous answer. Only without lag may the leader wait for a change
+     */
+    record Poll(Selection selection, Bookmark bookmark, int pageBytes, Lag lag) implements Question {
+        @Override
+        public SlotRange slots() {
+            return selection.slots();
+        }
+    }
+
+    /** Whether the leader may have further changes already. */
+    enum Lag {
+        NONE,
+        SOME
+    }
+
+    /** The answer to a {@link Question}. */
+    sealed interface Answer {}
+
+    /** All writes up to the revision {@code time} are published. */
+    record Flushed(long time) implements Answer {}
+
+    /** The newest objects of some changed keys, tombstones included. */
+    record Changes(List<StoredObject> objects, Bookmark next, Lag lag) implements Answer {}
+
+    /** Why a question has no result. */
+    enum Unanswered implements Answer {
+        /** No leader has answered. The door may ask again. */
+        UNAVAILABLE,
+        /** A lane has no room for further watches. */
+        OVERLOADED,
+        /** The changes since the bookmark are not known any more. */
+        FORGOTTEN
+    }
+
+    record ToLeader(long id, Question question) implements WatchMessage {}
+
+    record FromLeader(long id, Answer answer) implements WatchMessage {}
+
+    /** Asks a replica for the next page of the poll's scan. */
+    record ReadStates(long id, long epoch, Poll poll) implements WatchMessage {}
+
+    /**
+     * The selected keys of one page.
+     *
+     * @param reached the last key that was read; null at the end of the slots
+     * @param horizonMs the replica's horizon after the read
+     */
+    record States(long id, List<KeyState> keys, @Nullable Key reached, long horizonMs) implements WatchMessage {}
+
+    /** The replica cannot answer a {@link ReadStates}. */
+    record NoStates(long id) implements WatchMessage {}
+
+    /**
+     * What a replica has of one key.
+     *
+     * @param expiresAtMs 0 for never, and for a tombstone
+     * @param object null if the watch has it already
+     */
+    record KeyState(
+            Key key,
+            long revision,
+            long expiresAtMs,
+            @Nullable KvObject object) {
+        /** The state for a watch that has all revisions up to {@code after}. */
+        public static KeyState of(StoredObject stored, long after) {
+            Sibling value = stored.object().newest(0);
+            long revision = stored.object().highestHlc();
+            return new KeyState(
+                    stored.key(),
+                    revision,
+                    value == null ? 0 : value.expiresAtMs(),
+                    revision > after ? stored.object() : null);
+        }
+
+        public int sizeBytes() {
+            return key.bytes().length + (object == null ? 0 : object.sizeBytes());
+        }
+    }
+}
