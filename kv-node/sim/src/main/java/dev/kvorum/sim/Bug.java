@@ -41,6 +41,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
         for (String directory : List.of(
                 "replication",
                 "loop",
+                "receipts",
                 "consensus",
                 "authority",
                 "ring",
@@ -91,7 +92,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
     static Healing healing(Flaws flaws, Dice dice) {
         return switch (flaws.area()) {
             case NONE -> Healing.any(dice);
-            case REMOVAL, CLOCK -> Healing.all(dice);
+            case RECEIPTS, REMOVAL, CLOCK -> Healing.all(dice);
             case HINTS -> Healing.hintsAlone(dice);
             case TREES -> Healing.antiEntropyAlone(dice);
             case GATE, AGREEMENT, OTHER -> Healing.LEAST;

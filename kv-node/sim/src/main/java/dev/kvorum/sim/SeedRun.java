@@ -17,6 +17,7 @@ import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.Trail;
 import dev.kvorum.sim.load.Clients;
+import dev.kvorum.sim.load.OnceClients;
 import dev.kvorum.sim.swarm.Chaos;
 import dev.kvorum.sim.swarm.Draw;
 import dev.kvorum.sim.swarm.Fault;
@@ -48,6 +49,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private final boolean nothingFails;
     private final Clients clients;
     private final WildClocks clocks;
+    private final OnceClients once;
     private final Chaos chaos;
     private final Recovery recovery;
     private final @Nullable ControlLoops control;
@@ -66,6 +68,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         clocks = new WildClocks(world, scenario, settings, luck.clocks());
         clients =
                 new Clients(world, settings.load(), luck.load(), new Checkers(checker, new ClockChecker(clocks)), seed);
+        once = new OnceClients(world, this, luck.settings().split());
         chaos = new Chaos(world, settings, luck.chaos());
         recovery = new Recovery(world, clients, chaos, checker, luck.chaos().split());
         control = drawn == Scenario.SCAN || drawn == Scenario.DISCARD
@@ -96,6 +99,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         clocks.begin();
         world.nodes().forEach(Node::start);
         clients.begin();
+        once.begin();
         world.schedule().after(500_000, chaos::begin);
         if (control != null) {
             control.begin();
@@ -105,6 +109,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
             chaos.stop();
             control.finish();
         }
+        once.stop();
         recovery.run(clocks);
     }
 
@@ -123,6 +128,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     @Override
     public void onStore(Node node, Key key, KvObject object, long homeSinceUs) {
         trail.mix(object.digest());
+        if (once.takes(key, object)) {
+            return;
+        }
         int write = node.decided().knowsBucket(key.bucket()) ? node.decided().write(key.bucket()) : write(key);
         if (checker.onStored(key, object, homeSinceUs, write)) {
             rows.onIssued(node, key);

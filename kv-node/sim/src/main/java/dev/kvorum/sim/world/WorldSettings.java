@@ -45,6 +45,7 @@ public record WorldSettings(
         NONE,
         GATE,
         TREES,
+        RECEIPTS,
         REMOVAL,
         HINTS,
         CLOCK,
