@@ -135,6 +135,10 @@ public final class CurrentRing {
 
     private Levels levels(BucketSettings settings) {
         int factor = state.charter().factor();
-        return new Levels(settings.read().of(factor), settings.write().of(factor), durability, 1);
+        return new Levels(
+                settings.read().of(factor),
+                settings.write().of(factor),
+                settings.isLed() ? Durability.FSYNC : durability,
+                1);
     }
 }

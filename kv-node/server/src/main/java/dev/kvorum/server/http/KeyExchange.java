@@ -2,17 +2,16 @@ package dev.kvorum.server.http;
 
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
-import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Operation;
-import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
-import dev.kvorum.core.version.ContextToken;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
-import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.metrics.RequestMeter;
+import dev.kvorum.server.value.ContentTypes;
+import dev.kvorum.server.value.Etag;
+import dev.kvorum.server.value.Target;
 import dev.kvorum.server.web.Answers;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -33,6 +32,7 @@ final class KeyExchange implements ReplySink {
     private static final CharSequence SLOPPY = HttpHeaders.createOptimized("Kvorum-Sloppy");
     private static final CharSequence EPOCH = HttpHeaders.createOptimized("Kvorum-Epoch");
     private static final CharSequence REPAIR = HttpHeaders.createOptimized("Kvorum-Repair");
+    private static final CharSequence REVISION = HttpHeaders.createOptimized("Kvorum-Revision");
 
     private final HttpServerRequest request;
     private final Target target;
@@ -40,15 +40,6 @@ final class KeyExchange implements ReplySink {
     private final @Nullable String ifNoneMatch;
     private final RequestMeter meter;
     private final long startNs = System.nanoTime();
-
-    /**
-     * A key in a bucket.
-     *
-     * @param key 1 to 1,024 bytes
-     * @param isReadable whether the principal may read the key
-     */
-    @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
-    record Target(CurrentRing.Bucket bucket, byte[] key, boolean isReadable) {}
 
     KeyExchange(
             HttpServerRequest request,
@@ -66,6 +57,7 @@ final class KeyExchange implements ReplySink {
     @Override
     public void reply(ClientReply reply) {
         meter.finished(operation, reply, startNs, System.nanoTime());
+        describe(request, target, reply);
         switch (reply) {
             case ClientReply.Value value -> onValue(value);
             case ClientReply.Written written -> onWritten(written);
@@ -77,11 +69,11 @@ final class KeyExchange implements ReplySink {
 
     private void onValue(ClientReply.Value value) {
         KvObject object = value.object();
-        List<Sibling> live = values(object, value.nowHlcMs());
-        header(CONTEXT, shown(object, value.nowHlcMs()));
+        List<Sibling> live = target.values(value);
+        header(CONTEXT, target.context(object, value.nowHlcMs()));
         achieved(value.achieved());
         if (live.isEmpty()) {
-            Answers.problem(request, Problem.of(404, "not_found", "this key has no value"));
+            Answers.problem(request, Target.NOT_FOUND);
             return;
         }
         long digest = object.digest();
@@ -96,18 +88,6 @@ final class KeyExchange implements ReplySink {
         }
     }
 
-    /**
-     * The values to show. In a bucket where the last write wins, siblings stay stored until the next write, but clients
-     * get only the newest.
-     */
-    private List<Sibling> values(KvObject object, long nowMs) {
-        if (target.bucket().settings().conflict() == BucketSettings.Conflict.SIBLINGS) {
-            return object.live(nowMs);
-        }
-        Sibling newest = object.newest(nowMs);
-        return newest == null ? List.of() : List.of(newest);
-    }
-
     private void siblings(List<Sibling> live, long digest) {
         boolean json = Accepts.json(request.getHeader(HttpHeaders.ACCEPT));
         SiblingsBody body = json ? SiblingsBody.json(live) : SiblingsBody.multipart(live, digest);
@@ -115,17 +95,15 @@ final class KeyExchange implements ReplySink {
     }
 
     private void onWritten(ClientReply.Written written) {
-        header(CONTEXT, token(new ContextToken(written.context(), written.contextHlc())));
+        header(CONTEXT, target.context(written));
         achieved(written.achieved());
         header(ZONES, Integer.toString(written.achieved().zones()));
         header(DURABILITY, written.achieved().durability() == Durability.FSYNC ? "fsync" : "os");
         header(SLOPPY, String.valueOf(written.achieved().repair() == Achieved.Repair.HINTED));
-        boolean puts = operation instanceof Operation.Put;
-        // The digest also covers the values of siblings that others have written.
-        if (puts && target.isReadable()) {
-            header(ETAG, Etag.of(written.digest()));
+        if (target.etag(operation, written) instanceof String etag) {
+            header(ETAG, etag);
         }
-        boolean isNew = puts && !written.result().existed();
+        boolean isNew = operation instanceof Operation.Put && !written.result().existed();
         if (isNew) {
             header(HttpHeaders.CONTENT_LENGTH, "0");
         }
@@ -133,26 +111,19 @@ final class KeyExchange implements ReplySink {
     }
 
     private void onConditionFailed(ClientReply.ConditionFailed failed) {
-        KvObject object = failed.object();
-        header(CONTEXT, shown(object, failed.nowHlcMs()));
-        boolean live = object.newest(failed.nowHlcMs()) != null;
-        if (live) {
-            header(ETAG, Etag.of(object.digest()));
+        header(CONTEXT, target.context(failed.object(), failed.nowHlcMs()));
+        if (Target.etag(failed) instanceof String etag) {
+            header(ETAG, etag);
         }
-        String detail =
-                live ? "the key has a value with another ETag than the condition asks for" : "the key has no value";
-        if (live && ((Operation.Write) operation).condition() instanceof Condition.Absent) {
-            detail = "the key has a value already";
-        }
-        Answers.problem(request, Problem.of(412, "precondition_failed", detail));
+        Answers.problem(request, Target.problem(operation, failed));
     }
 
-    private String shown(KvObject object, long nowMs) {
-        return token(new ContextToken(object.contextOf(object.live(nowMs), nowMs), object.highestHlc()));
-    }
-
-    private String token(ContextToken token) {
-        return token.encode(target.bucket().name(), target.key());
+    /** Adds the headers that any answer of the store may have. */
+    static void describe(HttpServerRequest request, Target target, ClientReply reply) {
+        long revision = target.revision(reply);
+        if (revision != 0) {
+            request.response().putHeader(REVISION, Long.toString(revision));
+        }
     }
 
     private void achieved(Achieved achieved) {

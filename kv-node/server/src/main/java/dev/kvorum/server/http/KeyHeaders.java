@@ -3,11 +3,15 @@ package dev.kvorum.server.http;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.version.ContextToken;
-import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.value.ContentTypes;
+import dev.kvorum.server.value.Etag;
+import dev.kvorum.server.value.Target;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,13 +32,13 @@ record KeyHeaders(
         Expiry expiry,
         @Nullable String ifNoneMatch) {
 
-    private static final String LATER = " is not supported in this release";
+    private static final CharSequence ID = HttpHeaders.createOptimized("idempotency-key");
 
     /**
      * Parses and validates the headers. The context in {@code Kvorum-Context} is refused if it was issued for another
-     * key than {@code key}.
+     * key than the target.
      */
-    static KeyHeaders of(HttpServerRequest request, CurrentRing.Bucket bucket, byte[] key) {
+    static KeyHeaders of(HttpServerRequest request, Target target) {
         MultiMap headers = request.headers();
         String context = null;
         String ttl = null;
@@ -52,12 +56,24 @@ record KeyHeaders(
         }
         HttpMethod method = request.method();
         Expiry expiry = ttl == null ? Expiry.NEVER : expiry(ttl, method);
-        ContextToken token = context == null ? null : context(context, bucket, key);
+        ContextToken token = target.parseContext(context, "header Kvorum-Context");
         List<Long> tags = ifMatch == null || ifMatch.strip().equals("*") ? List.of() : Etag.digests(ifMatch.strip());
         if (ifNoneMatch != null && !reads(method)) {
             return new KeyHeaders(token, absent(ifNoneMatch, ifMatch != null, method), tags, expiry, null);
         }
         return new KeyHeaders(token, condition(ifMatch != null, tags), tags, expiry, ifNoneMatch);
+    }
+
+    /** The bytes of the header {@code Idempotency-Key}; null if there is none. */
+    static byte @Nullable [] id(HttpServerRequest request) {
+        if (!request.headers().contains(ID)) {
+            return null;
+        }
+        List<String> given = request.headers().getAll(ID);
+        if (given.size() > 1) {
+            throw Refused.badRequest("header Idempotency-Key is given twice");
+        }
+        return given.getFirst().getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** The content type to store with a value. */
@@ -82,9 +98,7 @@ record KeyHeaders(
     }
 
     private static void refuseUnknown(String name) {
-        if (name.equalsIgnoreCase("Idempotency-Key") || name.equalsIgnoreCase("Kvorum-Attempt")) {
-            throw Refused.badRequest("header " + name + LATER);
-        }
+
         if (name.regionMatches(true, 0, "Kvorum-", 0, 7)) {
             throw Refused.badRequest(
                     "header " + name + " is unknown; a data request knows Kvorum-Context and Kvorum-TTL");
@@ -100,14 +114,6 @@ record KeyHeaders(
             throw Refused.badRequest("header Kvorum-TTL belongs to PUT, not to " + method);
         }
         return new Expiry.After(Duration.parseMs(ttl.toLowerCase(Locale.ROOT), "header Kvorum-TTL", Expiry.MOST_MS));
-    }
-
-    private static ContextToken context(String text, CurrentRing.Bucket bucket, byte[] key) {
-        try {
-            return ContextToken.parse(text, bucket.name(), key);
-        } catch (IllegalArgumentException wrong) {
-            throw Refused.badRequest("header Kvorum-Context: " + wrong.getMessage());
-        }
     }
 
     private static Condition condition(boolean hasIfMatch, List<Long> tags) {

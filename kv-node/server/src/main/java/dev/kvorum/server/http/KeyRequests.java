@@ -1,21 +1,17 @@
 package dev.kvorum.server.http;
 
 import dev.kvorum.core.access.Access;
-import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
-import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.version.ContextToken;
-import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Limits;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
-import dev.kvorum.server.http.KeyExchange.Target;
-import dev.kvorum.server.json.InvalidJson;
-import dev.kvorum.server.json.JsonDocument;
 import dev.kvorum.server.metrics.RequestMeter;
+import dev.kvorum.server.value.ContentTypes;
+import dev.kvorum.server.value.Options;
+import dev.kvorum.server.value.Target;
 import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.BodyReader;
 import dev.kvorum.server.web.Guard;
@@ -24,7 +20,6 @@ import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/buckets/{bucket}/keys/{key}}: reads, writes and deletes one value. */
@@ -45,10 +40,14 @@ final class KeyRequests {
     /** Answers a request whose path names a key. */
     void handle(HttpServerRequest request, Permit permit, String keySegment, Query query) {
         Target target = permit.target(key(keySegment));
-        KeyQuery asked = KeyQuery.of(
-                query, permit.founded(), target.bucket(), config.now().requestTimeoutMs());
-        KeyHeaders headers = KeyHeaders.of(request, target.bucket(), target.key());
-        if (!(headers.condition() instanceof Condition.None)) {
+        KeyHeaders headers = KeyHeaders.of(request, target);
+        Options asked = KeyQuery.of(query, permit.founded(), target.bucket())
+                .withContext(headers.context())
+                .withId(permit.principal().user(), KeyHeaders.id(request));
+        if (asked.id() != null && headers.tags().size() > 1) {
+            throw Refused.badRequest("with an Idempotency-Key, If-Match may list only one ETag");
+        }
+        if (asked.explain() || !(headers.condition() instanceof Condition.None)) {
             permit.require(Access.READ, target.key());
         }
         HttpMethod method = request.method();
@@ -63,7 +62,7 @@ final class KeyRequests {
         }
     }
 
-    private void put(HttpServerRequest request, Target target, KeyQuery asked, KeyHeaders headers) {
+    private void put(HttpServerRequest request, Target target, Options asked, KeyHeaders headers) {
         String contentType = KeyHeaders.contentType(request);
         BodyReader.read(
                 request,
@@ -87,41 +86,25 @@ final class KeyRequests {
     }
 
     private static Operation operation(String contentType, byte[] body, KeyHeaders headers) {
-        if (!isJson(contentType)) {
-            return new Operation.Put(Kind.BYTES, contentType, body, headers.expiry(), headers.condition());
-        }
-        try {
-            JsonDocument.check(body);
-        } catch (InvalidJson invalid) {
-            throw Refused.badRequest("Content-Type says " + contentType + ", but " + invalid.detail());
-        }
-        return new Operation.Put(Kind.JSON, contentType, body, headers.expiry(), headers.condition());
+        return new Operation.Put(
+                ContentTypes.kindOf(contentType, body), contentType, body, headers.expiry(), headers.condition());
     }
 
     private void submit(
-            HttpServerRequest request, Target target, KeyQuery asked, KeyHeaders headers, Operation operation) {
+            HttpServerRequest request, Target target, Options asked, KeyHeaders headers, Operation operation) {
         ReplySink answer = new KeyExchange(request, target, operation, headers.ifNoneMatch(), meter);
         Guard guard = new Guard(request);
         if (headers.tags().size() > 1) {
             answer = new AnyTag(
-                    headers.tags(),
-                    operation,
-                    (again, sink) -> submit(target, asked, headers, again, guard.sink(sink)),
-                    answer);
+                    headers.tags(), operation, (again, sink) -> submit(target, asked, again, guard.sink(sink)), answer);
         }
-        submit(target, asked, headers, operation, guard.sink(answer));
+        submit(target, asked, operation, guard.sink(answer));
     }
 
-    private void submit(Target target, KeyQuery asked, KeyHeaders headers, Operation operation, ReplySink answer) {
-        @Nullable ContextToken context = headers.context();
+    private void submit(Target target, Options asked, Operation operation, ReplySink answer) {
         requests.submit(
-                new ClientRequest(
-                        new Key(target.bucket().number(), target.key()),
-                        operation,
-                        asked.levels(),
-                        context == null ? null : context.version(),
-                        context == null ? 0 : context.hlc(),
-                        asked.timeoutMs()),
+                asked.request(
+                        target.bucket(), target.named(), operation, config.now().requestTimeoutMs()),
                 answer);
     }
 
@@ -148,11 +131,13 @@ final class KeyRequests {
         }
     }
 
-    private static boolean isJson(String contentType) {
-        int parameters = contentType.indexOf(';');
-        String type = (parameters < 0 ? contentType : contentType.substring(0, parameters))
-                .strip()
-                .toLowerCase(Locale.ROOT);
-        return type.equals("application/json") || type.endsWith("+json");
+    /** Refuses a value that does not fit beside its key. */
+    static void checkSize(byte[] key, byte[] value) {
+        int together = key.length + value.length;
+        if (together > Limits.ENTRY_MOST_BYTES) {
+            throw Refused.tooLarge(
+                    ErrorCode.VALUE_TOO_LARGE,
+                    "key and value have " + together + " bytes; together they have at most " + Limits.ENTRY_MOST_BYTES);
+        }
     }
 }

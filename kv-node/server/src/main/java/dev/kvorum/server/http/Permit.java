@@ -5,6 +5,7 @@ import dev.kvorum.core.access.User;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.json.Problem;
+import dev.kvorum.server.value.Target;
 import dev.kvorum.server.web.Principal;
 import dev.kvorum.server.web.Refused;
 import java.util.Arrays;
@@ -18,9 +19,9 @@ import java.util.Objects;
 record Permit(Principal principal, HttpRoute route, CurrentRing founded, String bucketName) {
 
     /** The key in its bucket, if the principal has the route's right on it. */
-    KeyExchange.Target target(byte[] key) {
+    Target target(byte[] key) {
         require(access(), key);
-        return new KeyExchange.Target(bucket(), key, allows(Access.READ, key));
+        return new Target(bucket(), key, allows(Access.READ, key));
     }
 
     void require(Access access, byte[] key) {

@@ -1,23 +1,25 @@
 package dev.kvorum.server.http;
 
+import dev.kvorum.core.access.Access;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
-import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
-import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Limits;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.config.DoorSettings;
-import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.json.InvalidJson;
 import dev.kvorum.server.json.JsonDocument;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.metrics.RequestMeter;
+import dev.kvorum.server.value.Options;
+import dev.kvorum.server.value.Target;
+import dev.kvorum.server.value.ValueText;
 import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.BodyReader;
 import dev.kvorum.server.web.Guard;
@@ -25,7 +27,6 @@ import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -61,13 +62,17 @@ final class PlainApi {
         if (key == null) {
             throw Refused.badRequest("parameter key is missing; ask for /api/v1/getValue?key=…");
         }
+        Options options = KeyQuery.explained(query);
         query.end("use key");
         KeyRequests.checkKey(key);
-        submit(request, permit, key, READ, reply -> shown(request, key, reply));
+        submit(request, permit.target(key), options, READ, reply -> shown(request, key, reply));
     }
 
     /** {@code POST /api/v1/put} with {@code {"key":…,"value":…}}. */
     void put(HttpServerRequest request, Permit permit, Query query) {
+        // Below this feature level the header was always ignored here, and clients that send it must go on working.
+        byte[] id = permit.founded().has(Feature.LEADERS) ? KeyHeaders.id(request) : null;
+        Options options = KeyQuery.explained(query).withId(permit.principal().user(), id);
         query.end();
         // The key is in the body, which is not read for a user who may write none.
         var _ = permit.part(new byte[0]);
@@ -76,7 +81,7 @@ final class PlainApi {
                 BODY_MOST_BYTES,
                 body -> {
                     try {
-                        write(request, permit, body);
+                        write(request, permit, options, body);
                     } catch (InvalidJson invalid) {
                         refuse(request, Refused.badRequest(invalid.detail()));
                     } catch (Refused refused) {
@@ -86,7 +91,7 @@ final class PlainApi {
                 refused -> refuse(request, refused));
     }
 
-    private void write(HttpServerRequest request, Permit permit, byte[] body) {
+    private void write(HttpServerRequest request, Permit permit, Options options, byte[] body) {
         Map<String, byte[]> fields = JsonDocument.slices(body);
         byte[] key = key(fields.remove("key"));
         byte[] value = fields.remove("value");
@@ -98,7 +103,10 @@ final class PlainApi {
         }
         checkValue(key, value);
         Operation put = new Operation.Put(Kind.JSON, "application/json", value, Expiry.NEVER, Condition.NONE);
-        submit(request, permit, key, put, reply -> written(request, key));
+        if (options.explain()) {
+            permit.require(Access.READ, key);
+        }
+        submit(request, permit.target(key), options, put, reply -> written(request, key));
     }
 
     private static byte[] key(byte @Nullable [] json) {
@@ -116,27 +124,21 @@ final class PlainApi {
         if (first == 't' || first == 'f' || first == 'n') {
             throw Refused.badRequest("field value must be a string, a number, a list or an object");
         }
-        int together = key.length + value.length;
-        if (together > Limits.ENTRY_MOST_BYTES) {
-            throw Refused.tooLarge(
-                    ErrorCode.VALUE_TOO_LARGE,
-                    "key and value have " + together + " bytes; together they have at most " + Limits.ENTRY_MOST_BYTES);
-        }
+        KeyRequests.checkSize(key, value);
     }
 
     private void submit(
-            HttpServerRequest request, Permit permit, byte[] key, Operation operation, Consumer<ClientReply> answer) {
-        CurrentRing.Bucket bucket = permit.target(key).bucket();
+            HttpServerRequest request,
+            Target target,
+            Options options,
+            Operation operation,
+            Consumer<ClientReply> answer) {
         long startNs = System.nanoTime();
-        ClientRequest asked = new ClientRequest(
-                new Key(bucket.number(), key),
-                operation,
-                bucket.levels(),
-                null,
-                0,
-                config.now().requestTimeoutMs());
+        ClientRequest asked = options.request(
+                target.bucket(), target.named(), operation, config.now().requestTimeoutMs());
         requests.submit(asked, new Guard(request).sink(reply -> {
                     meter.finished(operation, reply, startNs, System.nanoTime());
+                    KeyExchange.describe(request, target, reply);
                     ClientReply.Failed failure = reply.failure();
                     if (failure == null) {
                         answer.accept(reply);
@@ -150,28 +152,19 @@ final class PlainApi {
         Sibling newest =
                 reply instanceof ClientReply.Value value ? value.object().newest(value.nowHlcMs()) : null;
         if (newest == null) {
-            Answers.problem(request, Problem.of(404, "not_found", "this key has no value"));
+            Answers.problem(request, Target.NOT_FOUND);
             return;
         }
         JsonText json = new JsonText().beginObject();
-        keyField(key, json);
+        ValueText.key(key, json);
         ValueText.field(newest, json);
         Answers.json(request, json.endObject().toBytes());
     }
 
     private static void written(HttpServerRequest request, byte[] key) {
         JsonText json = new JsonText().beginObject();
-        keyField(key, json);
+        ValueText.key(key, json);
         Answers.json(request, json.field("status", "ok").endObject().toBytes());
-    }
-
-    private static void keyField(byte[] key, JsonText json) {
-        String text = ValueText.text(key);
-        if (text == null) {
-            json.field("keyBase64", Base64.getEncoder().encodeToString(key));
-        } else {
-            json.field("key", text);
-        }
     }
 
     private void refuse(HttpServerRequest request, Refused refused) {

@@ -2,9 +2,10 @@ package dev.kvorum.server.http;
 
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.json.JsonText;
+import dev.kvorum.server.value.ContentTypes;
+import dev.kvorum.server.value.ValueText;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -12,13 +13,10 @@ import java.util.List;
 @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
 record SiblingsBody(String contentType, byte[] bytes) {
 
-    private static final Comparator<Sibling> NEWEST_FIRST =
-            (left, right) -> left.isNewerThan(right) ? -1 : right.isNewerThan(left) ? 1 : 0;
-
     /** A JSON array of {@code {"contentType":…,"value":…}}. */
     static SiblingsBody json(List<Sibling> siblings) {
         JsonText json = new JsonText().beginArray();
-        for (Sibling sibling : siblings.stream().sorted(NEWEST_FIRST).toList()) {
+        for (Sibling sibling : siblings) {
             json.beginObject().field("contentType", ContentTypes.shown(sibling));
             ValueText.field(sibling, json);
             json.endObject();
@@ -30,7 +28,7 @@ record SiblingsBody(String contentType, byte[] bytes) {
     static SiblingsBody multipart(List<Sibling> siblings, long digest) {
         String boundary = boundary(siblings, digest);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        for (Sibling sibling : siblings.stream().sorted(NEWEST_FIRST).toList()) {
+        for (Sibling sibling : siblings) {
             out.writeBytes(latin("--" + boundary + "\r\nContent-Type: " + ContentTypes.shown(sibling)
                     + "\r\nContent-Length: " + sibling.value().length + "\r\n\r\n"));
             out.writeBytes(sibling.value());

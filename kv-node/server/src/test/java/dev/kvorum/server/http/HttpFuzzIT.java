@@ -17,6 +17,8 @@ import dev.kvorum.server.json.CommandJson;
 import dev.kvorum.server.json.InvalidJson;
 import dev.kvorum.server.json.JsonDocument;
 import dev.kvorum.server.json.RingChangeJson;
+import dev.kvorum.server.value.ContentTypes;
+import dev.kvorum.server.value.Etag;
 import dev.kvorum.server.web.Percent;
 import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;

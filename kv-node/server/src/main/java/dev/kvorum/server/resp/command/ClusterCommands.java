@@ -1,6 +1,7 @@
 package dev.kvorum.server.resp.command;
 
 import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
@@ -23,6 +24,7 @@ import dev.kvorum.server.resp.wire.RespWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code CLUSTER} subcommands. They show each node as a Redis master without replicas, which owns the slots whose
@@ -187,12 +189,18 @@ final class ClusterCommands {
                 + "cluster_size:" + nodes + "\r\n"
                 + (ring == null ? "" : "cluster_id:" + ring.clusterId() + "\r\n")
                 + "cluster_current_epoch:" + epoch + "\r\n"
-                + "cluster_my_epoch:" + epoch + "\r\n";
+                + "cluster_my_epoch:" + epoch + "\r\n" + offers(founded);
+    }
+
+    /** Tells the Java client what it may send. */
+    private static String offers(@Nullable CurrentRing founded) {
+        return "kvorum_commands:1\r\nkvorum_idempotency:" + (founded != null && founded.has(Feature.LEADERS) ? 1 : 0)
+                + "\r\n";
     }
 
     /**
      * Counts the slots that can serve requests: those with enough live replicas for the consistency levels of the
-     * principal's default bucket.
+     * connection's bucket.
      */
     private int servedSlots(CurrentRing founded, RespConnection connection) {
         if (node.standing().state() != NodeStanding.State.READY) {

@@ -11,17 +11,18 @@ import dev.kvorum.server.resp.connection.Interpreter;
 import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.connection.Needs;
 import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
+import dev.kvorum.server.web.Refused;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The table of all commands, and a second one of commands that are known only so that they can be refused with a useful
- * message, such as transactions and scripts.
+ * message, such as scripts.
  */
 public final class Commands implements Interpreter {
 
@@ -34,15 +35,9 @@ public final class Commands implements Interpreter {
     /** Commands without keys turn their arguments into strings and patterns, which the node's budget does not count. */
     private static final int KEYLESS_MOST_BYTES = 131_072;
 
-    /**
-     * This server has no transactions, and refuses the commands between MULTI and EXEC or DISCARD. QUIT and RESET still
-     * run there, because they end a transaction too.
-     */
-    private static final Set<String> ALSO_IN_TRANSACTION = new TreeSet<>(List.of("quit", "reset"));
-
     private final Redirects redirects;
     private final CommandTable table;
-    private final CommandTable refused = new CommandTable(ofTransactions(new Transactions(), new Scripts()));
+    private final CommandTable refused = new CommandTable(ofScripts(new Scripts()));
 
     public Commands(NodeView node, Vertx vertx) {
         HostNames hosts = new HostNames(vertx);
@@ -57,6 +52,8 @@ public final class Commands implements Interpreter {
         all.addAll(writes(keys));
         all.addAll(changes(new CounterCommands(keys)));
         all.addAll(expiries(expiry));
+        all.addAll(ofBuckets(new BucketCommands(keys), new VersionCommands(keys)));
+        all.addAll(ofTransactions(new Transactions(keys)));
         this.table = new CommandTable(all);
     }
 
@@ -67,7 +64,6 @@ public final class Commands implements Interpreter {
                 keyless("acl", -2, ConnectionCommands.ACL, "Names the user of the connection.", connection::acl),
                 of("ping", -1, "Answers PONG, or its argument.", connection::ping),
                 of("echo", 2, "Answers its argument.", connection::echo),
-                of("select", 2, "Accepts database 0, the only one.", connection::select),
                 open("quit", -1, "Closes the connection.", connection::quit),
                 open("reset", 1, "Logs out, and takes the connection back to its first state.", connection::reset),
                 of("readonly", 1, "Changes nothing: every node answers every key.", connection::accept),
@@ -75,15 +71,31 @@ public final class Commands implements Interpreter {
                 keyless("client", -2, ConnectionCommands.CLIENT, "Shows and names connections.", connection::client));
     }
 
-    private static List<Command> ofTransactions(Transactions transactions, Scripts scripts) {
-        List<Command> all = new ArrayList<>(List.of(
-                of("multi", 1, "Is refused, and all up to EXEC with it.", transactions::multi),
-                of("exec", 1, "Ends a refused transaction.", transactions::exec),
-                of("discard", 1, "Ends a refused transaction.", transactions::discard),
-                of("watch", -2, "Is refused.", transactions::watch),
-                of("unwatch", 1, "Changes nothing.", transactions::unwatch)));
-        Scripts.NAMES.forEach(name -> all.add(of(name, -1, "Is refused.", scripts::refuse)));
-        return all;
+    private static List<Command> ofTransactions(Transactions transactions) {
+        return List.of(
+                of("multi", 1, "Begins to queue the commands of a transaction.", transactions::multi),
+                of("exec", 1, "Runs the queued commands at once.", transactions::exec),
+                of("discard", 1, "Drops the queued commands.", transactions::discard),
+                read("watch", -2, Keys.ALL, "Lets EXEC fail if one of the keys changes.", transactions::watch),
+                of("unwatch", 1, "Forgets the watched keys.", transactions::unwatch));
+    }
+
+    private static List<Command> ofBuckets(BucketCommands buckets, VersionCommands versions) {
+        return List.of(
+                of("select", 2, "Chooses a bucket by its database number.", buckets::select),
+                of("kv.bucket", -2, "Chooses the bucket of the connection, or of one command.", buckets::bucket),
+                of("kv.level", -1, "Chooses the levels and the timeout of the connection.", buckets::level),
+                of("kv.once", -3, "Runs a write once, however often it is sent with this id.", Prefixes.REPEATED),
+                of("kv.explain", -2, "Runs a command and tells how.", Prefixes.REPEATED),
+                read("kv.get", -2, Keys.ONE, "Reads all values of a key, and their version.", versions::get),
+                write("kv.put", -3, Keys.ONE, "Writes a value, with a context or a condition.", versions::put),
+                write("kv.del", -2, Keys.ONE, "Deletes a key, with a context or a condition.", versions::del));
+    }
+
+    private static List<Command> ofScripts(Scripts scripts) {
+        return Scripts.NAMES.stream()
+                .map(name -> of(name, -1, "Is refused.", scripts::refuse))
+                .toList();
     }
 
     private static List<Command> ofServer(ServerCommands server, ClusterCommands cluster) {
@@ -109,7 +121,7 @@ public final class Commands implements Interpreter {
     private static List<Command> reads(KeyCommands keys, ExpiryCommands expiry) {
         return List.of(
                 read("get", 2, Keys.ONE, "Reads a value.", keys::get),
-                read("mget", -2, Keys.ALL, "Reads several values, each on its own.", keys::mget),
+                read("mget", -2, Keys.ALL, "Reads several values.", keys::mget),
                 read("exists", -2, Keys.ALL, "Counts keys that have a value.", keys::exists),
                 read("strlen", 2, Keys.ONE, "Shows the length of a value.", keys::strlen),
                 read("type", 2, Keys.ONE, "Shows the type of a value.", keys::type),
@@ -125,7 +137,7 @@ public final class Commands implements Interpreter {
                 write("psetex", 4, Keys.ONE, "Writes a value that expires after milliseconds.", keys::psetex),
                 revealing("getset", 3, "Writes a value and answers the one before.", keys::getset),
                 revealing("getdel", 2, "Deletes a value and answers it.", keys::getdel),
-                write("mset", -3, Keys.PAIRS, "Writes several values, each on its own.", keys::mset),
+                write("mset", -3, Keys.PAIRS, "Writes several values.", keys::mset),
                 write("del", -2, Keys.ALL, "Deletes keys.", keys::del),
                 write("unlink", -2, Keys.ALL, "Deletes keys.", keys::del));
     }
@@ -163,23 +175,53 @@ public final class Commands implements Interpreter {
 
     @Override
     public void run(RespConnection connection, Arguments arguments) {
+        connection.session().onCommand();
         Command command = arguments.find(table);
-        command = command == null ? arguments.find(refused) : command;
+        if (command != null && Prefixes.mayBeOne(command)) {
+            Prefixes prefixes = new Prefixes();
+            Arguments rest = prefixes.take(arguments);
+            dispatch(rest.find(table), prefixes, connection, rest);
+        } else {
+            dispatch(command, null, connection, arguments);
+        }
+    }
+
+    private void dispatch(
+            @Nullable Command found, @Nullable Prefixes prefixes, RespConnection connection, Arguments arguments) {
+        Command command = found == null ? arguments.find(refused) : found;
         if (command == null) {
             unknown(connection, arguments);
             return;
         }
         requirePrincipal(command, connection, arguments);
+        try {
+            checkForm(command, arguments);
+            if (prefixes != null) {
+                prefixes.apply(command, connection, arguments);
+            }
+            carryOut(command, connection, arguments);
+        } catch (Refusal | Refused refusal) {
+            Transactions.onRefused(command, connection.session());
+            throw refusal instanceof Refused shared ? new Refusal(ErrorLines.of(shared.problem())) : refusal;
+        }
+    }
+
+    private void checkForm(Command command, Arguments arguments) {
         if (!command.accepts(arguments.count())) {
             throw new Refusal("ERR wrong number of arguments for '" + command.name() + "' command");
         } else if (isKeylessAndLarge(command, arguments)) {
             throw new Refusal(
                     "ERR value_too_large a command without keys has at most " + KEYLESS_MOST_BYTES + " bytes");
-        } else if (connection.client().isInTransaction() && !mayRunInTransaction(command)) {
-            throw Transactions.refusal();
         }
+    }
+
+    private void carryOut(Command command, RespConnection connection, Arguments arguments) {
         Permissions.require(command.needs().given(arguments), command.keys(), connection, arguments);
-        if (command.keys().first() == 0 || !redirects.redirect(connection, arguments)) {
+        if (connection.session().isQueueing()) {
+            Transactions.queue(command, connection, arguments);
+        } else if (command.keys().first() == 0
+                || command.name().equals("watch")
+                || !redirects.redirect(connection, arguments)) {
             connection.client().onCommand(command.name());
             command.handler().run(connection, arguments);
         }
@@ -201,10 +243,6 @@ public final class Commands implements Interpreter {
         return command.keys().first() == 0
                 && arguments.sizeBytes() > KEYLESS_MOST_BYTES
                 && !refused.all().contains(command);
-    }
-
-    private boolean mayRunInTransaction(Command command) {
-        return refused.all().contains(command) || ALSO_IN_TRANSACTION.contains(command.name());
     }
 
     @Override

@@ -126,18 +126,11 @@ final class ConnectionCommands {
         if (arguments.count() > 2) {
             throw new Refusal("ERR wrong number of arguments for 'ping' command");
         }
-        connection.reply(arguments.count() == 1 ? out -> out.simple("PONG") : Reply.bulk(arguments.bytes(1)));
+        connection.session().reply(arguments.count() == 1 ? out -> out.simple("PONG") : Reply.bulk(arguments.bytes(1)));
     }
 
     void echo(RespConnection connection, Arguments arguments) {
-        connection.reply(Reply.bulk(arguments.bytes(1)));
-    }
-
-    void select(RespConnection connection, Arguments arguments) {
-        if (arguments.number(1) != 0) {
-            throw new Refusal("ERR DB index is out of range; there is only database 0");
-        }
-        connection.reply(Reply.OK);
+        connection.session().reply(Reply.bulk(arguments.bytes(1)));
     }
 
     void accept(RespConnection connection, Arguments arguments) {
@@ -150,7 +143,7 @@ final class ConnectionCommands {
     }
 
     void reset(RespConnection connection, Arguments arguments) {
-        connection.client().leaveTransaction();
+        connection.session().reset();
         connection.visitor().logOut();
         connection.reply(out -> {
             connection.client().reset();

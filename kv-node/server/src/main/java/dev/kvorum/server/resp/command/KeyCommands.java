@@ -1,6 +1,5 @@
 package dev.kvorum.server.resp.command;
 
-import dev.kvorum.core.access.User;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
@@ -17,10 +16,7 @@ import dev.kvorum.server.resp.wire.Refusal;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Commands that read and write values. Each key of a command is read or written by a request of its own. So, unlike in
- * Redis Cluster, the keys may be in different slots.
- */
+/** Commands that read and write values. Unlike in Redis Cluster, the keys of one may be in different slots. */
 final class KeyCommands {
 
     static final Operation READ = new Operation.Read();
@@ -35,28 +31,30 @@ final class KeyCommands {
         this.node = node;
     }
 
-    /** The principal's default bucket, which holds the keys of all its commands. */
-    CurrentRing.Bucket bucket(RespConnection connection) {
+    CurrentRing founded() {
         CurrentRing founded = node.founded();
         if (founded == null) {
             String reason = node.standing().reason();
             throw new Refusal(
                     "LOADING starting " + (reason == null ? "this node is not part of a cluster yet" : reason));
         }
-        CurrentRing.Bucket bucket = bucketOf(connection, founded);
+        return founded;
+    }
+
+    /** The bucket that holds the keys of the present command. */
+    CurrentRing.Bucket bucket(RespConnection connection) {
+        CurrentRing.Bucket bucket = bucketOf(connection, founded());
         if (bucket == null) {
-            throw new Refusal("ERR bucket_unknown the default bucket of user " + connection.userName()
-                    + " does not exist; create it");
+            throw new Refusal("ERR bucket_unknown there is no bucket "
+                    + connection.session().bucketName() + "; create it");
         }
         return bucket;
     }
 
     /** Like {@link #bucket}, but null if the bucket does not exist. */
     static CurrentRing.@Nullable Bucket bucketOf(RespConnection connection, CurrentRing founded) {
-        User user = connection.visitor().user();
-        return user == null
-                ? founded.defaultBucket()
-                : founded.bucket(user.rights().defaultBucket());
+        String name = connection.session().bucketName();
+        return name == null ? founded.database(0) : founded.bucket(name);
     }
 
     void get(RespConnection connection, Arguments arguments) {
@@ -124,15 +122,14 @@ final class KeyCommands {
         }
         // Most commands of a flood are refused, so their arguments are copied only when the gate has admitted them.
         Operation first = plainPut(arguments.bytes(2));
-        if (!connection.pipeline().admit(first)) {
+        if (!connection.session().admit(bucket, first)) {
             return;
         }
         byte[][] keys = new byte[arguments.count() / 2][];
         Operation[] writes = new Operation[keys.length];
         Arrays.setAll(keys, i -> arguments.bytes(2 * i + 1));
         Arrays.setAll(writes, i -> i == 0 ? first : plainPut(arguments.bytes(2 * i + 2)));
-        connection.visitor().chargeTokens(keys.length - 1);
-        connection.submitAll(new ManyKeysReply(connection, bucket, ManyKeysReply.Total.OK, keys, writes));
+        connection.session().submitAll(bucket, ManyKeysReply.Total.OK, keys, writes);
     }
 
     private static Operation plainPut(byte[] value) {
@@ -141,7 +138,7 @@ final class KeyCommands {
 
     void one(RespConnection connection, Arguments arguments, Operation operation, KeyShape shape) {
         CurrentRing.Bucket bucket = bucket(connection);
-        connection.submit(bucket, arguments.key(1), shownAs(shape, operation), shape);
+        connection.session().submit(bucket, arguments.key(1), shownAs(shape, operation), shape);
     }
 
     private static Operation shownAs(KeyShape shape, Operation operation) {
@@ -161,7 +158,7 @@ final class KeyCommands {
         byte[] key = arguments.key(1);
         byte[] value = arguments.value(valueAt, key.length);
         Operation put = new Operation.Put(Kind.BYTES, CONTENT_TYPE, value, expiry, condition);
-        connection.submit(bucket, key, shownAs(shape, put), shape);
+        connection.session().submit(bucket, key, shownAs(shape, put), shape);
     }
 
     private void many(RespConnection connection, Arguments arguments, Operation operation, ManyKeysReply.Total total) {
@@ -169,14 +166,13 @@ final class KeyCommands {
         for (int key = 1; key < arguments.count(); key++) {
             arguments.checkKey(key);
         }
-        if (!connection.pipeline().admit(operation)) {
+        if (!connection.session().admit(bucket, operation)) {
             return;
         }
         byte[][] keys = new byte[arguments.count() - 1][];
         Operation[] operations = new Operation[keys.length];
         Arrays.setAll(keys, i -> arguments.bytes(i + 1));
         Arrays.fill(operations, operation);
-        connection.visitor().chargeTokens(keys.length - 1);
-        connection.submitAll(new ManyKeysReply(connection, bucket, total, keys, operations));
+        connection.session().submitAll(bucket, total, keys, operations);
     }
 }

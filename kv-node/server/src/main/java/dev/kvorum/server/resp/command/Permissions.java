@@ -8,7 +8,9 @@ import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.Refusal;
+import dev.kvorum.server.value.Unit;
 import java.util.Locale;
+import java.util.Objects;
 
 /** Checks the {@link Need} of a command against the rights of its user, before any part of it is carried out. */
 final class Permissions {
@@ -22,28 +24,50 @@ final class Permissions {
             return;
         }
         Rights rights = user.rights();
+        String bucket = Objects.requireNonNull(connection.session().bucketName());
         boolean isAllowed = switch (need) {
             case NOTHING, LOGIN -> true;
-            case LIST -> !rights.prefixes(Access.READ, rights.defaultBucket()).isEmpty();
-            case READ -> allowsEach(Access.READ, rights, keys, arguments);
-            case WRITE -> allowsEach(Access.WRITE, rights, keys, arguments);
+            case LIST -> !rights.prefixes(Access.READ, bucket).isEmpty();
+            case READ -> allowsEach(Access.READ, rights, bucket, keys, arguments);
+            case WRITE -> allowsEach(Access.WRITE, rights, bucket, keys, arguments);
             case READ_AND_WRITE ->
-                allowsEach(Access.READ, rights, keys, arguments) && allowsEach(Access.WRITE, rights, keys, arguments);
+                allowsEach(Access.READ, rights, bucket, keys, arguments)
+                        && allowsEach(Access.WRITE, rights, bucket, keys, arguments);
         };
         if (!isAllowed) {
-            connection.visitor().audit(arguments.word(0), rights.defaultBucket(), "forbidden");
             String what = need == Need.LIST
                     ? "read any key"
                     : need.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " a key of this command";
-            throw new Refusal("NOPERM forbidden user " + user.name() + " may not " + what + " in bucket "
-                    + rights.defaultBucket());
+            throw forbidden(connection, arguments.word(0), bucket, what + " in bucket " + bucket);
         }
     }
 
-    private static boolean allowsEach(Access access, Rights rights, Command.Keys keys, Arguments arguments) {
+    /** Refuses a bucket on which the user has no right, whether it exists or not. */
+    static void requireAny(String bucket, String shown, RespConnection connection, Arguments arguments) {
+        if (connection.visitor().user() instanceof User user && !user.rights().hasAnyOn(bucket)) {
+            throw forbidden(connection, arguments.word(0), bucket, "use " + shown);
+        }
+    }
+
+    /** An explanation shows versions, so it needs the right to read. */
+    static void requireReadable(Unit unit, RespConnection connection) {
+        String bucket = unit.bucket().name();
+        if (connection.visitor().user() instanceof User user
+                && !unit.keys().stream().allMatch(key -> user.rights().allows(Access.READ, bucket, key.bytes()))) {
+            throw forbidden(connection, "kv.explain", bucket, "read a key of this transaction in bucket " + bucket);
+        }
+    }
+
+    private static Refusal forbidden(RespConnection connection, String action, String bucket, String what) {
+        connection.visitor().audit(action, bucket, "forbidden");
+        return new Refusal("NOPERM forbidden user " + connection.userName() + " may not " + what);
+    }
+
+    private static boolean allowsEach(
+            Access access, Rights rights, String bucket, Command.Keys keys, Arguments arguments) {
         int last = keys.last() < 0 ? arguments.count() + keys.last() : keys.last();
         for (int key = keys.first(); key <= last; key += keys.step()) {
-            if (!arguments.isAllowed(key, access, rights)) {
+            if (!arguments.isAllowed(key, access, rights, bucket)) {
                 return false;
             }
         }

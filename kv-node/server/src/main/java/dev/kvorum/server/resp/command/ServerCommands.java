@@ -1,6 +1,7 @@
 package dev.kvorum.server.resp.command;
 
 import dev.kvorum.core.access.Users;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.version.Limits;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.HomeKeys;
@@ -114,11 +115,22 @@ final class ServerCommands {
         });
     }
 
-    private static Map<String, String> settings(RespConnection connection) {
+    /** Tools select each database below this number. */
+    private int databases() {
+        CurrentRing founded = node.founded();
+        return founded == null
+                ? 1
+                : 1
+                        + founded.buckets().stream()
+                                .mapToInt(BucketSettings::database)
+                                .reduce(0, Math::max);
+    }
+
+    private Map<String, String> settings(RespConnection connection) {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("appendonly", "yes");
         settings.put("cluster-enabled", "yes");
-        settings.put("databases", "1");
+        settings.put("databases", Integer.toString(databases()));
         settings.put("maxclients", Integer.toString(connection.loop().config().connections()));
         settings.put("maxmemory", "0");
         settings.put("maxmemory-policy", "noeviction");

@@ -1,64 +1,102 @@
 package dev.kvorum.server.resp.command;
 
 import dev.kvorum.server.resp.connection.Arguments;
+import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.connection.Session;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
+import dev.kvorum.server.value.Unit;
+import java.util.Arrays;
+import java.util.Set;
 
-/**
- * Refuses transactions, which this release does not support, together with all commands inside them. Clients send
- * MULTI, the commands and EXEC at once. If the commands were carried out although the transaction is refused, the
- * client would think that nothing was applied, and send them again.
- */
+/** The commands that begin and end a {@link Transaction}. */
 final class Transactions {
 
-    private static final String NOT_THERE = "MULTI is not available: this release has no transactions";
+    /** The commands without keys that may follow MULTI. The others would take effect before EXEC, or without it. */
+    private static final Set<String> KEYLESS =
+            Set.of("ping", "echo", "unwatch", "multi", "exec", "discard", "quit", "reset");
+
+    private final KeyCommands keys;
+
+    Transactions(KeyCommands keys) {
+        this.keys = keys;
+    }
+
+    /** Carries out a command after MULTI. As in Redis, a wrong argument fails only its own command, at EXEC. */
+    static void queue(Command command, RespConnection connection, Arguments arguments) {
+        if (command.keys().first() == 0
+                && !KEYLESS.contains(command.name())
+                && !Scripts.NAMES.contains(command.name())) {
+            throw new Refusal(
+                    "ERR Command not allowed inside a transaction; send '" + command.name() + "' before MULTI");
+        }
+        try {
+            command.handler().run(connection, arguments);
+        } catch (Refusal refusal) {
+            if (!refusal.isOfRedis()) {
+                throw refusal;
+            }
+            connection.session().reply(Reply.error(refusal.line()));
+        }
+    }
+
+    /**
+     * A client takes its transaction for ended after any reply to EXEC. After a refused WATCH, a transaction that was
+     * sent along with it must not run unguarded.
+     */
+    static void onRefused(Command command, Session session) {
+        if (command.name().equals("exec") && session.isQueueing()) {
+            session.discard();
+        } else if (command.name().equals("watch")) {
+            session.transaction().spoil();
+        }
+    }
 
     void multi(RespConnection connection, Arguments arguments) {
-        if (connection.client().isInTransaction()) {
-            throw new Refusal("ERR MULTI calls can not be nested");
+        if (connection.session().isQueueing()) {
+            connection.reply(Reply.error("ERR MULTI calls can not be nested"));
+            return;
         }
-        connection.client().enterTransaction();
-        throw new Refusal("ERR " + NOT_THERE + "; send the commands without it");
+        connection.session().transaction().beginQueue();
+        connection.reply(Reply.OK);
     }
 
     void exec(RespConnection connection, Arguments arguments) {
-        leave(connection, "EXEC");
-        connection.refuse("EXECABORT Transaction discarded because " + NOT_THERE);
+        Session session = requireMulti(connection, "EXEC");
+        if (session.options().explain() && session.transaction().unit() instanceof Unit unit) {
+            Permissions.requireReadable(unit, connection);
+        }
+        session.transaction().run();
+        session.discard();
     }
 
     void discard(RespConnection connection, Arguments arguments) {
-        leave(connection, "DISCARD");
+        requireMulti(connection, "DISCARD").discard();
         connection.reply(Reply.OK);
     }
 
     void watch(RespConnection connection, Arguments arguments) {
-        connection.refuse(
-                connection.client().isInTransaction()
-                        ? "ERR WATCH inside MULTI is not allowed"
-                        : "ERR WATCH is not available: this release has no transactions");
-    }
-
-    /** Accepted, because clients also send UNWATCH to clean up after a refused WATCH. */
-    void unwatch(RespConnection connection, Arguments arguments) {
-        if (connection.client().isInTransaction()) {
-            throw refusal();
+        if (connection.session().isQueueing()) {
+            connection.reply(Reply.error("ERR WATCH inside MULTI is not allowed"));
+            return;
         }
-        connection.reply(Reply.OK);
+        byte[][] named = new byte[arguments.count() - 1][];
+        Arrays.setAll(named, i -> arguments.key(i + 1));
+        connection.session().transaction().watch(keys.bucket(connection), named);
     }
 
-    /**
-     * The error for a command between MULTI and EXEC or DISCARD. The server has no transactions, so it carries out none
-     * of these commands.
-     */
-    static Refusal refusal() {
-        return new Refusal("ERR not carried out: " + NOT_THERE);
+    void unwatch(RespConnection connection, Arguments arguments) {
+        if (!connection.session().isQueueing()) {
+            connection.session().discard();
+        }
+        connection.session().reply(Reply.OK);
     }
 
-    private static void leave(RespConnection connection, String command) {
-        if (!connection.client().isInTransaction()) {
+    private static Session requireMulti(RespConnection connection, String command) {
+        if (!connection.session().isQueueing()) {
             throw new Refusal("ERR " + command + " without MULTI");
         }
-        connection.client().leaveTransaction();
+        return connection.session();
     }
 }

@@ -20,18 +20,29 @@ public final class Arguments {
     private static final int SHOWN_CHARACTERS = 64;
 
     private final RespParser parser;
+    private final int first;
 
     Arguments(RespParser parser) {
+        this(parser, 0);
+    }
+
+    private Arguments(RespParser parser, int first) {
         this.parser = parser;
+        this.first = first;
+    }
+
+    /** The command that follows a prefix of so many words. */
+    public Arguments behind(int words) {
+        return new Arguments(parser, first + words);
     }
 
     /** Finds the command that argument 0 names; null if there is no such command. */
     public @Nullable Command find(CommandTable table) {
-        return table.find(parser.bytes(0), parser.offset(0), parser.length(0));
+        return table.find(parser.bytes(first), parser.offset(first), parser.length(first));
     }
 
     public int count() {
-        return parser.count();
+        return parser.count() - first;
     }
 
     /** The length of all arguments together. */
@@ -40,22 +51,25 @@ public final class Arguments {
     }
 
     int length(int argument) {
-        return parser.length(argument);
+        return parser.length(first + argument);
     }
 
     /** The argument in an array that stays valid when the input buffer is reused. */
     public byte[] bytes(int argument) {
-        return parser.owned(argument);
+        return parser.owned(first + argument);
     }
 
-    /** Whether the rights allow this access to a key in their default bucket. Copies nothing. */
-    public boolean isAllowed(int key, Access access, Rights rights) {
-        return rights.allows(access, rights.defaultBucket(), parser.bytes(key), parser.offset(key), length(key));
+    /** Whether the rights allow this access to a key in this bucket. Copies nothing. */
+    public boolean isAllowed(int key, Access access, Rights rights, String bucket) {
+        return rights.allows(access, bucket, parser.bytes(first + key), parser.offset(first + key), length(key));
     }
 
     public String text(int argument) {
         return new String(
-                parser.bytes(argument), parser.offset(argument), parser.length(argument), StandardCharsets.UTF_8);
+                parser.bytes(first + argument),
+                parser.offset(first + argument),
+                parser.length(first + argument),
+                StandardCharsets.UTF_8);
     }
 
     /** The argument for an error message: printable, in quotes, and shortened. */
@@ -77,7 +91,7 @@ public final class Arguments {
 
     /** Throws a {@link Refusal} if the key is empty or too long. */
     public void checkKey(int argument) {
-        int length = parser.length(argument);
+        int length = parser.length(first + argument);
         if (length == 0) {
             throw new Refusal("ERR bad_request key is empty; a key has 1 to " + Limits.KEY_MOST_BYTES + " bytes");
         }
@@ -100,7 +114,7 @@ public final class Arguments {
     }
 
     private void checkValue(int argument, int keyLength) {
-        int together = keyLength + parser.length(argument);
+        int together = keyLength + parser.length(first + argument);
         if (together > Limits.ENTRY_MOST_BYTES) {
             throw new Refusal("ERR value_too_large key and value of " + together + " bytes; together they have at most "
                     + Limits.ENTRY_MOST_BYTES);
@@ -109,9 +123,9 @@ public final class Arguments {
 
     /** A whole number in the form that Redis accepts: no blanks, no plus sign, no leading zeros. */
     public long number(int argument) {
-        byte[] bytes = parser.bytes(argument);
-        int at = parser.offset(argument);
-        int end = at + parser.length(argument);
+        byte[] bytes = parser.bytes(first + argument);
+        int at = parser.offset(first + argument);
+        int end = at + parser.length(first + argument);
         boolean negative = at < end && bytes[at] == '-';
         at += negative ? 1 : 0;
         boolean zero = at < end && bytes[at] == '0';

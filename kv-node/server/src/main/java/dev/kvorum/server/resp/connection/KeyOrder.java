@@ -4,6 +4,7 @@ import dev.kvorum.core.ring.Key;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,26 @@ final class KeyOrder {
     }
 
     private record Due(Turn turn, Former former) {}
+
+    /** Begins a command when it has had its turn on each of its keys. */
+    private static final class AllKeys implements Turn {
+        private final Turn turn;
+        private int missing;
+        private Former worst = Former.ANSWERED;
+
+        AllKeys(int keys, Turn turn) {
+            this.missing = keys;
+            this.turn = turn;
+        }
+
+        @Override
+        public void begin(Former former) {
+            worst = former == Former.TIMED_OUT ? former : worst;
+            if (--missing == 0) {
+                turn.begin(worst);
+            }
+        }
+    }
 
     /**
      * The keys of pending commands, in a hash table with open addressing and linear probing. Its length is a power of
@@ -68,6 +89,21 @@ final class KeyOrder {
      */
     void await(Key key, Turn turn) {
         waiting.computeIfAbsent(key, first -> new ArrayDeque<>(2)).add(turn);
+    }
+
+    /**
+     * Begins a command when it holds all these keys, perhaps at once. It queues for all of them now, so it waits only
+     * for earlier commands, and no two can wait for each other.
+     */
+    void awaitAll(Set<Key> keys, Turn turn) {
+        Turn all = new AllKeys(keys.size(), turn);
+        for (Key key : keys) {
+            if (take(key)) {
+                all.begin(Former.ANSWERED);
+            } else {
+                await(key, all);
+            }
+        }
     }
 
     /**

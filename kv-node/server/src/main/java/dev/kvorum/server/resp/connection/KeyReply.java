@@ -4,7 +4,6 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.ReplySink;
-import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Reply;
 
 /**
@@ -16,18 +15,20 @@ final class KeyReply implements ReplySink {
     private final RespConnection connection;
     private final Key key;
     private final Operation operation;
-    private final KeyShape shape;
+    private final Shape shape;
+    private final Manner manner;
     private final boolean asksValue;
     private final long startNs;
     private final PendingReply.Later pending;
 
     /** Reserves the present command's place in the order of replies. */
-    KeyReply(RespConnection connection, Key key, Operation operation, KeyShape shape, long startNs) {
+    KeyReply(RespConnection connection, Key key, Operation operation, Shape shape, long startNs) {
         this.connection = connection;
         this.key = key;
         this.operation = operation;
         this.shape = shape;
-        this.asksValue = shape.equals(KeyShape.VALUE);
+        this.manner = connection.session().manner();
+        this.asksValue = shape.showsValue();
         this.startNs = startNs;
         this.pending = connection.replyLater();
         if (asksValue) {
@@ -38,7 +39,7 @@ final class KeyReply implements ReplySink {
     @Override
     public void reply(ClientReply answer) {
         try {
-            Reply reply = shaped(answer);
+            Reply reply = manner.reply(shape, answer);
             pending.set(reply);
             if (asksValue) {
                 connection.output().arrived(reply.sizeBytes());
@@ -47,17 +48,5 @@ final class KeyReply implements ReplySink {
             connection.fail(bug);
         }
         connection.pipeline().answered(key, operation, answer, startNs);
-    }
-
-    private Reply shaped(ClientReply answer) {
-        return switch (answer) {
-            case ClientReply.Failed failed -> Reply.error(ErrorLines.of(failed));
-            case ClientReply.Value value -> shape.of(value.object().newest(value.nowHlcMs()), value.nowHlcMs(), null);
-            case ClientReply.Written written ->
-                shape.of(written.result().previous(), written.nowHlcMs(), written.result());
-            case ClientReply.ConditionFailed failed ->
-                shape.of(failed.object().newest(failed.nowHlcMs()), failed.nowHlcMs(), null);
-            case ClientReply.Ran _ -> throw new IllegalStateException("no program was sent");
-        };
     }
 }

@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Result;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.resp.wire.ErrorLines;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * siblings, the newest is used.
  */
 @FunctionalInterface
-public interface KeyShape {
+public interface KeyShape extends Shape {
 
     /**
      * The reply to a command on one key. It does not refer to the object, whose siblings may be large, because it may
@@ -22,6 +23,22 @@ public interface KeyShape {
      * @param result null unless the command has written
      */
     Reply of(@Nullable Sibling newest, long nowMs, @Nullable Result result);
+
+    @Override
+    default Reply of(ClientReply answer) {
+        return switch (answer) {
+            case ClientReply.Value value -> of(value.object().newest(value.nowHlcMs()), value.nowHlcMs(), null);
+            case ClientReply.Written written -> of(written.result().previous(), written.nowHlcMs(), written.result());
+            case ClientReply.ConditionFailed unmet ->
+                of(unmet.object().newest(unmet.nowHlcMs()), unmet.nowHlcMs(), null);
+            case ClientReply.Ran _, ClientReply.Failed _ -> throw new IllegalArgumentException("no answer for a key");
+        };
+    }
+
+    @Override
+    default boolean showsValue() {
+        return this.equals(VALUE);
+    }
 
     /**
      * The reply of {@code GET} and similar commands: the key's value, or null if it has none. A value that is not a

@@ -2,23 +2,30 @@ package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.core.overload.Gate;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.request.Step;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.CurrentRing;
-import dev.kvorum.server.door.ReplySink;
+import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.resp.wire.EarlyArguments;
-import dev.kvorum.server.resp.wire.ErrorLines;
+import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespWriter;
+import dev.kvorum.server.value.Options;
+import dev.kvorum.server.value.Unit;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pending reply to a command on several keys, each of which is a separate request. The requests begin in order, as
- * many at a time as the connection's limits allow. A list of values that exceeds the connection's output limit is
- * written in parts: the next values are read when the client has received the previous part.
+ * The pending reply to a command on several keys, with one request for each key or {@link Unit}. The requests begin in
+ * order, as many at a time as the connection's limits allow. A list of values that exceeds the connection's output
+ * limit is written in parts: the next values are read when the client has received the previous part.
  */
 public final class ManyKeysReply extends PendingReply {
 
@@ -31,7 +38,23 @@ public final class ManyKeysReply extends PendingReply {
         /** The reply of {@code EXISTS} and {@code DEL}: how many of the keys have a value, or had one until deleted. */
         LIVE,
         /** The reply of {@code MSET}: OK once the values of all keys are written. */
-        OK
+        OK;
+
+        /** The reply when all answers are at hand, and none is a failure. */
+        Reply of(List<ClientReply> answers) {
+            return switch (this) {
+                case VALUES -> Reply.array(answers.stream().map(Total::value).toList());
+                case LIVE ->
+                    Reply.number(answers.stream().filter(ManyKeysReply::wasLive).count());
+                case OK -> Reply.OK;
+            };
+        }
+
+        private static Reply value(ClientReply answer) {
+            return newest(answer) instanceof Sibling value && KeyShape.isText(value)
+                    ? Reply.bulk(value.value())
+                    : Reply.NOTHING;
+        }
     }
 
     private static final byte[] BEGUN = {};
@@ -44,6 +67,13 @@ public final class ManyKeysReply extends PendingReply {
     private final @Nullable Sibling[] values;
     private final long startNs;
     private final Holding holding;
+    private final Options options;
+    private final Manner manner;
+
+    /** For the first place of each request, the place behind its last key. Null if each key is a request. */
+    private int @Nullable [] ends;
+
+    private @Nullable Transaction watching;
     private ClientReply.@Nullable Failed failure;
     private boolean applied;
     private boolean beginning;
@@ -59,11 +89,13 @@ public final class ManyKeysReply extends PendingReply {
      *
      * @param operations for each element of {@code keys}, the operation to carry out on it
      */
-    public ManyKeysReply(
+    ManyKeysReply(
             RespConnection connection, CurrentRing.Bucket bucket, Total total, byte[][] keys, Operation[] operations) {
         this.connection = connection;
         this.bucket = bucket;
         this.total = total;
+        this.options = connection.session().options();
+        this.manner = connection.session().manner();
         this.keys = keys;
         this.operations = operations;
         this.values = new @Nullable Sibling[total == Total.VALUES ? keys.length : 0];
@@ -72,6 +104,37 @@ public final class ManyKeysReply extends PendingReply {
         for (int place = 0; place < keys.length; place++) {
             unbegunBytes += Gate.bytesOf(keys[place], operations[place]);
         }
+    }
+
+    /** Makes this the reads of {@code WATCH}, whose answers the transaction notes. */
+    void watchFor(Transaction transaction) {
+        watching = transaction;
+    }
+
+    /**
+     * Joins the keys of each unit into one program. Of {@code MGET}, only neighbours are joined, because values that
+     * are read out of order could not be sent in parts.
+     */
+    void joinUnits() {
+        List<Step> steps = Session.steps(bucket, keys, operations);
+        if (total != Total.VALUES) {
+            steps.sort(Comparator.comparing(Step::key, Key.STORE_ORDER));
+        }
+        int[] found = new int[keys.length];
+        for (int from = 0; from < keys.length; from = found[from]) {
+            Unit unit = new Unit(bucket);
+            Key first = steps.get(from).key();
+            for (int at = from;
+                    at < keys.length
+                            && Unit.isShared(bucket, first, steps.get(at).key());
+                    at++) {
+                unit.add(steps.get(at));
+                found[from] = at + 1;
+            }
+        }
+        Arrays.setAll(keys, place -> steps.get(place).key().bytes());
+        Arrays.setAll(operations, place -> steps.get(place).operation());
+        ends = found;
     }
 
     /**
@@ -118,28 +181,60 @@ public final class ManyKeysReply extends PendingReply {
             beginning = true;
             while (begun < keys.length
                     && connection.pipeline().mayBegin(begun - ended, keys.length, total == Total.VALUES)) {
-                begin(begun++);
+                int from = begun;
+                begun = ends == null ? from + 1 : ends[from];
+                if (begun == from + 1) {
+                    beginOne(from);
+                } else {
+                    beginProgram(from, begun);
+                }
             }
             beginning = false;
         }
         return begun == keys.length;
     }
 
-    private void begin(int place) {
+    private void beginOne(int place) {
         Key key = new Key(bucket.number(), keys[place]);
+        Operation operation = hand(place);
+        connection.pipeline().submit(request(key, operation), reply -> {
+            if (watching != null) {
+                watching.onSeen(key, reply);
+            }
+            take(place, reply);
+            connection.pipeline().answered(key, operation, reply, startNs);
+        });
+    }
+
+    private void beginProgram(int from, int to) {
+        List<Step> steps = new ArrayList<>();
+        for (int place = from; place < to; place++) {
+            steps.add(new Step(new Key(bucket.number(), keys[place]), hand(place)));
+        }
+        var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
+        Requests store = connection.loop().requests().admitted();
+        connection.pipeline().submitProgram(request(steps.getFirst().key(), program), program.keys(), store, reply -> {
+            for (int place = from; place < to; place++) {
+                take(place, reply instanceof ClientReply.Ran ran ? ran.steps().get(place - from) : reply);
+            }
+        });
+    }
+
+    private ClientRequest request(Key key, Operation operation) {
+        return options.request(
+                bucket, key, operation, connection.loop().config().requestTimeoutMs());
+    }
+
+    /** Hands an operation over. This reply may wait for long behind others, and must not keep keys and values. */
+    private Operation hand(int place) {
         Operation operation = operations[place];
         unbegunBytes -= Gate.bytesOf(keys[place], operation);
-        // This reply may wait for long behind others, and must not keep the keys and values in memory meanwhile.
         keys[place] = BEGUN;
         operations[place] = READ;
         if (total == Total.VALUES) {
             connection.output().ask();
         }
-        ReplySink sink = reply -> {
-            take(place, reply);
-            connection.pipeline().answered(key, operation, reply, startNs);
-        };
-        connection.pipeline().submit(bucket, key, operation, sink);
+        return operation;
     }
 
     private void take(int place, ClientReply reply) {
@@ -147,11 +242,7 @@ public final class ManyKeysReply extends PendingReply {
             holding.release();
         }
         Sibling newest = newest(reply);
-        live += newest != null
-                        || (reply instanceof ClientReply.Written it
-                                && it.result().existed())
-                ? 1
-                : 0;
+        live += wasLive(reply) ? 1 : 0;
         if (total == Total.VALUES) {
             values[place] = newest;
             connection.output().arrived(bytes(newest));
@@ -182,7 +273,7 @@ public final class ManyKeysReply extends PendingReply {
         if (total == Total.VALUES) {
             writeValues(out);
         } else if (failure != null) {
-            out.error(ErrorLines.of(told(failure)));
+            out.error(manner.line(told(failure)));
         } else if (total == Total.OK) {
             out.ok();
         } else {
@@ -219,7 +310,7 @@ public final class ManyKeysReply extends PendingReply {
         if (listOpen) {
             connection.breakOff();
         } else {
-            out.error(ErrorLines.of(failed));
+            out.error(manner.line(failed));
         }
         for (; written < keys.length; written++) {
             connection.output().drop(bytes(values[written]));
@@ -240,5 +331,9 @@ public final class ManyKeysReply extends PendingReply {
 
     private static @Nullable Sibling newest(ClientReply reply) {
         return reply instanceof ClientReply.Value value ? value.object().newest(value.nowHlcMs()) : null;
+    }
+
+    private static boolean wasLive(ClientReply reply) {
+        return reply instanceof ClientReply.Written written ? written.result().existed() : newest(reply) != null;
     }
 }

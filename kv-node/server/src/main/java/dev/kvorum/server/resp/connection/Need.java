@@ -1,6 +1,6 @@
 package dev.kvorum.server.resp.connection;
 
-/** What a command asks of its principal. Rights are those in the principal's default bucket. */
+/** What a command asks of its principal. Rights are those in the command's bucket. */
 public enum Need {
     /** The command runs before a login too. */
     NOTHING,

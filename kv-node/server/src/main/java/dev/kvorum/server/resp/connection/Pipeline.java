@@ -7,11 +7,12 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;
+import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.resp.connection.KeyOrder.Former;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Reply;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,30 +70,54 @@ public final class Pipeline {
         beginUnfinished();
     }
 
-    /** Submits an operation when the connection's earlier ones on the same key have ended. */
-    void submit(CurrentRing.Bucket bucket, Key key, Operation operation, ReplySink sink) {
+    /** Submits a request when the connection's earlier ones on the same key have ended. */
+    void submit(ClientRequest request, ReplySink sink) {
         open++;
-        caller.begin(Gate.bytesOf(key.bytes(), operation));
-        if (order.take(key)) {
-            send(bucket, key, operation, sink);
-            return;
+        caller.begin(Gate.bytesOf(request.key().bytes(), request.operation()));
+        Requests store = loop.requests().admitted();
+        if (order.take(request.key())) {
+            store.submit(request, sink);
+        } else {
+            order.await(request.key(), turn(request, store, sink));
         }
+    }
+
+    /**
+     * Hands a program to {@code store} when the connection's earlier requests on all its keys have ended. Unlike after
+     * {@link #submit}, the sink does not call {@link #answered}.
+     */
+    void submitProgram(ClientRequest request, Set<Key> keys, Requests store, ReplySink sink) {
+        long startNs = connection.turnNs();
+        open += keys.size();
+        caller.begin(Gate.bytesOf(request.key().bytes(), request.operation()));
+        order.awaitAll(keys, turn(request, store, reply -> {
+            try {
+                sink.reply(reply);
+                keys.stream().filter(key -> !key.equals(request.key())).forEach(key -> order.pass(key, endOf(reply)));
+            } catch (Throwable bug) {
+                connection.fail(bug);
+            }
+            open -= keys.size() - 1;
+            answered(request.key(), request.operation(), reply, startNs);
+        }));
+    }
+
+    private KeyOrder.Turn turn(ClientRequest request, Requests store, ReplySink sink) {
         long readNs = connection.turnNs();
-        order.await(key, former -> {
-            if (former == Former.TIMED_OUT
-                    && System.nanoTime() - readNs > loop.config().requestTimeoutMs() * 1_000_000L) {
+        return former -> {
+            if (former == Former.TIMED_OUT && System.nanoTime() - readNs > request.timeoutMs() * 1_000_000L) {
                 sink.reply(ClientReply.Failed.notApplied(
                         ErrorCode.TIMEOUT, "an earlier command of this connection on this key took all the time"));
             } else {
-                send(bucket, key, operation, sink);
+                store.submit(request, sink);
             }
-        });
+        };
     }
 
-    private void send(CurrentRing.Bucket bucket, Key key, Operation operation, ReplySink sink) {
-        ClientRequest request = new ClientRequest(
-                key, operation, bucket.levels(), null, 0, loop.config().requestTimeoutMs());
-        loop.requests().admitted().submit(request, sink);
+    private static Former endOf(ClientReply reply) {
+        return reply instanceof ClientReply.Failed failed && failed.code() == ErrorCode.TIMEOUT
+                ? Former.TIMED_OUT
+                : Former.ANSWERED;
     }
 
     /** A request of this connection was answered, so the next one on the same key may begin. */
@@ -100,9 +125,8 @@ public final class Pipeline {
         open--;
         long nowNs = System.nanoTime();
         caller.answered(nowNs / 1_000_000, Gate.bytesOf(key.bytes(), operation), reply);
-        boolean timedOut = reply instanceof ClientReply.Failed failed && failed.code() == ErrorCode.TIMEOUT;
         try {
-            order.pass(key, timedOut ? Former.TIMED_OUT : Former.ANSWERED);
+            order.pass(key, endOf(reply));
             beginUnfinished();
             loop.meter().finished(operation, reply, startNs, nowNs);
         } catch (Throwable bug) {

@@ -1,10 +1,7 @@
 package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.core.access.User;
-import dev.kvorum.core.request.Operation;
-import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.access.Visitor;
-import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.DoorBugs;
 import dev.kvorum.server.resp.wire.EarlyArguments;
 import dev.kvorum.server.resp.wire.InputBuffer;
@@ -47,6 +44,7 @@ public final class RespConnection {
     private final ReplyQueue owed = new ReplyQueue();
     private final Pipeline pipeline;
     private final Admission admission;
+    private final Session session = new Session(this);
 
     private long lastReadMs;
     private long halfSinceMs;
@@ -101,6 +99,10 @@ public final class RespConnection {
         return pipeline;
     }
 
+    public Session session() {
+        return session;
+    }
+
     public Admission admission() {
         return admission;
     }
@@ -126,7 +128,7 @@ public final class RespConnection {
 
     public String clientLine() {
         long nowMs = loop.nowMs();
-        return client.line(userName(), nowMs, nowMs - lastReadMs);
+        return client.line(userName(), session.describe(), nowMs, nowMs - lastReadMs);
     }
 
     /** Replies to the command that is being carried out. */
@@ -153,20 +155,8 @@ public final class RespConnection {
         advance();
     }
 
-    /**
-     * Submits an operation on one key, unless the event loop is overloaded. {@code shape} turns the result into the
-     * RESP reply.
-     */
-    public void submit(CurrentRing.Bucket bucket, byte[] key, Operation operation, KeyShape shape) {
-        if (!pipeline.admit(operation)) {
-            return;
-        }
-        Key named = new Key(bucket.number(), key);
-        pipeline.submit(bucket, named, operation, new KeyReply(this, named, operation, shape, turnNs));
-    }
-
     /** Submits a multi-key command that has already passed the gate. The client gets one reply for all keys. */
-    public void submitAll(ManyKeysReply pending) {
+    void submitAll(ManyKeysReply pending) {
         // The early arguments have become the command's keys and values, and must not be charged twice.
         parser.forget();
         if (!pending.takeMemory()) {
@@ -382,6 +372,7 @@ public final class RespConnection {
     /** Replies to the present command with an error, and counts it as refused. */
     public void refuse(String line) {
         loop.meter().refused();
+        session.onRefusal();
         reply(Reply.error(line));
     }
 
@@ -515,6 +506,7 @@ public final class RespConnection {
         parser.forget();
         output.close();
         pipeline.close();
+        session.discard();
         loop.forget(this);
     }
 }

@@ -3,6 +3,7 @@ package dev.kvorum.server.resp.wire;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.server.json.Problem;
 
 /**
  * Formats a failed request as a RESP error line: a prefix that Redis clients act on, a stable error code, and the
@@ -38,5 +39,13 @@ public final class ErrorLines {
                     SESSION_BEHIND,
                     POSSIBLE_LOSS -> "ERR";
         };
+    }
+
+    /** The line for an error that both doors word alike. */
+    public static String of(Problem problem) {
+        return (problem.code().equals(ErrorCode.CROSS_SLOT.word()) ? "CROSSSLOT " : "ERR ")
+                + problem.code()
+                + ' '
+                + problem.detail();
     }
 }

@@ -2,6 +2,7 @@ package dev.kvorum.server.resp.wire;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * Thrown when a command is wrong and was not carried out. The message is the error line for the client, without the
@@ -11,6 +12,7 @@ public final class Refusal extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
     private static final int SHOWN_CHARACTERS = 128;
+    private static final Pattern WITHOUT_CODE = Pattern.compile("ERR (?![a-z]+_)");
 
     public Refusal(String line) {
         super(line, null, false, false);
@@ -36,5 +38,10 @@ public final class Refusal extends RuntimeException {
 
     public String line() {
         return String.valueOf(getMessage());
+    }
+
+    /** Whether Redis has this error too, for a wrong argument. Kvorum's own have a code, or another prefix. */
+    public boolean isOfRedis() {
+        return WITHOUT_CODE.matcher(line()).lookingAt();
     }
 }

@@ -1,5 +1,7 @@
 package dev.kvorum.server.resp.wire;
 
+import java.util.List;
+
 /** A reply whose content is known, so that it can be written to the client at any time. */
 @FunctionalInterface
 public interface Reply {
@@ -40,5 +42,32 @@ public interface Reply {
 
     static Reply verbatim(String text) {
         return new Sized(text.length(), out -> out.verbatim(text));
+    }
+
+    static Reply array(List<Reply> elements) {
+        return new Sized(sizeOf(elements), out -> {
+            out.array(elements.size());
+            elements.forEach(element -> element.writeTo(out));
+        });
+    }
+
+    /** A map with one value for each name. */
+    static Reply map(List<String> names, List<Reply> values) {
+        return new Sized(sizeOf(values), out -> {
+            out.map(names.size());
+            for (int i = 0; i < names.size(); i++) {
+                out.bulk(names.get(i));
+                values.get(i).writeTo(out);
+            }
+        });
+    }
+
+    /** Counts some bytes for each element itself, because there may be thousands of small ones. */
+    private static int sizeOf(List<Reply> elements) {
+        int bytes = 0;
+        for (Reply element : elements) {
+            bytes += 24 + element.sizeBytes();
+        }
+        return bytes;
     }
 }

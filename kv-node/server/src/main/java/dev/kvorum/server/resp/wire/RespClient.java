@@ -21,7 +21,6 @@ public final class RespClient {
     private String name = "";
     private String library = "";
     private String libraryVersion = "";
-    private boolean inTransaction;
     private boolean introduced;
     private boolean onlyScanned = true;
     private @Nullable Endpoint endpoint;
@@ -99,19 +98,6 @@ public final class RespClient {
         }
     }
 
-    /** Whether the client has sent MULTI, but neither EXEC nor DISCARD yet. Until then its commands are refused. */
-    public boolean isInTransaction() {
-        return inTransaction;
-    }
-
-    public void enterTransaction() {
-        inTransaction = true;
-    }
-
-    public void leaveTransaction() {
-        inTransaction = false;
-    }
-
     /** Returns to the state of a new connection. */
     public void reset() {
         version = 2;
@@ -119,9 +105,9 @@ public final class RespClient {
     }
 
     /** The line of {@code CLIENT INFO} and {@code CLIENT LIST}. */
-    public String line(String user, long nowMs, long idleMs) {
+    public String line(String user, String state, long nowMs, long idleMs) {
         return "id=" + id + " addr=" + address + " laddr=" + localAddress + " name=" + name + " age="
-                + (nowMs - sinceMs) / 1_000 + " idle=" + idleMs / 1_000 + " flags=N db=0 sub=0 psub=0 ssub=0 multi=-1"
+                + (nowMs - sinceMs) / 1_000 + " idle=" + idleMs / 1_000 + ' ' + state
                 + " user=" + user + " lib-name=" + library + " lib-ver=" + libraryVersion + " resp=" + version;
     }
 

@@ -57,6 +57,11 @@ public final class RespWriter {
         out.writeBytes(client.version() == 2 ? NULL_2 : NULL_3);
     }
 
+    /** The null that stands for a missing array. */
+    public void noArray() {
+        out.writeBytes(client.version() == 2 ? ascii("*-1\r\n") : NULL_3);
+    }
+
     public void bulk(byte[] bytes) {
         header('$', bytes.length);
         out.writeBytes(bytes).writeShort(CRLF);

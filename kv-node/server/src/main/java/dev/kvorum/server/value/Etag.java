@@ -1,5 +1,6 @@
-package dev.kvorum.server.http;
+package dev.kvorum.server.value;
 
+import dev.kvorum.core.request.Condition;
 import dev.kvorum.server.web.Refused;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -8,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A strong entity tag: the digest of a key's stored object as 16 hex digits in quotes. It is equal on all replicas. */
-final class Etag {
+public final class Etag {
 
     private static final Pattern FORM = Pattern.compile("\"[0-9a-f]{16}\"");
     private static final Pattern LIST = Pattern.compile("\\s*,\\s*");
@@ -20,7 +21,7 @@ final class Etag {
 
     private Etag() {}
 
-    static String of(long digest) {
+    public static String of(long digest) {
         return '"' + HEX.toHexDigits(digest) + '"';
     }
 
@@ -28,7 +29,7 @@ final class Etag {
      * The digests in an {@code If-Match} header. Weak tags are accepted, because a proxy that compresses an answer
      * makes the tag weak, and it still names the same version.
      */
-    static List<Long> digests(String header) {
+    public static List<Long> digests(String header) {
         List<Long> digests = new ArrayList<>();
         Matcher next = ANY_TAG.matcher(header);
         do {
@@ -46,9 +47,20 @@ final class Etag {
     /**
      * Whether an {@code If-None-Match} header names this digest; weak tags compare like strong ones, as RFC 9110 says.
      */
-    static boolean isNamedIn(String header, long digest) {
+    public static boolean isNamedIn(String header, long digest) {
         String tag = of(digest);
         return LIST.splitAsStream(header.strip())
                 .anyMatch(named -> named.equals("*") || named.equals(tag) || named.equals("W/" + tag));
+    }
+
+    /** The condition for one ETag or {@code *}; {@code what} names the field in an error message. */
+    public static Condition condition(String text, String what) {
+        if (text.strip().equals("*")) {
+            return new Condition.Present();
+        }
+        if (!ANY_TAG.matcher(text.strip()).matches()) {
+            throw Refused.badRequest(what + " must be * or one ETag exactly as it was received, in quotes");
+        }
+        return new Condition.Matches(digests(text.strip()).getFirst());
     }
 }

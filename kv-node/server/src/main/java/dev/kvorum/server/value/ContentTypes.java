@@ -1,19 +1,23 @@
-package dev.kvorum.server.http;
+package dev.kvorum.server.value;
 
+import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Limits;
 import dev.kvorum.core.version.Sibling;
+import dev.kvorum.server.json.InvalidJson;
+import dev.kvorum.server.json.JsonDocument;
 import dev.kvorum.server.web.Refused;
 import java.util.List;
+import java.util.Locale;
 
 /** The content type of a value, on its way from a header into the store and back. */
-final class ContentTypes {
+public final class ContentTypes {
 
-    private static final String OCTETS = "application/octet-stream";
+    public static final String OCTETS = "application/octet-stream";
 
     private ContentTypes() {}
 
     /** The content type to store, given all {@code Content-Type} headers of a request. */
-    static String toStore(List<String> given) {
+    public static String toStore(List<String> given) {
         if (given.isEmpty()) {
             return OCTETS;
         }
@@ -29,8 +33,29 @@ final class ContentTypes {
         return type;
     }
 
+    /** The kind of a value with this content type. Refuses a value that is called JSON but is none. */
+    public static Kind kindOf(String contentType, byte[] value) {
+        if (!isJson(contentType)) {
+            return Kind.BYTES;
+        }
+        try {
+            JsonDocument.check(value);
+            return Kind.JSON;
+        } catch (InvalidJson invalid) {
+            throw Refused.badRequest("Content-Type says " + contentType + ", but " + invalid.detail());
+        }
+    }
+
+    public static boolean isJson(String contentType) {
+        int parameters = contentType.indexOf(';');
+        String type = (parameters < 0 ? contentType : contentType.substring(0, parameters))
+                .strip()
+                .toLowerCase(Locale.ROOT);
+        return type.equals("application/json") || type.endsWith("+json");
+    }
+
     /** The content type to answer with. Nodes of release 0.1.0 store types that no header can carry. */
-    static String shown(Sibling value) {
+    public static String shown(Sibling value) {
         String type = value.contentType();
         return fitsHeader(type) ? type.strip() : OCTETS;
     }

@@ -1,0 +1,218 @@
+package dev.kvorum.server.resp.connection;
+
+import dev.kvorum.core.access.Rights;
+import dev.kvorum.core.access.User;
+import dev.kvorum.core.command.Draft;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Step;
+import dev.kvorum.core.request.Watched;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.ReplySink;
+import dev.kvorum.server.memory.Holding;
+import dev.kvorum.server.resp.wire.EarlyArguments;
+import dev.kvorum.server.resp.wire.Refusal;
+import dev.kvorum.server.resp.wire.Reply;
+import dev.kvorum.server.resp.wire.RespWriter;
+import dev.kvorum.server.value.Unit;
+import dev.kvorum.server.web.Refused;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the watched keys and the commands of one transaction, and runs them as one program. Their memory is charged
+ * to the node's budget until it is answered or discarded.
+ */
+public final class Transaction {
+
+    private static final Reply QUEUED = out -> out.simple("QUEUED");
+    private static final Operation READ = new Operation.Read();
+    private static final String DISCARDED = "EXECABORT Transaction discarded because ";
+
+    /** A command, whose reply is made of the answers to the steps from {@code from} to before {@code to}. */
+    private record Queued(int from, int to, Function<List<ClientReply>, Reply> shape) {}
+
+    private final RespConnection connection;
+    private final Holding holding;
+    private final List<Queued> commands = new ArrayList<>();
+    private final List<Step> steps = new ArrayList<>();
+    private final Map<Key, Watched> watched = new LinkedHashMap<>();
+    private @Nullable Unit unit;
+    private @Nullable Rights rights;
+    private ClientReply.@Nullable Failed failedWatch;
+    private long replyBytes;
+    private boolean queueing;
+    private boolean spoiled;
+    private boolean submitted;
+
+    Transaction(RespConnection connection) {
+        this.connection = connection;
+        this.holding = new Holding(connection.loop().budget().clients());
+    }
+
+    boolean isQueueing() {
+        return queueing;
+    }
+
+    int commands() {
+        return commands.size();
+    }
+
+    /** The keys so far; null if there is none. */
+    public @Nullable Unit unit() {
+        return unit;
+    }
+
+    public void beginQueue() {
+        queueing = true;
+        rights = presentRights();
+    }
+
+    /** A part of the transaction was refused, so the rest must not run. */
+    public void spoil() {
+        spoiled = true;
+    }
+
+    /** Reads the keys, and replies OK once their state is noted. */
+    public void watch(CurrentRing.Bucket bucket, byte[][] keys) {
+        if (!connection.session().admit(bucket, READ)) {
+            spoil();
+            return;
+        }
+        Operation[] reads = new Operation[keys.length];
+        Arrays.fill(reads, READ);
+        count(bucket, Session.steps(bucket, keys, reads));
+        connection.visitor().chargeTokens(keys.length - 1);
+        ManyKeysReply pending = new ManyKeysReply(connection, bucket, ManyKeysReply.Total.OK, keys, reads);
+        pending.watchFor(this);
+        connection.submitAll(pending);
+    }
+
+    void onSeen(Key key, ClientReply read) {
+        if (read instanceof ClientReply.Value value) {
+            watched.putIfAbsent(key, Watched.of(key, value));
+        } else if (read instanceof ClientReply.Failed failed) {
+            failedWatch = ClientReply.Failed.notApplied(failed.code(), "WATCH has failed: " + failed.detail());
+        }
+    }
+
+    void queue(CurrentRing.Bucket bucket, List<Step> more, Function<List<ClientReply>, Reply> shape) {
+        if (!spoiled) {
+            count(bucket, more);
+            commands.add(new Queued(steps.size(), steps.size() + more.size(), shape));
+            steps.addAll(more);
+        }
+        connection.reply(QUEUED);
+    }
+
+    void queue(Reply known) {
+        if (!spoiled) {
+            replyBytes += known.sizeBytes();
+            takeMemory(0);
+            commands.add(new Queued(0, 0, none -> known));
+        }
+        connection.reply(QUEUED);
+    }
+
+    private void count(CurrentRing.Bucket bucket, List<Step> more) {
+        if (unit == null) {
+            unit = new Unit(bucket);
+        }
+        try {
+            more.forEach(unit::add);
+            takeMemory(more.size());
+        } catch (Refused | Refusal refused) {
+            // The keys that it has taken in are not charged.
+            unit = null;
+            throw refused;
+        }
+    }
+
+    private void takeMemory(int moreSteps) {
+        if (commands.size() == Unit.STEPS_MOST || replyBytes > Draft.MOST_BYTES) {
+            throw Unit.tooLarge();
+        }
+        long ofKeys = unit == null ? 0 : EarlyArguments.chargeOf(unit.keys().size(), unit.sizeBytes());
+        if (!holding.tryResize(
+                ofKeys + EarlyArguments.chargeOf(commands.size() + steps.size() + moreSteps, replyBytes))) {
+            throw new Refusal(RespConnection.NO_ROOM);
+        }
+    }
+
+    /** Carries out {@code EXEC}. */
+    public void run() {
+        if (spoiled) {
+            throw new Refusal(DISCARDED + "of previous errors.");
+        }
+        if (!Objects.equals(rights, presentRights())) {
+            throw new Refusal(DISCARDED + "the user's rights have changed since MULTI.");
+        }
+        if (unit == null) {
+            connection.reply(replies(List.of()));
+            return;
+        }
+        var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
+        connection.session().options().chosen().check(unit.bucket());
+        if (connection.pipeline().admit(program)) {
+            submit(unit, program);
+        }
+    }
+
+    private void submit(Unit all, Operation.Program program) {
+        submitted = true;
+        Manner manner = connection.session().manner();
+        PendingReply.Later pending = connection.replyLater();
+        // A retry may come without its WATCH, and must still have the same key.
+        Key first = steps.isEmpty() ? all.keys().getFirst() : steps.getFirst().key();
+        int timeoutMs = connection.loop().config().requestTimeoutMs();
+        ClientRequest request = connection.session().options().request(all.bucket(), first, program, timeoutMs);
+        steps.forEach(step -> connection.output().ask());
+        connection.pipeline().submitProgram(request, all.keys(), this::send, answer -> {
+            holding.release();
+            Reply reply = manner.reply(this::shaped, answer);
+            steps.forEach(step -> connection.output().arrived(reply.sizeBytes() / steps.size()));
+            pending.set(reply);
+        });
+    }
+
+    /** The program has had its turn on the watched keys too, so even a pipelined {@code WATCH} is answered by now. */
+    private void send(ClientRequest asked, ReplySink sink) {
+        if (failedWatch != null) {
+            sink.reply(failedWatch);
+            return;
+        }
+        var program = new Operation.Program(steps, List.copyOf(watched.values()), Operation.Program.OnUnmet.GO_ON);
+        var request = new ClientRequest(
+                asked.key(), program, asked.levels(), null, 0, asked.timeoutMs(), asked.id(), asked.explain());
+        connection.loop().requests().admitted().submit(request, sink);
+    }
+
+    private Reply shaped(ClientReply answer) {
+        ClientReply.Ran ran = (ClientReply.Ran) answer;
+        return ran.end() == ClientReply.Ran.End.DONE ? replies(ran.steps()) : RespWriter::noArray;
+    }
+
+    private Reply replies(List<ClientReply> answers) {
+        return Reply.array(commands.stream()
+                .map(command -> command.shape().apply(answers.subList(command.from(), command.to())))
+                .toList());
+    }
+
+    private @Nullable Rights presentRights() {
+        return connection.visitor().user() instanceof User user ? user.rights() : null;
+    }
+
+    void abandon() {
+        if (!submitted) {
+            holding.release();
+        }
+    }
+}

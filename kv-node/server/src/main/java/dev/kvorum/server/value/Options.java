@@ -1,0 +1,57 @@
+package dev.kvorum.server.value;
+
+import dev.kvorum.core.access.User;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.RequestId;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.ContextToken;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.web.Refused;
+import org.jspecify.annotations.Nullable;
+
+/** All that a client adds to an operation: levels, a context, an idempotency key, and the wish for an explanation. */
+public record Options(
+        Chosen chosen,
+        @Nullable ContextToken context,
+        @Nullable RequestId id,
+        boolean explain) {
+
+    public static final Options NONE = new Options(Chosen.NOTHING, null, null, false);
+
+    public Options with(Chosen levels) {
+        return levels.equals(chosen) ? this : new Options(levels, context, id, explain);
+    }
+
+    public Options withContext(@Nullable ContextToken seen) {
+        return seen == null ? this : new Options(chosen, seen, id, explain);
+    }
+
+    /** Adds an idempotency key of this user, unless {@code text} is null. */
+    public Options withId(@Nullable User user, byte @Nullable [] text) {
+        if (text == null) {
+            return this;
+        }
+        RequestId given = RequestId.parse(user == null ? "" : user.name(), text);
+        if (given == null || id != null) {
+            throw Refused.badRequest("give one idempotency key, of 1 to " + RequestId.MOST_BYTES + " bytes");
+        }
+        return new Options(chosen, context, given, explain);
+    }
+
+    public Options explained() {
+        return new Options(chosen, context, id, true);
+    }
+
+    public ClientRequest request(CurrentRing.Bucket bucket, Key key, Operation operation, int defaultTimeoutMs) {
+        return new ClientRequest(
+                key,
+                operation,
+                chosen.levels(bucket, operation),
+                context == null ? null : context.version(),
+                context == null ? 0 : context.hlc(),
+                chosen.timeoutMs() == 0 ? defaultTimeoutMs : chosen.timeoutMs(),
+                id,
+                explain);
+    }
+}

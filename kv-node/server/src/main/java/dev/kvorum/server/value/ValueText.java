@@ -1,0 +1,78 @@
+package dev.kvorum.server.value;
+
+import dev.kvorum.core.version.Kind;
+import dev.kvorum.core.version.Sibling;
+import dev.kvorum.server.json.JsonDocument;
+import dev.kvorum.server.json.JsonText;
+import dev.kvorum.server.web.Query;
+import dev.kvorum.server.web.Refused;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import org.jspecify.annotations.Nullable;
+
+/** Puts values into JSON documents: JSON as it was sent, text as a string, other bytes in Base64. */
+public final class ValueText {
+
+    /** How values are shown, as the query parameter {@code values} chooses. */
+    public enum Form {
+        READABLE,
+        /** Keeps each byte, also of JSON. */
+        BASE64;
+
+        public static Form of(Query query) {
+            String text = query.text("values");
+            if (text != null && !text.equals("base64")) {
+                throw Refused.badRequest("parameter values is \"" + text + "\"; use base64, or leave it out");
+            }
+            return text == null ? READABLE : BASE64;
+        }
+
+        public void field(Sibling sibling, JsonText json) {
+            if (this == BASE64) {
+                json.field("valueBase64", Base64.getEncoder().encodeToString(sibling.value()));
+            } else {
+                ValueText.field(sibling, json);
+            }
+        }
+    }
+
+    private ValueText() {}
+
+    /** Appends the field {@code key} or {@code keyBase64}. */
+    public static void key(byte[] key, JsonText json) {
+        String text = text(key);
+        if (text == null) {
+            json.field("keyBase64", Base64.getEncoder().encodeToString(key));
+        } else {
+            json.field("key", text);
+        }
+    }
+
+    /** Appends the field {@code value} or {@code valueBase64}. */
+    public static void field(Sibling sibling, JsonText json) {
+        if (sibling.kind() == Kind.JSON) {
+            json.name("value").raw(new String(JsonDocument.utf8(sibling.value()), StandardCharsets.UTF_8));
+            return;
+        }
+        String text = text(sibling.value());
+        if (text == null) {
+            json.field("valueBase64", Base64.getEncoder().encodeToString(sibling.value()));
+        } else {
+            json.field("value", text);
+        }
+    }
+
+    /** The bytes as text; null if they are not UTF-8. */
+    public static @Nullable String text(byte[] bytes) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
+        } catch (CharacterCodingException notText) {
+            return null;
+        }
+    }
+}
