@@ -24,7 +24,7 @@ import java.util.Map;
 public final class Draft {
 
     /** The most bytes that a program may change, and the most that its reply may show. */
-    static final int MOST_BYTES = 1 << 20;
+    public static final int MOST_BYTES = 1 << 20;
 
     /** The keys as the bucket's mode keeps them. */
     public interface Keys {

@@ -36,10 +36,10 @@ public final class Programs {
             ErrorCode.CROSS_SLOT,
             "a transaction on several keys needs one leader bucket, and the same {hash tag} in all keys");
 
-    private static final int KEYS_MOST = 1_000;
+    public static final int KEYS_MOST = 1_000;
 
     /** The event loop does nothing else while a program runs. */
-    private static final int STEPS_MOST = 10_000;
+    public static final int STEPS_MOST = 10_000;
 
     /** A receipt is one object, which replicas accept only up to {@link Limits#OBJECT_MOST_BYTES}. */
     private static final int RECEIPT_MOST_BYTES = Limits.OBJECT_MOST_BYTES / 2;

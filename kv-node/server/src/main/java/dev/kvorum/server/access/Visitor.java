@@ -9,6 +9,7 @@ import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,6 +170,16 @@ public final class Visitor {
         if (tokens != null && count > 0) {
             tokens.charge(count, keeper.nowMs());
         }
+    }
+
+    /** Like {@link #chargeTokens}, but charges the present user even if the connection has another by then. */
+    public IntConsumer account() {
+        TokenBucket ofUser = tokens;
+        return count -> {
+            if (ofUser != null && count > 0) {
+                ofUser.charge(count, keeper.nowMs());
+            }
+        };
     }
 
     /**

@@ -35,6 +35,7 @@ final class HttpRequests {
     private final NodeView node;
     private final KeyRequests data;
     private final PlainApi plain;
+    private final Batches batches;
     private final Requests requests;
 
     HttpRequests(Requests requests, NodeView node, RequestMeter meter, DoorSettings config) {
@@ -42,6 +43,7 @@ final class HttpRequests {
         this.requests = requests;
         this.data = new KeyRequests(requests, meter, config);
         this.plain = new PlainApi(requests, meter, config);
+        this.batches = new Batches(requests, meter, config);
     }
 
     /** Answers a request, or throws {@link Refused} before any answer has begun. */
@@ -74,6 +76,7 @@ final class HttpRequests {
                         .answer(query);
             case GET_VALUE, GET_VALYE -> plain.get(request, inDefaultBucket(principal, route), query);
             case PUT_VALUE -> plain.put(request, inDefaultBucket(principal, route), query);
+            case BATCH -> batches.handle(request, inNamedBucket(principal, route, path), query);
             case BUCKETS -> document(request, query, founded -> buckets(founded, principal.user()));
             case RING -> document(request, query, founded -> RingJson.ring(founded.ring()));
         }
@@ -97,7 +100,7 @@ final class HttpRequests {
     }
 
     private static Refused unknown(String path) {
-        if (path.equals("/v1/capacity") || path.matches(HttpRoute.BEFORE_BUCKET + "[^/]*/batch")) {
+        if (path.equals("/v1/capacity")) {
             return new Refused(Problem.of(404, "path_unknown", shortened(path) + " is not in this release"));
         }
         return new Refused(Problem.of(

@@ -15,6 +15,8 @@ enum HttpRoute {
     GET_VALUE("GET", "/api/v1/getValue", Access.READ),
     GET_VALYE("GET", "/api/v1/getValye", Access.READ),
     PUT_VALUE("POST", "/api/v1/put", Access.WRITE),
+    /** Each operation needs the right of the route that it stands for. */
+    BATCH("POST", "/v1/buckets/{bucket}/batch", null),
     BUCKETS("GET", "/v1/buckets", null),
     RING("GET", "/v1/ring", null);
 
@@ -59,7 +61,7 @@ enum HttpRoute {
     private static String withPlaceholders(String path) {
         int slash = path.startsWith(BEFORE_BUCKET) ? path.indexOf('/', BEFORE_BUCKET.length()) : -1;
         if (!path.startsWith(AFTER_BUCKET, slash)) {
-            return path;
+            return slash < 0 ? path : BEFORE_BUCKET + "{bucket}" + path.substring(slash);
         }
         int end = slash + AFTER_BUCKET.length();
         if (end == path.length()) {
@@ -80,7 +82,7 @@ enum HttpRoute {
         return action;
     }
 
-    /** What the route does with keys; null if it touches none, so that every user may call it. */
+    /** What the route does with keys; null if it touches none itself. */
     @Nullable
     Access access() {
         return access;

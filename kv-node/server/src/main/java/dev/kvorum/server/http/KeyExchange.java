@@ -2,11 +2,14 @@ package dev.kvorum.server.http;
 
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Explanation;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.ReplySink;
+import dev.kvorum.server.json.ExplanationJson;
+import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.value.ContentTypes;
@@ -15,7 +18,9 @@ import dev.kvorum.server.value.Target;
 import dev.kvorum.server.web.Answers;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +38,8 @@ final class KeyExchange implements ReplySink {
     private static final CharSequence EPOCH = HttpHeaders.createOptimized("Kvorum-Epoch");
     private static final CharSequence REPAIR = HttpHeaders.createOptimized("Kvorum-Repair");
     private static final CharSequence REVISION = HttpHeaders.createOptimized("Kvorum-Revision");
+
+    private static final Pattern BEYOND_ASCII = Pattern.compile("[^ -~]");
 
     private final HttpServerRequest request;
     private final Target target;
@@ -123,6 +130,13 @@ final class KeyExchange implements ReplySink {
         long revision = target.revision(reply);
         if (revision != 0) {
             request.response().putHeader(REVISION, Long.toString(revision));
+        }
+        if (reply.explanation() instanceof Explanation explanation) {
+            JsonText json = new JsonText();
+            ExplanationJson.write(explanation, json);
+            String text = new String(json.toBytes(), StandardCharsets.UTF_8);
+            request.response()
+                    .putHeader("Kvorum-Explain", BEYOND_ASCII.matcher(text).replaceAll("?"));
         }
     }
 

@@ -76,6 +76,16 @@ record KeyHeaders(
         return given.getFirst().getBytes(StandardCharsets.ISO_8859_1);
     }
 
+    /** Refuses the headers for one key. To ignore a condition would write what the client has ruled out. */
+    static void refuseInBatch(HttpServerRequest request) {
+        for (String name : request.headers().names()) {
+            if (name.matches("(?i)kvorum-.*|if-(none-)?match")) {
+                throw Refused.badRequest(
+                        "header " + name + " does not apply to a batch; use the fields of its operations");
+            }
+        }
+    }
+
     /** The content type to store with a value. */
     static String contentType(HttpServerRequest request) {
         String encoding = request.getHeader("Content-Encoding");

@@ -47,7 +47,7 @@ final class KeyRequests {
         if (asked.id() != null && headers.tags().size() > 1) {
             throw Refused.badRequest("with an Idempotency-Key, If-Match may list only one ETag");
         }
-        if (asked.explain() || !(headers.condition() instanceof Condition.None)) {
+        if (!(headers.condition() instanceof Condition.None)) {
             permit.require(Access.READ, target.key());
         }
         HttpMethod method = request.method();

@@ -24,6 +24,19 @@ record Permit(Principal principal, HttpRoute route, CurrentRing founded, String 
         return new Target(bucket(), key, allows(Access.READ, key));
     }
 
+    /** The permit for an operation within a batch, which needs what its own route needs. */
+    Permit as(HttpRoute single) {
+        return new Permit(principal, single, founded, bucketName);
+    }
+
+    /** The bucket, if the principal has any right on it. */
+    CurrentRing.Bucket anyPart() {
+        if (principal.user() instanceof User user && !user.rights().hasAnyOn(bucketName)) {
+            throw principal.forbidden(bucketName, "may not use bucket " + bucketName);
+        }
+        return bucket();
+    }
+
     void require(Access access, byte[] key) {
         if (!allows(access, key)) {
             throw forbidden(access, "this key");

@@ -1,6 +1,5 @@
 package dev.kvorum.server.http;
 
-import dev.kvorum.core.access.Access;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
@@ -103,9 +102,6 @@ final class PlainApi {
         }
         checkValue(key, value);
         Operation put = new Operation.Put(Kind.JSON, "application/json", value, Expiry.NEVER, Condition.NONE);
-        if (options.explain()) {
-            permit.require(Access.READ, key);
-        }
         submit(request, permit.target(key), options, put, reply -> written(request, key));
     }
 

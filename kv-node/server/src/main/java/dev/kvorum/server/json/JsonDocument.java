@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class JsonDocument {
 
     private static final int NESTING_MOST = 64;
+    private static final int FIELDS_MOST = 64;
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -130,17 +131,42 @@ public final class JsonDocument {
             while (parser.nextToken() != JsonToken.END_OBJECT) {
                 String name = parser.currentName();
                 parser.nextToken();
-                int start = (int) parser.currentTokenLocation().getByteOffset();
-                parser.skipChildren();
-                parser.finishToken();
-                int end = (int) parser.currentLocation().getByteOffset();
-                fields.put(name, Arrays.copyOfRange(json, start, end));
+                fields.put(name, slice(parser, json));
+                if (fields.size() > FIELDS_MOST) {
+                    throw new InvalidJson("an object has more than " + FIELDS_MOST + " fields");
+                }
             }
             end(parser);
         } catch (IOException e) {
             throw refused(e);
         }
         return fields;
+    }
+
+    /** Splits one of the {@link #slices}, which must be a list of at most so many elements, in the same way. */
+    public static List<byte[]> elements(byte[] json, String name, int most) {
+        List<byte[]> elements = new ArrayList<>();
+        try (JsonParser parser = FACTORY.createParser(json)) {
+            if (parser.nextToken() != JsonToken.START_ARRAY) {
+                throw new InvalidJson("field " + name + " must be a list");
+            }
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                if (elements.size() == most) {
+                    throw new InvalidJson("field " + name + " has more than " + most + " elements");
+                }
+                elements.add(slice(parser, json));
+            }
+        } catch (IOException e) {
+            throw refused(e);
+        }
+        return elements;
+    }
+
+    private static byte[] slice(JsonParser parser, byte[] json) throws IOException {
+        int start = (int) parser.currentTokenLocation().getByteOffset();
+        parser.skipChildren();
+        parser.finishToken();
+        return Arrays.copyOfRange(json, start, (int) parser.currentLocation().getByteOffset());
     }
 
     /** The text if the value, one of the {@link #slices}, is a JSON string, else null. */

@@ -40,6 +40,12 @@ public record Problem(int status, String code, String detail, Outcome outcome, i
         JsonText json = new JsonText().beginObject();
         json.field("type", "about:blank");
         json.field("title", title());
+        addTo(json);
+        return json.endObject().toBytes();
+    }
+
+    /** Appends the fields that a result within a batch has too. */
+    public void addTo(JsonText json) {
         json.field("status", status);
         json.field("detail", detail);
         json.field("code", code);
@@ -47,7 +53,11 @@ public record Problem(int status, String code, String detail, Outcome outcome, i
         if (retryAfterMs > 0) {
             json.field("retryAfterMs", retryAfterMs);
         }
-        return json.endObject().toBytes();
+    }
+
+    /** This error as that of one part of a request. */
+    public Problem in(String part) {
+        return new Problem(status, code, part + ": " + detail, outcome, retryAfterMs);
     }
 
     private static int statusOf(ErrorCode code) {

@@ -1,7 +1,7 @@
 package dev.kvorum.server.value;
 
 import dev.kvorum.core.command.Draft;
-import dev.kvorum.core.overload.Gate;
+import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Step;
@@ -17,9 +17,6 @@ import java.util.SequencedSet;
  * what the home would refuse, before that is kept in memory or forwarded.
  */
 public final class Unit {
-
-    /** Bounds the time for which a program occupies the event loop of its home. */
-    public static final int STEPS_MOST = 4_000;
 
     private final CurrentRing.Bucket bucket;
     private final SequencedSet<Key> keys = new LinkedHashSet<>();
@@ -53,13 +50,13 @@ public final class Unit {
         if (!keys.isEmpty() && !isShared(bucket, keys.getFirst(), step.key())) {
             throw new Refused(Problem.of(400, ErrorCode.CROSS_SLOT.word(), remedy(step.key())));
         }
-        int bytes = Gate.bytesOf(step.key().bytes(), step.operation().plain())
-                - Gate.REQUEST_BYTES
+        int bytes = step.key().bytes().length
+                + (int) step.operation().sizeBytes()
                 + (step.operation().plain() instanceof Operation.Put put
                         ? put.contentType().length()
                         : 0);
-        boolean exceedsKeys = keys.size() == Draft.KEYS_MOST && !keys.contains(step.key());
-        if (exceedsKeys || steps == STEPS_MOST || sizeBytes + bytes > Draft.MOST_BYTES) {
+        boolean exceedsKeys = keys.size() == Programs.KEYS_MOST && !keys.contains(step.key());
+        if (exceedsKeys || steps == Programs.STEPS_MOST || sizeBytes + bytes > Draft.MOST_BYTES) {
             throw tooLarge();
         }
         keys.add(step.key());
@@ -70,7 +67,7 @@ public final class Unit {
     public static Refused tooLarge() {
         return Refused.tooLarge(
                 ErrorCode.VALUE_TOO_LARGE,
-                "a transaction has at most " + Draft.KEYS_MOST + " keys, " + STEPS_MOST + " operations and "
+                "a transaction has at most " + Programs.KEYS_MOST + " keys, " + Programs.STEPS_MOST + " operations and "
                         + Draft.MOST_BYTES + " bytes; split it");
     }
 

@@ -19,7 +19,7 @@ public final class BodyReader {
 
     private static final int THROWN_AWAY_MOST_BYTES = 1_048_576;
     private static final byte[] NOTHING = {};
-    private static final Problem NO_ROOM = Problem.of(
+    public static final Problem NO_ROOM = Problem.of(
             ClientReply.Failed.notApplied(ErrorCode.OVERLOADED, "other requests take this node's memory; try again"));
 
     private final HttpServerRequest request;

@@ -39,7 +39,7 @@ class HttpRightsIT extends HttpTalk {
     private static List<Access> needed(HttpRoute route) {
         return switch (route) {
             case GET_KEY, LIST_KEYS, GET_VALUE, GET_VALYE -> List.of(READ);
-            case PUT_KEY, DELETE_KEY, PUT_VALUE -> List.of(WRITE);
+            case PUT_KEY, DELETE_KEY, PUT_VALUE, BATCH -> List.of(WRITE);
             case BUCKETS, RING -> List.of();
         };
     }
@@ -90,7 +90,9 @@ class HttpRightsIT extends HttpTalk {
         String query =
                 route == HttpRoute.LIST_KEYS ? "?prefix=eu:" : route.path().contains("/get") ? "?key=eu:1" : "";
         String path = route.path().replace("{bucket}", "orders").replace("{key}", "%65u:1") + query;
-        String body = route == HttpRoute.PUT_VALUE ? "{\"key\":\"eu:1\",\"value\":1}" : "";
+        String body = route == HttpRoute.BATCH
+                ? "{\"operations\":[{\"op\":\"delete\",\"key\":\"eu:1\"}]}"
+                : route == HttpRoute.PUT_VALUE ? "{\"key\":\"eu:1\",\"value\":1}" : "";
         return route.methods().stream()
                 .map(method ->
                         send(client, request(method, path, body, headers)).statusCode())

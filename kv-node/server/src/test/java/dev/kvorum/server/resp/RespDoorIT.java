@@ -256,7 +256,7 @@ class RespDoorIT {
     void whatIsNotThereSaysSo() {
         says("FLY away", "-ERR unknown command 'FLY'; COMMAND LIST names those that are there\r\n");
         says("GET", "-ERR wrong number of arguments for 'get' command\r\n");
-        says("SELECT 1", "-ERR DB index is out of range; there is only database 0\r\n");
+        says("SELECT 1", "-ERR DB index is out of range; no bucket has database: 1\r\n");
         says("AUTH secret", "-ERR AUTH is not available: this cluster has no users\r\n");
         says("CONFIG SET save x", "-ERR only CONFIG GET is available: a node is set by its kv-node.yaml\r\n");
         says(

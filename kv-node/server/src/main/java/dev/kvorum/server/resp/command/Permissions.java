@@ -8,7 +8,6 @@ import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.Refusal;
-import dev.kvorum.server.value.Unit;
 import java.util.Locale;
 import java.util.Objects;
 
@@ -46,15 +45,6 @@ final class Permissions {
     static void requireAny(String bucket, String shown, RespConnection connection, Arguments arguments) {
         if (connection.visitor().user() instanceof User user && !user.rights().hasAnyOn(bucket)) {
             throw forbidden(connection, arguments.word(0), bucket, "use " + shown);
-        }
-    }
-
-    /** An explanation shows versions, so it needs the right to read. */
-    static void requireReadable(Unit unit, RespConnection connection) {
-        String bucket = unit.bucket().name();
-        if (connection.visitor().user() instanceof User user
-                && !unit.keys().stream().allMatch(key -> user.rights().allows(Access.READ, bucket, key.bytes()))) {
-            throw forbidden(connection, "kv.explain", bucket, "read a key of this transaction in bucket " + bucket);
         }
     }
 

@@ -58,7 +58,6 @@ final class Prefixes {
         if (explain) {
             boolean hasKeys = command.keys().first() > 0 && !command.name().equals("watch");
             require(isExec || hasKeys, "KV.EXPLAIN", "a read, a write or EXEC", command);
-            Permissions.require(isExec ? Need.LOGIN : Need.READ, command.keys(), connection, arguments);
             connection.session().use(Options::explained);
         }
     }

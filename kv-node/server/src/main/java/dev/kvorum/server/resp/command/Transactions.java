@@ -6,7 +6,6 @@ import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.connection.Session;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
-import dev.kvorum.server.value.Unit;
 import java.util.Arrays;
 import java.util.Set;
 
@@ -64,9 +63,6 @@ final class Transactions {
 
     void exec(RespConnection connection, Arguments arguments) {
         Session session = requireMulti(connection, "EXEC");
-        if (session.options().explain() && session.transaction().unit() instanceof Unit unit) {
-            Permissions.requireReadable(unit, connection);
-        }
         session.transaction().run();
         session.discard();
     }

@@ -62,7 +62,7 @@ public final class Session {
     }
 
     Manner manner() {
-        return manner;
+        return options.explain() ? Manner.EXPLAINED : manner;
     }
 
     /** Chooses the bucket of all further commands; null for the one with which the connection began. */

@@ -3,6 +3,7 @@ package dev.kvorum.server.resp.connection;
 import dev.kvorum.core.access.Rights;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.command.Draft;
+import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
@@ -64,11 +65,6 @@ public final class Transaction {
 
     int commands() {
         return commands.size();
-    }
-
-    /** The keys so far; null if there is none. */
-    public @Nullable Unit unit() {
-        return unit;
     }
 
     public void beginQueue() {
@@ -137,7 +133,7 @@ public final class Transaction {
     }
 
     private void takeMemory(int moreSteps) {
-        if (commands.size() == Unit.STEPS_MOST || replyBytes > Draft.MOST_BYTES) {
+        if (commands.size() == Programs.STEPS_MOST || replyBytes > Draft.MOST_BYTES) {
             throw Unit.tooLarge();
         }
         long ofKeys = unit == null ? 0 : EarlyArguments.chargeOf(unit.keys().size(), unit.sizeBytes());

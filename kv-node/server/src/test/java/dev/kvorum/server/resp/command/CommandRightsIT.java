@@ -37,17 +37,19 @@ class CommandRightsIT {
             hello, hello 3, acl whoami, ping, echo x, select 0, readonly, readwrite, client id, client getname,
             client setname x, client setinfo lib-name x, client info, client list, command, command count,
             command docs, command info, command list, info, config get save, time, cluster slots, cluster shards,
-            cluster nodes, cluster info, cluster myid, cluster keyslot x, multi, exec, discard, watch x, unwatch,
+            cluster nodes, cluster info, cluster myid, cluster keyslot x, multi, exec, discard, unwatch, kv.level r 1,
             eval, evalsha, eval_ro, evalsha_ro, script, fcall, fcall_ro, function""",
             Need.LIST, "scan 0, dbsize, cluster countkeysinslot 1",
-            Need.READ, "get eu:1, mget eu:1 eu:2 eu:3, exists eu:1 eu:2, strlen eu:1, type eu:1, ttl eu:1, pttl eu:1",
+            Need.READ, """
+            get eu:1, mget eu:1 eu:2 eu:3, exists eu:1 eu:2, strlen eu:1, type eu:1, ttl eu:1, pttl eu:1, kv.get eu:1,
+            watch eu:1, kv.explain get eu:1""",
             Need.WRITE, """
             set eu:1 1, set eu:1 1 xx, setnx eu:1 1, setex eu:1 9 1, psetex eu:1 9 1, mset eu:1 1 eu:2 1 eu:3 1,
             del eu:1 eu:2, unlink eu:1 eu:2, expire eu:1 9, pexpire eu:1 9, expireat eu:1 9, pexpireat eu:1 9,
-            persist eu:1""",
+            persist eu:1, kv.put eu:1 1, kv.del eu:1, kv.once id set eu:1 1""",
             Need.READ_AND_WRITE, """
             set eu:1 1 get, getset eu:1 1, getdel eu:1, getex eu:1 ex 9, append eu:1 1, incr eu:1, incrby eu:1 1,
-            decr eu:1, decrby eu:1 1"""));
+            decr eu:1, decrby eu:1 1, kv.put eu:1 1 nx, kv.del eu:1 xx, kv.once id kv.explain incr eu:1"""));
     private static final String LOGIN = "AUTH PASSWORD\r\n";
 
     private final DoorFixture fixture = new DoorFixture();
@@ -76,6 +78,8 @@ class CommandRightsIT {
     @Test
     void everyCommandAndSubcommandHasAnExampleUnderTheNeedThatItDeclares() {
         Stream.concat(commands.table().all().stream(), commands.refused().all().stream())
+                // A prefix needs what the command behind it needs. KvCommandsIT tests the rights of KV.BUCKET.
+                .filter(command -> !command.name().matches("kv.(bucket|once|explain)"))
                 .forEach(command -> {
                     requireExample(command.name(), command.needs().alone());
                     command.needs()
@@ -155,7 +159,7 @@ class CommandRightsIT {
     }
 
     private void isServed(String lines, Need need, int bucket) {
-        String error = "(?m)^-(?!ERR \\w+ (is not available: this release|without MULTI))";
+        String error = "(?m)^-(?!ERR precondition_failed|ERR \\w+ (is not available: this release|without MULTI))";
         assertThat(replies(lines))
                 .as(lines)
                 .allSatisfy(reply -> assertThat(reply).isNotEmpty().doesNotContainPattern(error));

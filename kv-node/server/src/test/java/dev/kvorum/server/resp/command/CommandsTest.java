@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class CommandsTest {
 
     private static final Path PAGE = Path.of("../../docs/reference/resp.md");
-    private static final Pattern NAME = Pattern.compile("`([A-Z]+)");
+    private static final Pattern NAME = Pattern.compile("`([A-Z.]+)");
 
     @Test
     void theReferencePageNamesEveryCommandAndNoOther() throws IOException {
