@@ -3,8 +3,11 @@ package dev.kvorum.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.node.Invitation;
+import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Expiry;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.ContextToken;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Kind;
@@ -19,6 +22,7 @@ import dev.kvorum.server.json.JsonDocument;
 import dev.kvorum.server.json.RingChangeJson;
 import dev.kvorum.server.value.ContentTypes;
 import dev.kvorum.server.value.Etag;
+import dev.kvorum.server.value.Target;
 import dev.kvorum.server.web.Percent;
 import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
@@ -112,7 +116,8 @@ public final class HttpFuzzIT {
     }
 
     private static void query(String text) {
-        KeyQuery query = KeyQuery.of(Query.of(text), FOUNDED, FOUNDED.defaultBucket(), 2_000);
+        ClientRequest query = KeyQuery.of(Query.of(text), FOUNDED, FOUNDED.defaultBucket())
+                .request(FOUNDED.defaultBucket(), new Key(0, KEY), new Operation.Read(), 2_000);
         assertThat(query.timeoutMs()).isPositive();
         assertThat(query.levels().read()).isBetween(1, 3);
         assertThat(query.levels().write()).isBetween(1, 3);
@@ -136,7 +141,7 @@ public final class HttpFuzzIT {
                 .toList();
         MultiMap headers = answering(MultiMap.class, Map.of("iterator", fields.iterator()));
         var request = answering(HttpServerRequest.class, Map.of("headers", headers, "method", method));
-        KeyHeaders.of(request, FOUNDED.defaultBucket(), KEY);
+        KeyHeaders.of(request, new Target(FOUNDED.defaultBucket(), KEY, true));
     }
 
     /** An object of an interface that has only the methods with these names. */

@@ -369,7 +369,7 @@ class RespDoorIT {
 
     @Test
     void theTableDescribesItself() {
-        says("COMMAND COUNT", ":45\r\n");
+        says("COMMAND COUNT", ":57\r\n");
         String unused = "*0\r\n".repeat(4);
         says(
                 "COMMAND INFO get nope",

@@ -188,8 +188,8 @@ final class ClusterCommands {
                 + "cluster_known_nodes:" + Math.max(1, nodes) + "\r\n"
                 + "cluster_size:" + nodes + "\r\n"
                 + (ring == null ? "" : "cluster_id:" + ring.clusterId() + "\r\n")
-                + "cluster_current_epoch:" + epoch + "\r\n"
-                + "cluster_my_epoch:" + epoch + "\r\n" + offers(founded);
+                + offers(founded) + "cluster_current_epoch:" + epoch + "\r\n"
+                + "cluster_my_epoch:" + epoch + "\r\n";
     }
 
     /** Tells the Java client what it may send. */
