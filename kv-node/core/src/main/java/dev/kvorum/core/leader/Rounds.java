@@ -40,12 +40,14 @@ final class Rounds {
     private long decided;
     private long decidedTime;
     private long time;
+    private long timedMs;
     private long bytes;
     private boolean isWanted;
 
     Rounds(Leader leader) {
         this.leader = leader;
         this.here = leader.here;
+        this.timedMs = here.nowMs();
         this.accepted = new long[leader.row.replicas().size()];
     }
 
@@ -67,11 +69,19 @@ final class Rounds {
     }
 
     void reach(long timestamp) {
-        time = Math.max(time, timestamp);
+        if (timestamp > time) {
+            time = timestamp;
+            timedMs = here.nowMs();
+        }
     }
 
-    /** Rule 9: advances the shard's time, and returns it. */
+    /**
+     * Rule 9: advances the shard's time, and returns it. If a wrong clock has left it ahead, it runs on a little slower
+     * than the clock. Were it to stand still, no lock would expire until the clock had caught up.
+     */
     long nextTime() {
+        time += Hlc.plus(0, here.nowMs() - timedMs) / 16 * 15;
+        timedMs = here.nowMs();
         time = Hlc.next(here.wallMs(), Math.max(time, here.horizons.leastHlc(leader.shard)));
         return time;
     }

@@ -22,6 +22,7 @@ import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Level;
+import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -168,6 +169,22 @@ class LeadersTest {
         refuseObjects(false);
         assertThat(writes).allMatch(write -> nodes.reply(write) instanceof ClientReply.Written);
         assertThat(nodes.leaders(0).journalBytes()).isZero();
+    }
+
+    @Test
+    void lockExpiresAfterAllClocksWereADayAhead() {
+        var lock = new Operation.Put(Kind.BYTES, "", new byte[1], new Expiry.After(1_000), new Condition.Absent());
+        nodes.clocksAheadMs = 86_400_000;
+        nodes.run(12_000);
+        assertThat(Hlc.millis(nodes.reply(nodes.submit(0, KEY, lock)).revision()))
+                .isGreaterThan(86_400_000);
+        nodes.clocksAheadMs = 0;
+        nodes.run(12_000);
+        assertThat(nodes.reply(nodes.submit(0, KEY, lock))).isInstanceOf(ClientReply.Written.class);
+        nodes.run(900);
+        assertThat(nodes.reply(nodes.submit(0, KEY, lock))).isInstanceOf(ClientReply.ConditionFailed.class);
+        nodes.run(200);
+        assertThat(nodes.reply(nodes.submit(0, KEY, lock))).isInstanceOf(ClientReply.Written.class);
     }
 
     @Test

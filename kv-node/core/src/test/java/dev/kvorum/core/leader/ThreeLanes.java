@@ -61,6 +61,7 @@ final class ThreeLanes {
     final List<Disk> disks = List.of(new Disk(), new Disk(), new Disk());
     final List<Sent> sent = new ArrayList<>();
     Predicate<Sent> lost = message -> false;
+    long clocksAheadMs;
 
     private final BucketSettings bucket;
     private final Map<Integer, Replication> running = new TreeMap<>();
@@ -162,7 +163,7 @@ final class ThreeLanes {
         drain();
         for (int passed = 0; passed < ms; passed += 10) {
             nowMs += 10;
-            running.keySet().forEach(node -> tell(node, new ReplicationInput.Tick(nowMs)));
+            running.keySet().forEach(node -> tell(node, new ReplicationInput.Tick(nowMs + clocksAheadMs)));
             drain();
         }
     }
