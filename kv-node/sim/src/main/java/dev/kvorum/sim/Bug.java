@@ -49,7 +49,8 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
                 "clock",
                 "scan",
                 "discard",
-                "agreement")) {
+                "agreement",
+                "leader")) {
             Patch.namesIn(directory).forEach(name -> planted.add(ofPatch(name)));
         }
         for (ShellFlaw flaw : ShellFlaw.values()) {
@@ -89,14 +90,23 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
      * Chooses how replicas are repaired in a run, for example by hinted handoff or anti-entropy. A run with a planted
      * bug gets only the mechanisms that the bug needs, because others would repair its damage and hide it.
      */
-    static Healing healing(Flaws flaws, Dice dice) {
-        return switch (flaws.area()) {
+    static Healing healing(Scenario scenario, Flaws flaws, Dice dice) {
+        return switch (scenario == Scenario.LEADER && flaws.area() == Area.NONE ? Area.LEADER : flaws.area()) {
             case NONE -> Healing.any(dice);
             case RECEIPTS, REMOVAL, CLOCK -> Healing.all(dice);
+            case LEADER -> dice.chance(500) ? Healing.none(dice) : Healing.all(dice);
             case HINTS -> Healing.hintsAlone(dice);
             case TREES -> Healing.antiEntropyAlone(dice);
             case GATE, AGREEMENT, OTHER -> Healing.LEAST;
         };
+    }
+
+    /** A third of the runs have a leader bucket, but none with a planted bug that lies elsewhere. */
+    static Healing.LeaderBucket leaderBucket(Scenario scenario, Flaws flaws, Dice dice) {
+        boolean isWanted = scenario == Scenario.LEADER
+                || flaws.area() == Area.LEADER
+                || (flaws.area() == Area.NONE && dice.chance(333));
+        return isWanted ? Healing.LeaderBucket.FOUNDED : Healing.LeaderBucket.NONE;
     }
 
     /** Plants this bug, and returns a function that runs a seed with it. */
@@ -129,7 +139,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             case AUTHORITY -> new AuthorityRun(seed, trail);
             case CALM, CRASH, RESTART, COLD, PARTITION, PAUSE, DISK, CLOCK, FENCING, SWARM ->
                 new SeedRun(seed, scenario, flaws, trail);
-            case ROWS, MOVES, REPAIR, HINTS, RING, SCALE, TAKEOVER, QUIET, FULL, SCAN, DISCARD ->
+            case ROWS, MOVES, REPAIR, HINTS, RING, SCALE, TAKEOVER, QUIET, FULL, SCAN, DISCARD, LEADER ->
                 new SeedRun(seed, scenario, flaws, trail);
         };
     }

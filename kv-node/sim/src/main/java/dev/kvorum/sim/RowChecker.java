@@ -15,6 +15,7 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Loss;
+import dev.kvorum.core.version.Dot;
 import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Node;
 import java.util.ArrayList;
@@ -144,7 +145,9 @@ final class RowChecker {
 
     private void onWriteSent(Node node, WriteReplica write) {
         Sent known = sent.get(new Write(node.index(), write.id()));
-        if (known == null) {
+        // A leader publishes after its answer, so these acknowledgements do not count for it.
+        if (known == null
+                && !write.object().version().covers(new Dot(0, write.object().highestHlc()))) {
             Sent first = new Sent(shardOf(node, write.key()), write);
             sent.put(new Write(node.index(), write.id()), first);
             sentOf.computeIfAbsent(new State(node.index(), write.object().digest()), none -> new ArrayList<>())

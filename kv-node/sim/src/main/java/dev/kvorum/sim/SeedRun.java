@@ -1,5 +1,6 @@
 package dev.kvorum.sim;
 
+import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.HandOver;
@@ -16,6 +17,7 @@ import dev.kvorum.sim.course.Course;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.Trail;
+import dev.kvorum.sim.leader.LeaderRun;
 import dev.kvorum.sim.load.Clients;
 import dev.kvorum.sim.load.OnceClients;
 import dev.kvorum.sim.swarm.Chaos;
@@ -50,6 +52,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private final Clients clients;
     private final WildClocks clocks;
     private final OnceClients once;
+    private final LeaderRun led;
     private final Chaos chaos;
     private final Recovery recovery;
     private final @Nullable ControlLoops control;
@@ -60,20 +63,31 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         nothingFails = scenario == Scenario.MOVES || scenario == Scenario.SCALE;
         Scenario drawn = scenario.ofSeed(seed, flaws);
         settings = Draw.of(drawn, flaws, luck.settings());
-        Healing healing = settings.faults().contains(Fault.NEW_RING)
-                ? Healing.all(luck.settings())
-                : Bug.healing(flaws, luck.settings());
-        world = new World(settings.world(), healing.withAgreement(flaws, luck.settings()), luck, trail, this);
+
+        world = new World(settings.world(), healing(drawn, settings, luck.settings()), luck, trail, this);
         checker = new DotChecker(settings.world().factor(), this);
         clocks = new WildClocks(world, scenario, settings, luck.clocks());
         clients =
                 new Clients(world, settings.load(), luck.load(), new Checkers(checker, new ClockChecker(clocks)), seed);
         once = new OnceClients(world, this, luck.settings().split());
+        led = new LeaderRun(
+                world,
+                drawn,
+                settings.load(),
+                this::excusedUntilUs,
+                luck.settings().split());
         chaos = new Chaos(world, settings, luck.chaos());
         recovery = new Recovery(world, clients, chaos, checker, luck.chaos().split());
         control = drawn == Scenario.SCAN || drawn == Scenario.DISCARD
                 ? control(drawn, luck.chaos().split())
                 : null;
+    }
+
+    private static Healing healing(Scenario scenario, RunSettings settings, Dice dice) {
+        WorldSettings.Flaws flaws = settings.world().flaws();
+        Healing healing =
+                settings.faults().contains(Fault.NEW_RING) ? Healing.all(dice) : Bug.healing(scenario, flaws, dice);
+        return healing.withAgreement(flaws, dice).with(Bug.leaderBucket(scenario, flaws, dice));
     }
 
     private ControlLoops control(Scenario scenario, Dice dice) {
@@ -92,7 +106,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
 
     @Override
     public int answered() {
-        return clients.succeeded();
+        return clients.succeeded() + led.succeeded();
     }
 
     private void whole() {
@@ -100,17 +114,20 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         world.nodes().forEach(Node::start);
         clients.begin();
         once.begin();
+        led.begin();
         world.schedule().after(500_000, chaos::begin);
         if (control != null) {
             control.begin();
         }
         world.schedule().runUntil(settings.unsafeMs() * 1_000L);
+        led.stop();
         if (control != null) {
             chaos.stop();
             control.finish();
         }
         once.stop();
         recovery.run(clocks);
+        led.finish(chaos.newest());
     }
 
     long refused() {
@@ -131,6 +148,10 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         if (once.takes(key, object)) {
             return;
         }
+        if (world.isLed(key)) {
+            led.onStore(node, key, object);
+            return;
+        }
         int write = node.decided().knowsBucket(key.bucket()) ? node.decided().write(key.bucket()) : write(key);
         if (checker.onStored(key, object, homeSinceUs, write)) {
             rows.onIssued(node, key);
@@ -142,7 +163,16 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
 
     @Override
     public void onRemove(Node node, Key key, KvObject object) {
-        checker.onRemoved(key, object, clocks.latestMs());
+        if (world.isLed(key)) {
+            led.onRemove(key, object);
+        } else {
+            checker.onRemoved(key, object, clocks.latestMs());
+        }
+    }
+
+    @Override
+    public void onSynced(Node node, Note note) {
+        led.onSynced(node, note);
     }
 
     @Override
@@ -191,6 +221,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         if (row.epoch() == epoch) {
             new MoveChecker(world, checker, clients.keys()).onReported(node, row);
         }
+        led.onRebuilt(node, shard, epoch);
         chaos.onRebuilt(node, shard, epoch);
     }
 
@@ -233,6 +264,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         fences.onSent(node, to, message);
         rows.onSent(node, to, message);
         upkeep.onSent(node, to, message);
+        led.onSent(node, to, message);
     }
 
     private static boolean isProbe(ReplicationMessage message) {

@@ -52,6 +52,7 @@ final class Scanner {
     void begin() {
         begunUs = loops.nowUs();
         int bucket = dice.below(loops.authority().newest().buckets().size());
+        bucket = bucket == world.leaderBucket() ? 0 : bucket;
         byte[] prefix = dice.pick(PREFIXES).getBytes(StandardCharsets.UTF_8);
         askLater(new Wanted(bucket, prefix, ScanPosition.before(0), dice.of(1, 3, 10, 100, 1_000)));
     }

@@ -24,7 +24,7 @@ public final class Linearizability {
     /** Describes the first answer that no order explains; empty if the history is linearizable. */
     public static Optional<String> violation(Collection<Call> history) {
         return connected(history).stream()
-                .flatMap(calls -> violationOfConnected(blurred(calls)).stream())
+                .flatMap(calls -> violationOfBlurred(blurred(calls)).stream())
                 .findFirst();
     }
 
@@ -75,7 +75,21 @@ public final class Linearizability {
         return access.kind() == Access.Kind.PUT && access.value() != null;
     }
 
-    private static Optional<String> violationOfConnected(List<Call> calls) {
+    /** Most histories are explained without the unanswered writes that nobody saw, which is much quicker. */
+    private static Optional<String> violationOfBlurred(List<Call> calls) {
+        List<Call> likely = calls.stream()
+                .filter(call -> call.isAnswered() || !isUnseen(call))
+                .toList();
+        return search(likely).flatMap(unexplained -> search(calls));
+    }
+
+    private static boolean isUnseen(Call call) {
+        List<Access> puts =
+                call.accesses().stream().filter(Linearizability::setsValue).toList();
+        return !puts.isEmpty() && puts.stream().allMatch(put -> UNSEEN.equals(put.value()));
+    }
+
+    private static Optional<String> search(List<Call> calls) {
         Orders orders = new Orders();
         for (Call call :
                 calls.stream().sorted(Comparator.comparingLong(Call::begun)).toList()) {

@@ -20,6 +20,7 @@ public final class Draw {
             case ROWS, HINTS, REPAIR, RING -> rows(scenario, flaws, dice);
             case TAKEOVER -> takeover(flaws, dice);
             case SCAN, DISCARD -> control(scenario, flaws, dice);
+            case LEADER -> leader(flaws, dice);
             case QUIET -> quiet(flaws, dice);
             default -> usual(scenario, flaws, dice);
         };
@@ -103,6 +104,22 @@ public final class Draw {
         var load = new LoadSettings(
                 4, keys, 0, thinkMostMs, 1_000, 0, 0, LoadSettings.Again.AT_ONCE, dice.of(1, 1, 2), 200);
         return new RunSettings(rows.world(), load, rows.faults(), rows.strikeMostMs(), rows.unsafeMs());
+    }
+
+    /** Draws a small cluster, whose few shards go through many terms. The quorum bucket is nearly idle. */
+    private static RunSettings leader(WorldSettings.Flaws flaws, Dice dice) {
+        EnumSet<Fault> faults = Scenario.LEADER.faults();
+        faults.removeIf(fault -> dice.chance(fault.compareTo(Fault.SLOW_DISK) < 0 ? 900 : 600));
+        faults.add(Fault.NEW_LEVELS);
+        int factor = dice.of(3, 3, 3, 3, 3, 3, 4, 5);
+        int nodes = faults.contains(Fault.NEW_RING) ? factor + 1 : factor;
+        int majority = factor / 2 + 1;
+        var network = new NetworkSettings(50, dice.of(500, 5_000), dice.of(0, 0, 10), 300, 0, dice.of(0, 50));
+        var clocks = new WorldSettings.Clocks(dice.of(0, 100, 3_000), 0);
+        var world = new WorldSettings(
+                nodes, 1, factor, majority, majority, dice.of(1, 2), 1, 1, 16, network, disk(dice), clocks, flaws);
+        var load = new LoadSettings(1, 1, 0, 1_000, dice.of(300, 2_000), 0, 0, LoadSettings.Again.AT_ONCE, 2, 300);
+        return new RunSettings(world, load, faults, dice.of(500, 2_000), dice.between(4_000, 10_000));
     }
 
     private static LoadSettings patientLoad(Scenario scenario, Dice dice) {

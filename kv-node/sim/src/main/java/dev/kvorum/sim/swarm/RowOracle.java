@@ -241,7 +241,8 @@ public final class RowOracle implements Oracle {
     }
 
     private void alter() {
-        BucketSettings former = dice.pick(state.buckets());
+        BucketSettings former = dice.pick(
+                state.buckets().stream().filter(bucket -> !bucket.isLed()).toList());
         must(new Command.AlterBucket(
                 bucket(former.name(), former.write().of(state.charter().factor()))));
         tell();

@@ -26,6 +26,9 @@ import java.util.Locale;
  * faults of {@link #RING} or {@link #REPAIR}. Every sixteenth seed of {@link #SWARM} runs each, unless a bug is
  * planted.
  *
+ * <p>{@link #LEADER} has few nodes and shards, a busy leader bucket, and besides those faults others that are aimed at
+ * its elections and rounds. Every eighth seed of {@link #SWARM} runs it, unless a bug is planted.
+ *
  * <p>The last three have faults of their own and no client data. {@link #CONSENSUS} and {@link #ADVERSARY} simulate a
  * bare Raft group, and {@link #AUTHORITY} the authority.
  */
@@ -51,6 +54,7 @@ public enum Scenario {
     FULL,
     SCAN,
     DISCARD,
+    LEADER,
     CONSENSUS,
     ADVERSARY,
     AUTHORITY;
@@ -71,7 +75,7 @@ public enum Scenario {
             case ROWS -> rows();
             case HINTS -> EnumSet.of(Fault.KILL, Fault.PAUSE, Fault.SPLIT, Fault.BREAK_LINK, Fault.SLOW_DISK);
             case REPAIR -> allUpTo(Fault.ACCEPT_LOSS);
-            case RING, SCAN, DISCARD -> allUpTo(Fault.SPLIT_SHARDS);
+            case RING, SCAN, DISCARD, LEADER -> allUpTo(Fault.SPLIT_SHARDS);
             case TAKEOVER -> EnumSet.of(Fault.BRIEF_PAUSE, Fault.ISOLATION, Fault.NEW_LEVELS);
             case QUIET -> EnumSet.of(Fault.KILL_THEN_POWER);
             case FULL -> EnumSet.of(Fault.FULL_DISK);
@@ -120,6 +124,9 @@ public enum Scenario {
         boolean hasNoBug = flaws.equals(WorldSettings.Flaws.NONE);
         if (this == SWARM && hasNoBug && seed % 8 == 5) {
             return seed % 16 == 5 ? SCAN : DISCARD;
+        }
+        if (this == SWARM && hasNoBug && seed % 8 == 3) {
+            return LEADER;
         }
         return this == SWARM && seed % 4 == 2 ? REPAIR : this;
     }

@@ -15,7 +15,18 @@ import java.util.EnumSet;
  * @param agreementFromMs the virtual time at which agreement by slot hash is switched on, if it is among the features
  */
 public record Healing(
-        EnumSet<Feature> features, RepairLimits limits, boolean sloppy, int streamsFrom, long agreementFromMs) {
+        EnumSet<Feature> features,
+        RepairLimits limits,
+        boolean sloppy,
+        int streamsFrom,
+        long agreementFromMs,
+        LeaderBucket leaderBucket) {
+
+    /** Whether a run has a leader bucket. */
+    public enum LeaderBucket {
+        NONE,
+        FOUNDED
+    }
 
     /**
      * The least repair that a cluster can have: the coordinator of a write keeps hints for absent replicas. No other
@@ -25,7 +36,7 @@ public record Healing(
     public static final Healing LEAST = new Healing(EnumSet.noneOf(Feature.class), RepairLimits.STANDARD, false, 0);
 
     private Healing(EnumSet<Feature> features, RepairLimits limits, boolean sloppy, int streamsFrom) {
-        this(features, limits, sloppy, streamsFrom, 0);
+        this(features, limits, sloppy, streamsFrom, 0, LeaderBucket.NONE);
     }
 
     public static Healing any(Dice dice) {
@@ -57,6 +68,11 @@ public record Healing(
                 streamsFrom(dice));
     }
 
+    /** Keeps no hints and compares no trees, so that a new leader often lacks writes of its predecessor. */
+    public static Healing none(Dice dice) {
+        return new Healing(EnumSet.noneOf(Feature.class), limits(0, dice), false, 0);
+    }
+
     /** Most runs stream from their start. In others the feature comes on amid the copies, or never. */
     private static int streamsFrom(Dice dice) {
         return dice.of(0, 0, 0, 0, dice.between(5, 60), Integer.MAX_VALUE);
@@ -77,7 +93,7 @@ public record Healing(
      * so it goes with any of the mechanisms. A run with a planted bug has it only if the bug's area asks for it.
      */
     public Healing withAgreement(WorldSettings.Flaws flaws, Dice dice) {
-        boolean isDrawn = flaws.area() == WorldSettings.Area.NONE;
+        boolean isDrawn = flaws.area() == WorldSettings.Area.NONE || flaws.area() == WorldSettings.Area.LEADER;
         boolean agrees = isDrawn ? dice.chance(800) : flaws.area() == WorldSettings.Area.AGREEMENT;
         EnumSet<Feature> drawn = features.clone();
         drawn.remove(Feature.SLOT_AGREEMENT);
@@ -85,7 +101,20 @@ public record Healing(
             drawn.add(Feature.SLOT_AGREEMENT);
         }
         return new Healing(
-                drawn, limits, sloppy, streamsFrom, isDrawn && dice.chance(250) ? dice.between(500L, 6_000L) : 0);
+                drawn,
+                limits,
+                sloppy,
+                streamsFrom,
+                isDrawn && dice.chance(250) ? dice.between(500L, 6_000L) : 0,
+                leaderBucket);
+    }
+
+    public Healing with(LeaderBucket bucket) {
+        EnumSet<Feature> more = features.clone();
+        if (bucket != LeaderBucket.NONE) {
+            more.add(Feature.LEADERS);
+        }
+        return new Healing(more, limits, sloppy, streamsFrom, agreementFromMs, bucket);
     }
 
     EnumSet<Feature> featuresAt(long decision, long nowMs) {

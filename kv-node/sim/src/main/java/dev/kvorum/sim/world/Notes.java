@@ -51,6 +51,7 @@ final class Notes {
             }
             disk.sync();
             written.addAll(write.notes());
+            write.notes().forEach(note -> node.world().witness().onSynced(node, note));
             write.notes()
                     .forEach(note -> kept.compute(
                             note.name(), (name, former) -> note.content().length == 0 ? null : note.content()));

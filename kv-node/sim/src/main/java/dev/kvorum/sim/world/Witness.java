@@ -1,5 +1,6 @@
 package dev.kvorum.sim.world;
 
+import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.Key;
@@ -20,6 +21,9 @@ public interface Witness {
      *     before that time
      */
     void onStore(Node node, Key key, KvObject object, long homeSinceUs);
+
+    /** Called when a note has become durable, before its lane hears of that. */
+    void onSynced(Node node, Note note);
 
     /** Called when a lane removes a key, which had this object. */
     void onRemove(Node node, Key key, KvObject object);

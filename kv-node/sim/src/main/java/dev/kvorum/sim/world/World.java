@@ -8,6 +8,7 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
@@ -87,7 +88,23 @@ public final class World {
                 Durability.FSYNC,
                 nodes,
                 List.of(nodes.getFirst().id()),
-                List.of(bucket));
+                healing.leaderBucket() == Healing.LeaderBucket.FOUNDED
+                        ? List.of(bucket, BucketSettings.led("led"))
+                        : List.of(bucket));
+    }
+
+    /** The number of the run's leader bucket; -1 if it has none. */
+    public int leaderBucket() {
+        return healing.leaderBucket() == Healing.LeaderBucket.NONE ? -1 : 1;
+    }
+
+    public boolean isLed(Key key) {
+        return key.baseBucket() == leaderBucket();
+    }
+
+    /** The number of the first, second or a later quorum bucket, counted from 0. */
+    public int quorumBucket(int index) {
+        return index > 0 && leaderBucket() >= 0 ? index + 1 : index;
     }
 
     public WorldSettings settings() {

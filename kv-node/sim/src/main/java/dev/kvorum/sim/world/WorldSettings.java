@@ -50,6 +50,7 @@ public record WorldSettings(
         HINTS,
         CLOCK,
         AGREEMENT,
+        LEADER,
         OTHER
     }
 

@@ -1,0 +1,137 @@
+package dev.kvorum.sim.leader;
+
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.sim.course.Patience;
+import dev.kvorum.sim.engine.Action;
+import dev.kvorum.sim.engine.Dice;
+import dev.kvorum.sim.engine.Violation;
+import dev.kvorum.sim.world.Decided;
+import dev.kvorum.sim.world.Node;
+import dev.kvorum.sim.world.WallClock;
+import dev.kvorum.sim.world.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** What must hold for the leader bucket once the faults have ended (L4). Its reads also reveal lost writes. */
+final class Aftermath {
+    private static final long LIMIT_US = 60_000_000;
+    private static final long STEP_US = 20_000;
+    private static final long FAILOVER_US = 3_000_000;
+
+    private final World world;
+    private final Decided newest;
+    private final Ledgers ledgers;
+    private final LeaderClients clients;
+    private final Dice dice;
+    private final Patience patience;
+
+    Aftermath(World world, Decided newest, Ledgers ledgers, LeaderClients clients, Dice dice) {
+        this.world = world;
+        this.newest = newest;
+        this.ledgers = ledgers;
+        this.clients = clients;
+        this.dice = dice;
+        this.patience = new Patience(world.schedule(), LIMIT_US, () -> {});
+    }
+
+    void run() {
+        until("all requests have ended", () -> clients.inFlight() == 0);
+        for (Row row : newest.rows()) {
+            until(
+                    "shard " + row.shard() + " has a leader",
+                    () -> spare(row) < 0 || leaders(row).size() == 1);
+        }
+        List<Ledger> slots = ledgers.replenished().stream()
+                .filter(slot -> spare(row(slot)) >= 0)
+                .toList();
+        slots.forEach(slot -> slot.keys.forEach(key -> insist(slot, () -> clients.errands.read(key))));
+        slots.forEach(slot -> until("the journal is empty", slot.decisions::hasEmptyJournal));
+        if (newest.rows().stream()
+                .allMatch(row -> serving(row).size() == row.replicas().size())) {
+            slots.forEach(slot -> slot.keys.forEach(key -> awaitRepair(serving(row(slot)), key)));
+        }
+        if (!slots.isEmpty() && spare(row(slots.getFirst())) > 0 && dice.chance(300)) {
+            failOver(slots.getFirst());
+        }
+    }
+
+    private void awaitRepair(List<Node> replicas, Key key) {
+        if (world.healing().has(Feature.ANTI_ENTROPY)) {
+            until(
+                    "the replicas of " + key + " are equal",
+                    () -> objects(replicas, key).distinct().count() == 1);
+        }
+        if (world.healing().has(Feature.REMOVAL)) {
+            long nowMs = WallClock.trueMs(world.schedule().nowMs());
+            until(key + " is removed", () -> objects(replicas, key).allMatch(object -> object.deadSinceMs() > nowMs));
+        }
+    }
+
+    private static Stream<KvObject> objects(List<Node> replicas, Key key) {
+        return replicas.stream().map(node -> node.disk().newest(key));
+    }
+
+    /** Stops the leader in one of three ways. A client that tries every 100 ms must soon get a write through. */
+    private void failOver(Ledger slot) {
+        until("the slot has a leader", () -> leaders(row(slot)).size() == 1);
+        Node leader = leaders(row(slot)).getFirst();
+        dice.pick(List.<Action>of(leader::kill, leader::pause, leader::losePower))
+                .run();
+        long failedUs = world.schedule().nowUs();
+        List<Errand> writes = new ArrayList<>();
+        while (writes.stream().noneMatch(Errand::hasWritten)) {
+            Violation.unless(
+                    world.schedule().nowUs() - failedUs < FAILOVER_US, "L4: %s has no successor in 3 s", leader);
+            writes.add(clients.errands.count(slot));
+            clients.send(slot, writes.getLast(), anyDoor(), () -> {});
+            world.schedule().runUntil(world.schedule().nowUs() + 100_000);
+        }
+        slot.keys.forEach(key -> insist(slot, () -> clients.errands.read(key)));
+    }
+
+    private void insist(Ledger slot, Supplier<Errand> errands) {
+        Errand errand;
+        do {
+            errand = errands.get();
+            List<Ledger> awaited = new ArrayList<>(List.of(slot));
+            clients.send(slot, errand, anyDoor(), awaited::clear);
+            until(errand + " succeeds", awaited::isEmpty);
+        } while (errand.reply == null);
+    }
+
+    private Node anyDoor() {
+        return dice.pick(world.nodes().stream().filter(Node::answers).toList());
+    }
+
+    private Row row(Ledger slot) {
+        return newest.rows().get(newest.ring().shardOf(slot.decisions.slot));
+    }
+
+    private List<Node> serving(Row row) {
+        return world.nodes().stream()
+                .filter(node -> node.answers() && row.isComplete(node.id()))
+                .toList();
+    }
+
+    /** How many more replicas serve than a majority. */
+    private int spare(Row row) {
+        return serving(row).size() - row.majority();
+    }
+
+    private List<Node> leaders(Row row) {
+        return world.nodes().stream()
+                .filter(node ->
+                        node.machines().stream().anyMatch(lane -> lane.leaders().serves(row.shard())))
+                .toList();
+    }
+
+    private void until(String what, BooleanSupplier holds) {
+        patience.until(what + " (L4)", STEP_US, holds);
+    }
+}

@@ -1,0 +1,67 @@
+package dev.kvorum.sim.leader;
+
+import dev.kvorum.core.lane.LeaderMessage;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.sim.course.Blows;
+import dev.kvorum.sim.engine.Action;
+import dev.kvorum.sim.engine.Cuts;
+import dev.kvorum.sim.engine.Dice;
+import dev.kvorum.sim.world.Node;
+import dev.kvorum.sim.world.World;
+
+/**
+ * Faults that strike when a message of leader mode leaves. An election or a round lasts only milliseconds, so faults at
+ * random times seldom hit one. They end soon, so that a run has many terms.
+ */
+final class Ambushes {
+    private final World world;
+    private final Dice dice;
+    private final Blows blows;
+    private final Cuts cuts;
+    private final int electionsPerMille;
+    private final int roundsPerMille;
+
+    Ambushes(World world, Dice dice) {
+        this.world = world;
+        this.dice = dice;
+        this.blows = new Blows(world.schedule(), dice);
+        this.cuts = new Cuts(world.network(), world.schedule(), world.nodes().size(), dice.split());
+        this.electionsPerMille = dice.of(0, 20, 80);
+        this.roundsPerMille = dice.of(0, 2, 8);
+    }
+
+    void onSent(Node node, int to, ReplicationMessage message) {
+        int perMille = switch (message) {
+            case LeaderMessage.Promised _, LeaderMessage.Started _ -> electionsPerMille;
+            case LeaderMessage _, ReplicationMessage.WriteReplica _, ReplicationMessage.ReadReplica _ -> roundsPerMille;
+            default -> 0;
+        };
+        if (!blows.areOver() && dice.chance(perMille)) {
+            Node victim = dice.chance(500) ? node : world.nodes().get(to);
+            blows.after(dice.of(0, 0, 1, 5), () -> strike(victim));
+        }
+    }
+
+    private void strike(Node victim) {
+        world.tellClient(() -> "---- ambush on " + victim);
+        switch (dice.below(6)) {
+            case 0 -> briefly(victim::kill, victim::start);
+            case 1 -> briefly(victim::losePower, victim::start);
+            case 2 -> briefly(victim::pause, victim::resume);
+            case 3 -> briefly(() -> victim.slowDisk(100), () -> victim.slowDisk(1));
+            case 4 -> victim.breakLinks(dice.below(world.nodes().size()));
+            default -> cuts.isolate(victim.index());
+        }
+    }
+
+    private void briefly(Action fault, Action remedy) {
+        fault.run();
+        blows.after(dice.between(0, 1_200), remedy);
+    }
+
+    /** The caller starts and resumes the nodes. */
+    void end() {
+        blows.end();
+        cuts.healAll();
+    }
+}

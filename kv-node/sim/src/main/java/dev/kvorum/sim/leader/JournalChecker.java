@@ -1,0 +1,221 @@
+package dev.kvorum.sim.leader;
+
+import dev.kvorum.core.lane.Journal;
+import dev.kvorum.core.lane.LeaderMessage.Accepted;
+import dev.kvorum.core.lane.LeaderMessage.Confirmed;
+import dev.kvorum.core.lane.LeaderMessage.Promised;
+import dev.kvorum.core.lane.LeaderMessage.Propose;
+import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
+import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.ReplicationMessage.SweepStep;
+import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
+import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.lane.Term;
+import dev.kvorum.core.leader.Promises;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.sim.engine.Violation;
+import dev.kvorum.sim.world.Node;
+import dev.kvorum.sim.world.World;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Finds out from the disks which rounds are decided, and checks the rules of leader mode directly. Most breaches would
+ * harm clients only after further, well-timed faults.
+ */
+final class JournalChecker {
+    private record Place(int node, int shard) {}
+
+    private record Epoch(int shard, long epoch) {}
+
+    private record Group(Row row, SlotRange slots) {}
+
+    private record Write(int sender, long id) {}
+
+    /** One term of one shard. */
+    private static final class Reign {
+        final TreeMap<Long, Journal> undecided = new TreeMap<>();
+        final Map<NodeId, Long> synced = new HashMap<>();
+        final Set<NodeId> promisers = new HashSet<>();
+        long decided;
+    }
+
+    private final World world;
+    private final Ledgers ledgers;
+    private final int majority;
+    private final Map<Epoch, Group> groups = new HashMap<>();
+    private final Map<ShardTerm, Reign> reigns = new HashMap<>();
+    private final Map<Place, Term> promised = new HashMap<>();
+    private final Map<Place, Long> journalEpochs = new HashMap<>();
+    private final Map<Write, WriteReplica> writes = new HashMap<>();
+    private final Set<StoredObject> decided = new HashSet<>();
+
+    JournalChecker(World world, Ledgers ledgers) {
+        this.world = world;
+        this.ledgers = ledgers;
+        this.majority = world.settings().factor() / 2 + 1;
+    }
+
+    void onSynced(Node node, Note note) {
+        int shard = Promises.shardOf(note);
+        WireReader in = new WireReader(note.content());
+        Journal journal = Journal.read(in);
+        promised.put(new Place(node.index(), shard), Term.read(in));
+        journalEpochs.put(new Place(node.index(), shard), journal.term().epoch());
+        learnGroup(node, shard);
+        Group group = groups.get(new Epoch(shard, journal.term().epoch()));
+        if (group != null) {
+            Reign reign = learn(shard, journal);
+            reign.synced.merge(node.id(), journal.round(), Math::max);
+            while (!reign.undecided.isEmpty() && isDecided(reign, group.row())) {
+                decide(reign, group);
+            }
+        }
+    }
+
+    private Row learnGroup(Node node, int shard) {
+        Row row = node.decided().rows().get(shard);
+        groups.computeIfAbsent(
+                new Epoch(shard, row.epoch()), first -> new Group(row, SlotRange.of(node.ring(), shard)));
+        return row;
+    }
+
+    private Reign learn(int shard, Journal journal) {
+        Reign reign = reign(shard, journal.term());
+        if (journal.round() > reign.decided) {
+            reign.undecided.put(journal.round(), journal);
+        }
+        return reign;
+    }
+
+    private Reign reign(int shard, Term term) {
+        return reigns.computeIfAbsent(new ShardTerm(shard, term), first -> new Reign());
+    }
+
+    /** After an accepted loss, a majority may consist of new volumes, which no election asks. */
+    private boolean isDecided(Reign reign, Row row) {
+        List<NodeId> holders = new ArrayList<>(row.replicas());
+        holders.removeIf(replica -> reign.synced.getOrDefault(replica, 0L) < reign.undecided.firstKey());
+        return row.isEnoughToWrite(holders, majority) && row.hasVoterAmong(holders);
+    }
+
+    private void decide(Reign reign, Group group) {
+        Journal journal =
+                Objects.requireNonNull(reign.undecided.pollFirstEntry()).getValue();
+        reign.decided = journal.round();
+        decided.addAll(journal.objects());
+        tell(group.slots(), slot -> slot.onDecided(journal, world.schedule().nowUs()));
+    }
+
+    private void tell(SlotRange slots, Consumer<Decisions> news) {
+        for (Ledger ledger : ledgers.open()) {
+            if (slots.contains(ledger.decisions.slot)) {
+                news.accept(ledger.decisions);
+            }
+        }
+    }
+
+    void onSent(Node node, int to, ReplicationMessage message) {
+        switch (message) {
+            case Promised promise -> onPromised(node, promise);
+            case Propose propose -> onPropose(node, propose);
+            case Accepted accepted -> onAccepted(node, accepted);
+            case Confirmed confirmed -> confirmed.terms().forEach(term -> onVouched(node, term.shard(), term.term()));
+            case WriteReplica write
+            when world.isLed(write.key()) -> writes.put(new Write(node.index(), write.id()), write);
+            case WriteAck ack
+            when writes.get(new Write(to, ack.id())) instanceof WriteReplica write ->
+                tell(
+                        SlotRange.ofSlot(write.key().slot()),
+                        slot -> slot.onAcknowledged(node, write.key(), write.object()));
+            case SweepStep step
+            when step.stage() == SweepStep.Stage.FENCE ->
+                tell(SlotRange.of(node.ring(), step.shard()), slot -> slot.onFence(step.horizonMs()));
+            default -> {}
+        }
+    }
+
+    private void onPromised(Node node, Promised promise) {
+        Term synced = promised.getOrDefault(new Place(node.index(), promise.shard()), Term.NONE);
+        Violation.unless(!promise.term().isAfter(synced), "rule 1: %s has not synced %s", node, promise);
+        reign(promise.shard(), promise.term()).promisers.add(node.id());
+    }
+
+    private void onPropose(Node node, Propose propose) {
+        Row row = learnGroup(node, propose.shard());
+        Term term = propose.journal().term();
+        Reign reign = learn(propose.shard(), propose.journal());
+        Violation.unless(term.epoch() == row.epoch(), "rule 4: %s leads in %s at epoch %d", node, term, row.epoch());
+        if (reign.decided == 0) {
+            long votes = row.voters().stream()
+                    .filter(voter -> voter.equals(node.id()) || reign.promisers.contains(voter))
+                    .count();
+            Violation.unless(
+                    votes >= Math.min(row.toSeeAll(majority), row.voters().size()),
+                    "rule 2: %s leads in %s with the promises of %d voters",
+                    node,
+                    term,
+                    votes);
+        }
+    }
+
+    private void onAccepted(Node node, Accepted accepted) {
+        long synced = reign(accepted.shard(), accepted.term()).synced.getOrDefault(node.id(), 0L);
+        Violation.unless(synced >= accepted.round(), "rule 5: %s has not synced %s", node, accepted);
+        onVouched(node, accepted.shard(), accepted.term());
+    }
+
+    private void onVouched(Node node, int shard, Term term) {
+        Group group = Objects.requireNonNull(groups.get(new Epoch(shard, term.epoch())));
+        tell(group.slots(), slot -> slot.onVouched(node, world.schedule().nowUs()));
+    }
+
+    void onRebuilt(Node node, int shard, long epoch) {
+        Row row = node.decided().rows().get(shard);
+        if (row.epoch() == epoch
+                && row.replicas().contains(node.id())
+                && !row.voters().isEmpty()) {
+            Violation.unless(
+                    journalEpochs.getOrDefault(new Place(node.index(), shard), 0L) == epoch,
+                    "rule 12: %s reports shard %d without a journal of epoch %d",
+                    node,
+                    shard,
+                    epoch);
+        }
+    }
+
+    void onStore(Node node, Key key, KvObject object) {
+        Violation.unless(object.siblingCount() == 1, "L2: %s stores %s with siblings: %s", node, key, object);
+        requireDecided(key, object);
+        tell(
+                SlotRange.ofSlot(key.slot()),
+                slot -> slot.onStored(key, object.siblings().getFirst()));
+    }
+
+    /** A single replica sends no rounds, and its disk may skip one, so not all of them are known here. */
+    void requireDecided(Key key, KvObject object) {
+        Violation.unless(
+                object.isAbsent() || majority == 1 || decided.contains(new StoredObject(key, object)),
+                "L2: %s = %s was in no decided journal",
+                key,
+                object);
+    }
+
+    void onRemove(Key key, KvObject object) {
+        tell(SlotRange.ofSlot(key.slot()), slot -> slot.onRemoved(key, object));
+    }
+}

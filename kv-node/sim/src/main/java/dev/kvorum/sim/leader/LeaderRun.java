@@ -1,0 +1,97 @@
+package dev.kvorum.sim.leader;
+
+import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.sim.engine.Dice;
+import dev.kvorum.sim.load.LoadSettings;
+import dev.kvorum.sim.swarm.Scenario;
+import dev.kvorum.sim.world.Decided;
+import dev.kvorum.sim.world.Node;
+import dev.kvorum.sim.world.World;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The part of a run that concerns its leader bucket. In a run without one it does nothing. */
+public final class LeaderRun {
+    private static final int REQUESTS_PER_SECOND = 20;
+
+    private final World world;
+    private final Dice dice;
+    private final Ledgers ledgers;
+    private final JournalChecker journals;
+    private final LeaderClients clients;
+    private final @Nullable Ambushes ambushes;
+    private boolean hasBegun;
+
+    /** @param excusedUntilUs the virtual time up to which an accepted loss may have taken writes of a key */
+    public LeaderRun(World world, Scenario scenario, LoadSettings load, ToLongFunction<Key> excusedUntilUs, Dice dice) {
+        this.world = world;
+        this.dice = dice;
+        ledgers = new Ledgers(world, excusedUntilUs, dice.of(1, 2, 3, scenario == Scenario.LEADER ? 12 : 3));
+        journals = new JournalChecker(world, ledgers);
+        clients = new LeaderClients(world, load, ledgers, journals, dice.split());
+        ambushes = scenario == Scenario.LEADER ? new Ambushes(world, dice.split()) : null;
+    }
+
+    public void begin() {
+        hasBegun = world.leaderBucket() >= 0;
+        if (hasBegun) {
+            clients.begin(REQUESTS_PER_SECOND * (ambushes == null ? 1 : dice.of(1, 3, 6)));
+        }
+    }
+
+    /** Ends the faults and the load. Requests that were sent go on, and may fail. */
+    public void stop() {
+        if (ambushes != null) {
+            ambushes.end();
+        }
+        clients.stop();
+    }
+
+    /** Called when the rest of the cluster has recovered. It may leave a node down. */
+    public void finish(Decided newest) {
+        if (hasBegun) {
+            new Aftermath(world, newest, ledgers, clients, dice).run();
+            ledgers.open().forEach(Ledger::close);
+        }
+    }
+
+    public int succeeded() {
+        return clients.succeeded();
+    }
+
+    public void onSynced(Node node, Note note) {
+        if (note.name()[0] == Note.JOURNAL && note.content().length > 0) {
+            journals.onSynced(node, note);
+        }
+    }
+
+    public void onSent(Node node, int to, ReplicationMessage message) {
+        if (knowsBucket(node)) {
+            journals.onSent(node, to, message);
+        }
+        if (hasBegun && ambushes != null) {
+            ambushes.onSent(node, to, message);
+        }
+    }
+
+    public void onRebuilt(Node node, int shard, long epoch) {
+        if (knowsBucket(node)) {
+            journals.onRebuilt(node, shard, epoch);
+        }
+    }
+
+    private boolean knowsBucket(Node node) {
+        return world.leaderBucket() >= 0 && node.decided().knowsBucket(world.leaderBucket());
+    }
+
+    public void onStore(Node node, Key key, KvObject object) {
+        journals.onStore(node, key, object);
+    }
+
+    public void onRemove(Key key, KvObject object) {
+        journals.onRemove(key, object);
+    }
+}
