@@ -38,6 +38,7 @@ final class Backing {
 
     private final LaneState here;
     private final Links links;
+    private final Replica replica;
     private final TreeMap<Integer, Backed> backed = new TreeMap<>();
     private final TreeMap<Question, Asked> asked = new TreeMap<>();
 
@@ -48,7 +49,8 @@ final class Backing {
      */
     private final TreeMap<Integer, Long> stoppedMs = new TreeMap<>();
 
-    Backing(LaneState here, Links links) {
+    Backing(LaneState here, Links links, Replica replica) {
+        this.replica = replica;
         this.here = here;
         this.links = links;
     }
@@ -167,6 +169,11 @@ final class Backing {
      */
     boolean back(int shard, NodeId home, long claim, long sinceMs) {
         Backed former = backed.get(shard);
+        if (former == null && replica.holdsWrite(shard, home)) {
+            // The former home's resignation has overtaken that write. The new one would not find it, and repeat its
+            // number.
+            return false;
+        }
         if (former != null && !former.home.equals(home)) {
             boolean mayStop = links.serves(former.home) && here.nowMs() - sinceMs < Claims.MOST_WAIT_MS;
             if (former.home.equals(here.self) || mayStop) {

@@ -49,11 +49,11 @@ public final class Claims {
 
     private boolean begun;
 
-    public Claims(LaneState here, Links links, Lane lane) {
+    public Claims(LaneState here, Links links, Replica replica) {
         this.here = here;
         this.links = links;
-        this.lane = lane;
-        this.backing = new Backing(here, links);
+        this.lane = here.lane;
+        this.backing = new Backing(here, links, replica);
     }
 
     /**

@@ -280,6 +280,13 @@ public final class Replica {
         here.emit(new ReplicationEffect.RingBehind(message.from(), shard, epoch));
     }
 
+    /** Whether a write of the shard from any node but the given one waits here for its sender's newer ring. */
+    boolean holdsWrite(int shard, NodeId except) {
+        ArrayDeque<Parked> waiting = parked.get(shard);
+        return waiting != null
+                && waiting.stream().anyMatch(one -> one.message instanceof WriteReplica && !one.from.equals(except));
+    }
+
     public void onRingChanged(Again again) {
         TreeMap<Integer, ArrayDeque<Parked>> waiting = new TreeMap<>(parked);
         parked.clear();

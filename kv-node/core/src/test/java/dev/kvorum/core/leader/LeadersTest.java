@@ -21,7 +21,6 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Kind;
 import java.util.ArrayList;
@@ -57,13 +56,7 @@ class LeadersTest {
 
     @Test
     void clusterWithoutLeaderBucketHoldsNoElections() {
-        var quorum = new ThreeLanes(new BucketSettings(
-                "default",
-                BucketSettings.Mode.QUORUM,
-                BucketSettings.Conflict.SIBLINGS,
-                Level.QUORUM,
-                Level.QUORUM,
-                false));
+        var quorum = new ThreeLanes(ThreeLanes.QUORUM);
         assertThat(quorum.reply(quorum.submit(0, KEY, INCREMENT)).failure()).isNull();
         assertThat(quorum.count(LeaderMessage.class)).isZero();
         assertThat(quorum.disks).allMatch(disk -> disk.notes.isEmpty());

@@ -19,6 +19,7 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.Ring;
@@ -45,6 +46,8 @@ import java.util.stream.IntStream;
 /** The lanes of three nodes, each a replica of all shards, on instant disks and links. Node 0 is the preferred home. */
 final class ThreeLanes {
     static final Key KEY = key("key");
+    static final BucketSettings QUORUM = new BucketSettings(
+            "default", BucketSettings.Mode.QUORUM, BucketSettings.Conflict.SIBLINGS, Level.QUORUM, Level.QUORUM, false);
 
     record Sent(int from, int to, ReplicationMessage message) {}
 
@@ -87,7 +90,7 @@ final class ThreeLanes {
         return new NodeId(node, 0, node);
     }
 
-    private static ReplicationInput.RingChanged ring(BucketSettings bucket, long epoch, int splits) {
+    static ReplicationInput.RingChanged ring(BucketSettings bucket, long epoch, int splits) {
         List<RingNode> nodes = IntStream.range(0, 3)
                 .mapToObj(i -> new RingNode(id(i), "n" + i, "z" + i, 1, "h" + i, new Ports(1, 2, 3, 4, 5)))
                 .toList();

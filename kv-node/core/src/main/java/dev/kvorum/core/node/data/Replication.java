@@ -99,8 +99,8 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         objects = new LocalObjects(here, new ObjectRouting(this));
 
         links = new Links(here);
-        claims = new Claims(here, links, lane);
         replica = new Replica(here, objects);
+        claims = new Claims(here, links, replica);
         agreement = new Agreement(here, objects, claims);
         hints = new Hints(here, objects, lane);
         leaders = new Leaders(here, objects, replica, hints::onAnswered);
