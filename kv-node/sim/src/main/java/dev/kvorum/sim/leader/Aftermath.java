@@ -79,6 +79,11 @@ final class Aftermath {
 
     /** Stops the leader in one of three ways. A client that tries every 100 ms must soon get a write through. */
     private void failOver(Ledger slot) {
+        List<Node> replicas = serving(row(slot));
+        until(
+                "the last broken link is open again",
+                () -> replicas.stream()
+                        .allMatch(node -> node.liveReplicas(row(slot).shard()) >= replicas.size()));
         until("the slot has a leader", () -> leaders(row(slot)).size() == 1);
         Node leader = leaders(row(slot)).getFirst();
         dice.pick(List.<Action>of(leader::kill, leader::pause, leader::losePower))

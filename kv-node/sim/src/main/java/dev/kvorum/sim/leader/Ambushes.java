@@ -6,6 +6,7 @@ import dev.kvorum.sim.course.Blows;
 import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Cuts;
 import dev.kvorum.sim.engine.Dice;
+import dev.kvorum.sim.world.Disk;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
 
@@ -20,17 +21,25 @@ final class Ambushes {
     private final Cuts cuts;
     private final int electionsPerMille;
     private final int roundsPerMille;
+    private final int failedReadsPerMille;
 
     Ambushes(World world, Dice dice) {
         this.world = world;
         this.dice = dice;
         this.blows = new Blows(world.schedule(), dice);
         this.cuts = new Cuts(world.network(), world.schedule(), world.nodes().size(), dice.split());
-        this.electionsPerMille = dice.of(0, 20, 80);
+        this.electionsPerMille = dice.of(0, 30, 120) / world.settings().shards();
         this.roundsPerMille = dice.of(0, 2, 8);
+        this.failedReadsPerMille = dice.of(0, 0, 0, 700);
     }
 
     void onSent(Node node, int to, ReplicationMessage message) {
+        if (message instanceof ReplicationMessage.ReadReplica && !blows.areOver() && dice.chance(failedReadsPerMille)) {
+            // A first read that must be repeated lasts long enough for a sweep to overtake it.
+            Disk disk = world.nodes().get(to).disk();
+            disk.failReads(1_000);
+            blows.after(5, () -> disk.failReads(0));
+        }
         int perMille = switch (message) {
             case LeaderMessage.Promised _, LeaderMessage.Started _ -> electionsPerMille;
             case LeaderMessage _, ReplicationMessage.WriteReplica _, ReplicationMessage.ReadReplica _ -> roundsPerMille;
@@ -44,14 +53,21 @@ final class Ambushes {
 
     private void strike(Node victim) {
         world.tellClient(() -> "---- ambush on " + victim);
-        switch (dice.below(6)) {
+        switch (dice.below(8)) {
             case 0 -> briefly(victim::kill, victim::start);
             case 1 -> briefly(victim::losePower, victim::start);
             case 2 -> briefly(victim::pause, victim::resume);
             case 3 -> briefly(() -> victim.slowDisk(100), () -> victim.slowDisk(1));
             case 4 -> victim.breakLinks(dice.below(world.nodes().size()));
-            default -> cuts.isolate(victim.index());
+            case 5 -> cuts.isolate(victim.index());
+            default -> sever(victim);
         }
+    }
+
+    /** Intact links would deliver the writes that the node has missed as soon as the network heals. */
+    private void sever(Node victim) {
+        cuts.isolate(victim.index());
+        world.nodes().forEach(other -> other.breakLinks(victim.index()));
     }
 
     private void briefly(Action fault, Action remedy) {
@@ -59,7 +75,7 @@ final class Ambushes {
         blows.after(dice.between(0, 1_200), remedy);
     }
 
-    /** The caller starts and resumes the nodes. */
+    /** The caller starts and resumes the nodes, and heals their disks. */
     void end() {
         blows.end();
         cuts.healAll();

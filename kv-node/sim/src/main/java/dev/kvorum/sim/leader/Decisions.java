@@ -29,7 +29,7 @@ final class Decisions {
     /** For each key, the highest revision that each node has acknowledged to another one. */
     private final Map<Key, Map<Integer, Long>> acknowledged = new HashMap<>();
 
-    /** When each node last told another one that it accepts its term. */
+    /** For each node, when it last accepted a round, or when the last Confirm that it has answered was sent. */
     private final Map<Integer, Long> vouchedUs = new TreeMap<>();
 
     private final Map<Key, Long> removed = new HashMap<>();
@@ -86,8 +86,8 @@ final class Decisions {
         acknowledged.computeIfAbsent(key, first -> new TreeMap<>()).merge(node.index(), object.highestHlc(), Math::max);
     }
 
-    void onVouched(Node node, long nowUs) {
-        vouchedUs.put(node.index(), nowUs);
+    void onVouched(Node node, long atUs) {
+        vouchedUs.merge(node.index(), atUs, Math::max);
     }
 
     boolean isVouchedSince(long us) {

@@ -1,6 +1,7 @@
 package dev.kvorum.sim.leader;
 
 import dev.kvorum.core.lane.Journal;
+import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.LeaderMessage.Accepted;
 import dev.kvorum.core.lane.LeaderMessage.Confirmed;
 import dev.kvorum.core.lane.LeaderMessage.Promised;
@@ -44,7 +45,7 @@ final class JournalChecker {
 
     private record Group(Row row, SlotRange slots) {}
 
-    private record Write(int sender, long id) {}
+    private record Question(int sender, long id) {}
 
     /** One term of one shard. */
     private static final class Reign {
@@ -61,7 +62,13 @@ final class JournalChecker {
     private final Map<ShardTerm, Reign> reigns = new HashMap<>();
     private final Map<Place, Term> promised = new HashMap<>();
     private final Map<Place, Long> journalEpochs = new HashMap<>();
-    private final Map<Write, WriteReplica> writes = new HashMap<>();
+    private final Map<Question, WriteReplica> writes = new HashMap<>();
+    private final Map<Question, Long> askedUs = new HashMap<>();
+
+    /** When the last sweep began to confirm, and the same for the last one that has gone on to its fence. */
+    private final Map<Place, Long> confirmingUs = new HashMap<>();
+
+    private final Map<Place, Long> confirmedUs = new HashMap<>();
     private final Set<StoredObject> decided = new HashSet<>();
 
     JournalChecker(World world, Ledgers ledgers) {
@@ -134,19 +141,44 @@ final class JournalChecker {
             case Promised promise -> onPromised(node, promise);
             case Propose propose -> onPropose(node, propose);
             case Accepted accepted -> onAccepted(node, accepted);
-            case Confirmed confirmed -> confirmed.terms().forEach(term -> onVouched(node, term.shard(), term.term()));
+            case LeaderMessage.Confirm confirm -> firstAskedUs(node.index(), confirm.id());
+            case Confirmed answer ->
+                answer.terms().forEach(term -> onVouched(node, term, firstAskedUs(to, answer.id())));
+            case ReplicationMessage.ReadReplica read when world.isLed(read.key()) -> onRead(node, read);
             case WriteReplica write
-            when world.isLed(write.key()) -> writes.put(new Write(node.index(), write.id()), write);
+            when world.isLed(write.key()) -> writes.put(new Question(node.index(), write.id()), write);
             case WriteAck ack
-            when writes.get(new Write(to, ack.id())) instanceof WriteReplica write ->
+            when writes.get(new Question(to, ack.id())) instanceof WriteReplica write ->
                 tell(
                         SlotRange.ofSlot(write.key().slot()),
                         slot -> slot.onAcknowledged(node, write.key(), write.object()));
-            case SweepStep step
-            when step.stage() == SweepStep.Stage.FENCE ->
-                tell(SlotRange.of(node.ring(), step.shard()), slot -> slot.onFence(step.horizonMs()));
+            case SweepStep step -> onSweep(node, step);
             default -> {}
         }
+    }
+
+    private long firstAskedUs(int sender, long id) {
+        return askedUs.computeIfAbsent(
+                new Question(sender, id), first -> world.schedule().nowUs());
+    }
+
+    private void onSweep(Node node, SweepStep step) {
+        Place place = new Place(node.index(), step.shard());
+        if (step.stage() == SweepStep.Stage.CONFIRM) {
+            confirmingUs.put(place, world.schedule().nowUs());
+        } else if (step.stage() == SweepStep.Stage.FENCE) {
+            confirmedUs.put(place, confirmingUs.getOrDefault(place, 0L));
+            tell(SlotRange.of(node.ring(), step.shard()), slot -> slot.onFence(step.horizonMs()));
+        }
+    }
+
+    private void onRead(Node node, ReplicationMessage.ReadReplica read) {
+        Place place = new Place(node.index(), node.ring().shardOf(read.key().slot()));
+        Violation.unless(
+                firstAskedUs(node.index(), read.id()) >= confirmedUs.getOrDefault(place, 0L),
+                "rule 11: a sweep has overtaken %s of %s",
+                read,
+                node);
     }
 
     private void onPromised(Node node, Promised promise) {
@@ -176,12 +208,16 @@ final class JournalChecker {
     private void onAccepted(Node node, Accepted accepted) {
         long synced = reign(accepted.shard(), accepted.term()).synced.getOrDefault(node.id(), 0L);
         Violation.unless(synced >= accepted.round(), "rule 5: %s has not synced %s", node, accepted);
-        onVouched(node, accepted.shard(), accepted.term());
+        onVouched(
+                node,
+                new ShardTerm(accepted.shard(), accepted.term()),
+                world.schedule().nowUs());
     }
 
-    private void onVouched(Node node, int shard, Term term) {
-        Group group = Objects.requireNonNull(groups.get(new Epoch(shard, term.epoch())));
-        tell(group.slots(), slot -> slot.onVouched(node, world.schedule().nowUs()));
+    private void onVouched(Node node, ShardTerm term, long atUs) {
+        Group group = Objects.requireNonNull(
+                groups.get(new Epoch(term.shard(), term.term().epoch())));
+        tell(group.slots(), slot -> slot.onVouched(node, atUs));
     }
 
     void onRebuilt(Node node, int shard, long epoch) {

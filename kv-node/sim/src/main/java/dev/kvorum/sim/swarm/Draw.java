@@ -1,5 +1,6 @@
 package dev.kvorum.sim.swarm;
 
+import dev.kvorum.core.ring.ShardLayout;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.NetworkSettings;
 import dev.kvorum.sim.load.LoadSettings;
@@ -112,12 +113,13 @@ public final class Draw {
         faults.removeIf(fault -> dice.chance(fault.compareTo(Fault.SLOW_DISK) < 0 ? 900 : 600));
         faults.add(Fault.NEW_LEVELS);
         int factor = dice.of(3, 3, 3, 3, 3, 3, 4, 5);
+        int shards = faults.contains(Fault.SPLIT_SHARDS) ? ShardLayout.LEAST_TO_SPLIT : dice.of(1, 2);
         int nodes = faults.contains(Fault.NEW_RING) ? factor + 1 : factor;
         int majority = factor / 2 + 1;
         var network = new NetworkSettings(50, dice.of(500, 5_000), dice.of(0, 0, 10), 300, 0, dice.of(0, 50));
         var clocks = new WorldSettings.Clocks(dice.of(0, 100, 3_000), 0);
         var world = new WorldSettings(
-                nodes, 1, factor, majority, majority, dice.of(1, 2), 1, 1, 16, network, disk(dice), clocks, flaws);
+                nodes, 1, factor, majority, majority, shards, 1, 1, 16, network, disk(dice), clocks, flaws);
         var load = new LoadSettings(1, 1, 0, 1_000, dice.of(300, 2_000), 0, 0, LoadSettings.Again.AT_ONCE, 2, 300);
         return new RunSettings(world, load, faults, dice.of(500, 2_000), dice.between(4_000, 10_000));
     }
