@@ -40,6 +40,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -65,6 +66,7 @@ final class ThreeLanes {
     final List<Sent> sent = new ArrayList<>();
     Predicate<Sent> lost = message -> false;
     long clocksAheadMs;
+    BiConsumer<Integer, ReplicationEffect> others = (node, effect) -> {};
 
     private final BucketSettings bucket;
     private final Map<Integer, Replication> running = new TreeMap<>();
@@ -198,7 +200,7 @@ final class ThreeLanes {
                 notes.forEach(note -> disk.notes.put(note.name(), note));
                 tell(node, new NotesWritten(id));
             }
-            default -> {}
+            default -> others.accept(node, effect);
         }
     }
 

@@ -8,7 +8,7 @@ package dev.kvorum.core.node.watch;
  * @param patienceMs the watch fails when a shard has given no answer for this long
  */
 public record WatchConfig(int pageBytes, int unsentBytes, int patienceMs) {
-    public static final WatchConfig STANDARD = new WatchConfig(64 << 10, 256 << 10, 15_000);
+    public static final WatchConfig STANDARD = new WatchConfig(64 << 10, 256 << 10, 10_000);
 
     public WatchConfig {
         if (pageBytes < 1 || unsentBytes < 1 || patienceMs < 1) {
