@@ -33,6 +33,9 @@ import dev.kvorum.core.lane.ReplicationMessage.SweepStep;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.lane.Term;
+import dev.kvorum.core.lane.WatchMessage;
+import dev.kvorum.core.lane.watch.Bookmark;
+import dev.kvorum.core.lane.watch.Selection;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -71,7 +74,7 @@ final class Samples {
         long id = random.nextLong(1, Long.MAX_VALUE);
         long epoch = random.nextLong(1, 1_000);
         if (random.nextInt(6) == 0) {
-            return ofLeader(id, new Term(epoch, random.nextInt(999), random.nextLong()));
+            return id % 2 == 0 ? ofWatch(id) : ofLeader(id, new Term(epoch, random.nextInt(999), random.nextLong()));
         }
         int kind = random.nextInt(19);
         if (kind == 18) {
@@ -102,6 +105,24 @@ final class Samples {
             case 5 ->
                 new ReplicationMessage.ReadAnswer(id, epoch, random.nextLong(), random.nextBoolean() ? object() : null);
             default -> new Refused(id, one(Refused.Reason.values()), random.nextBoolean() ? entry() : null);
+        };
+    }
+
+    private WatchMessage ofWatch(long id) {
+        var scan = new Bookmark.Scanning(random.nextLong(), random.nextLong(), random.nextBoolean() ? key() : null);
+        var bookmark = new Bookmark(random.nextLong(), random.nextLong(), id, random.nextBoolean() ? scan : null);
+        Selection selection = random.nextBoolean() ? Selection.ofKey(key()) : Selection.ofPrefix(3, new byte[0]);
+        var poll = new WatchMessage.Poll(selection, bookmark, random.nextInt(99_999), one(WatchMessage.Lag.values()));
+        var state = new WatchMessage.KeyState(key(), random.nextLong(), 5, random.nextBoolean() ? object() : null);
+        return switch (random.nextInt(8)) {
+            case 0 -> new WatchMessage.ToLeader(id, new WatchMessage.Flush(selection.slots()));
+            case 1 -> new WatchMessage.ToLeader(id, poll);
+            case 2 -> new WatchMessage.FromLeader(id, new WatchMessage.Flushed(random.nextLong()));
+            case 3 -> new WatchMessage.FromLeader(id, new WatchMessage.Changes(page(), bookmark, poll.lag()));
+            case 4 -> new WatchMessage.FromLeader(id, one(WatchMessage.Unanswered.values()));
+            case 5 -> new WatchMessage.ReadStates(id, random.nextInt(999), poll);
+            case 6 -> new WatchMessage.States(id, List.of(state), scan.reached(), random.nextInt(999));
+            default -> new WatchMessage.NoStates(id);
         };
     }
 

@@ -1,6 +1,7 @@
 package dev.kvorum.server.access;
 
 import dev.kvorum.core.access.Login;
+import dev.kvorum.core.access.Rights;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.access.Users;
 import dev.kvorum.keys.Policy;
@@ -9,7 +10,9 @@ import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,6 +152,22 @@ public final class Visitor {
     /** The user with its rights as of the last verdict; null if the principal is no user, or there is none. */
     public @Nullable User user() {
         return user;
+    }
+
+    /**
+     * For an answer that goes on: tells each time whether the present principal would still be admitted with these
+     * rights. The connection may carry requests with other credentials meanwhile.
+     */
+    public BooleanSupplier keeps(Predicate<Rights> needed) {
+        Login proved = login;
+        return () -> {
+            if (proved == null || lacksTls()) {
+                return !lacksTls() && keeper.policy().anonymous();
+            }
+            Users users = keeper.users();
+            User present = users == null ? null : users.userOf(proved, keeper.clusterMs());
+            return present != null && needed.test(present.rights());
+        };
     }
 
     /** Takes a token of the user's rate limit and returns 0, or else returns the milliseconds until there is one. */

@@ -4,6 +4,7 @@ import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.metrics.RequestMeter;
+import dev.kvorum.server.watch.Watches;
 import dev.kvorum.server.web.WebServer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -16,6 +17,7 @@ import io.vertx.core.Vertx;
 public final class HttpDoor {
 
     private final WebServer server;
+    private final Watches watches;
 
     /**
      * Creates the door of one event loop, without listening yet.
@@ -26,6 +28,7 @@ public final class HttpDoor {
     public HttpDoor(Vertx vertx, DoorSettings config, Requests requests, NodeView node, RequestMeter meter) {
         HttpRequests handler = new HttpRequests(requests, node, meter, config);
         var door = new WebServer.Door(node.access().visitors("http"), handler::handle);
+        this.watches = handler.watches;
         this.server = new WebServer(vertx, config, config.budget(), meter, door);
     }
 
@@ -41,10 +44,11 @@ public final class HttpDoor {
 
     /**
      * Adds {@code Connection: close} to all further HTTP/1.1 answers, so that clients reconnect and reach other nodes
-     * before this one stops.
+     * before this one stops. Ends the watches.
      */
     public void leave() {
         server.leave();
+        watches.leave();
     }
 
     /**

@@ -14,6 +14,7 @@ import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.json.RingJson;
 import dev.kvorum.server.metrics.RequestMeter;
+import dev.kvorum.server.watch.Watches;
 import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.Entrance;
 import dev.kvorum.server.web.Percent;
@@ -32,6 +33,8 @@ final class HttpRequests {
     private static final String CHALLENGE = "Basic realm=\"kvorum\", charset=\"UTF-8\"";
     private static final int STARTING_RETRY_MS = 200;
 
+    final Watches watches;
+
     private final NodeView node;
     private final KeyRequests data;
     private final PlainApi plain;
@@ -40,6 +43,7 @@ final class HttpRequests {
 
     HttpRequests(Requests requests, NodeView node, RequestMeter meter, DoorSettings config) {
         this.node = node;
+        this.watches = new Watches(node, config);
         this.requests = requests;
         this.data = new KeyRequests(requests, meter, config);
         this.plain = new PlainApi(requests, meter, config);
@@ -74,6 +78,7 @@ final class HttpRequests {
             case LIST_KEYS ->
                 new KeyListing(request, inNamedBucket(principal, route, path), requests, node.clusterKeys())
                         .answer(query);
+            case WATCH -> watches.open(request, WatchQuery.of(request, inNamedBucket(principal, route, path), query));
             case GET_VALUE, GET_VALYE -> plain.get(request, inDefaultBucket(principal, route), query);
             case PUT_VALUE -> plain.put(request, inDefaultBucket(principal, route), query);
             case BATCH -> batches.handle(request, inNamedBucket(principal, route, path), query);

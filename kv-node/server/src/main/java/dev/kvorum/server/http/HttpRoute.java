@@ -12,6 +12,7 @@ enum HttpRoute {
     PUT_KEY("PUT", HttpRoute.KEY, Access.WRITE),
     DELETE_KEY("DELETE", HttpRoute.KEY, Access.WRITE),
     LIST_KEYS("GET", HttpRoute.KEYS, Access.READ),
+    WATCH("GET", "/v1/buckets/{bucket}/watch", Access.READ),
     GET_VALUE("GET", "/api/v1/getValue", Access.READ),
     GET_VALYE("GET", "/api/v1/getValye", Access.READ),
     PUT_VALUE("POST", "/api/v1/put", Access.WRITE),

@@ -65,6 +65,14 @@ record Permit(Principal principal, HttpRoute route, CurrentRing founded, String 
         return new Part(bucket(), longer);
     }
 
+    /** The bucket, if the principal has the route's right on every key with this prefix. */
+    CurrentRing.Bucket whole(byte[] prefix) {
+        if (!allows(access(), prefix)) {
+            throw forbidden(access(), "all of these keys");
+        }
+        return bucket();
+    }
+
     boolean allows(Access access, byte[] key) {
         User user = principal.user();
         return user == null || user.rights().allows(access, bucketName, key);

@@ -53,6 +53,13 @@ public final class Answers {
         }
     }
 
+    /** Sends a part of an answer that goes on. Completes when the socket has taken it. */
+    public static Future<Void> part(HttpServerRequest request, Buffer bytes) {
+        Future<Void> sent = request.response().write(bytes);
+        charge(request, sent, bytes.length());
+        return sent;
+    }
+
     private static void charge(HttpServerRequest request, Future<Void> sent, int bodyBytes) {
         WebMemory memory = sent.isComplete() ? null : WebMemory.of(request);
         if (memory != null) {

@@ -274,6 +274,10 @@ public final class FakeNode implements NodeView {
         return leaders;
     }
 
+    public void defaultBucket(BucketSettings settings) {
+        founded = new CurrentRing(Rules.found(document(settings)), RING);
+    }
+
     public void leaders(ShardLeaders next) {
         leaders = next;
     }

@@ -38,7 +38,7 @@ class HttpRightsIT extends HttpTalk {
     /** A new route does not compile until it is named here. */
     private static List<Access> needed(HttpRoute route) {
         return switch (route) {
-            case GET_KEY, LIST_KEYS, GET_VALUE, GET_VALYE -> List.of(READ);
+            case GET_KEY, LIST_KEYS, WATCH, GET_VALUE, GET_VALYE -> List.of(READ);
             case PUT_KEY, DELETE_KEY, PUT_VALUE, BATCH -> List.of(WRITE);
             case BUCKETS, RING -> List.of();
         };
@@ -62,7 +62,9 @@ class HttpRightsIT extends HttpTalk {
         for (HttpRoute route : HttpRoute.values()) {
             ClientRequest before = fixture.requests.last();
             List<Integer> statuses = call(route, bearer("shop"));
-            if (held.containsAll(needed(route))) {
+            if (route == HttpRoute.WATCH && held.contains(READ)) {
+                assertThat(statuses).as("allowed, but not in a quorum bucket").containsOnly(400);
+            } else if (held.containsAll(needed(route))) {
                 assertThat(statuses).as("%s with %s", route, held).isSubsetOf(200, 201, 204, 404);
             } else {
                 assertThat(statuses).as("%s with %s", route, held).containsOnly(403);
@@ -87,8 +89,9 @@ class HttpRightsIT extends HttpTalk {
     }
 
     private List<Integer> call(HttpRoute route, String... headers) {
-        String query =
-                route == HttpRoute.LIST_KEYS ? "?prefix=eu:" : route.path().contains("/get") ? "?key=eu:1" : "";
+        String query = route == HttpRoute.LIST_KEYS
+                ? "?prefix=eu:"
+                : route.path().matches(".*/(get.*|watch)") ? "?key=eu:1" : "";
         String path = route.path().replace("{bucket}", "orders").replace("{key}", "%65u:1") + query;
         String body = route == HttpRoute.BATCH
                 ? "{\"operations\":[{\"op\":\"delete\",\"key\":\"eu:1\"}]}"

@@ -1,0 +1,151 @@
+package dev.kvorum.server.watch;
+
+import dev.kvorum.core.node.watch.Watch;
+import dev.kvorum.core.node.watch.WatchConfig;
+import dev.kvorum.core.node.watch.WatchCursor;
+import dev.kvorum.core.node.watch.WatchEffect;
+import dev.kvorum.core.node.watch.WatchInput;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.server.json.Problem;
+import dev.kvorum.server.memory.Budget;
+import dev.kvorum.server.memory.Holding;
+import dev.kvorum.server.thread.Clock;
+import dev.kvorum.server.web.Answers;
+import dev.kvorum.server.web.Guard;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.util.Objects;
+
+/** Runs one {@link Watch} on its client's event loop, and writes its events to the response. */
+final class EventStream {
+    /** What a watch is charged for each shard: its bookmark, and a poll in flight. */
+    private static final int SHARD_BYTES = 512;
+
+    private static final Problem REVOKED =
+            Problem.of(403, "forbidden", "the credentials or rights of this watch no longer hold");
+
+    private final Watches all;
+    private final HttpServerRequest request;
+    private final Watches.Wish wish;
+    private final Watch machine;
+    private final Holding memory;
+    private final Guard guard;
+    private final Context loop = Objects.requireNonNull(Vertx.currentContext());
+    private long unsentBytes;
+    private boolean isOver;
+
+    EventStream(Watches all, HttpServerRequest request, Watches.Wish wish) {
+        this.all = all;
+        this.request = request;
+        this.wish = wish;
+        this.machine = new Watch(wish.selection(), wish.cursor(), WatchConfig.STANDARD);
+        this.memory = new Holding(all.config.budget().clients());
+        this.guard = new Guard(request);
+    }
+
+    /** The last header keeps nginx from holding events back. */
+    static HttpServerResponse withHeaders(HttpServerResponse response) {
+        return response.putHeader("Content-Type", "text/event-stream")
+                .putHeader("Cache-Control", "no-store")
+                .putHeader("X-Accel-Buffering", "no");
+    }
+
+    void begin() {
+        if (all.config.budget().isTight() || !memory.tryResize(sizeBytes())) {
+            throw Watches.overloaded("this node has no memory for another watch");
+        }
+        all.onBegun();
+        awaitTick();
+        withHeaders(request.response()).setChunked(true);
+        step(new WatchInput.Tick(ring().shards()));
+    }
+
+    /** Only a tick gives the watch's place back, however it has ended. */
+    private void awaitTick() {
+        loop.owner().setTimer(Watch.TICK_MS, due -> {
+            if (isOpen()) {
+                awaitTick();
+                guard.run(this::onTick);
+            } else {
+                memory.release();
+                all.onEnded();
+            }
+        });
+    }
+
+    private void onTick() {
+        Failed refusal = all.refusal();
+        if (refusal == null) {
+            memory.resize(sizeBytes());
+            step(new WatchInput.Tick(ring().shards()));
+        } else {
+            fail(Problem.of(refusal));
+        }
+    }
+
+    private void step(WatchInput input) {
+        if (isOpen() && !wish.isAllowed().getAsBoolean()) {
+            fail(REVOKED);
+        }
+        if (isOpen()) {
+            Events events = new Events();
+            machine.step(Clock.nowMs(), input, effect -> perform(effect, events));
+            write(events.text());
+        }
+    }
+
+    private void perform(WatchEffect effect, Events events) {
+        switch (effect) {
+            case WatchEffect.Ask ask ->
+                all.node.leaders().ask(ask.poll(), answer -> stepLater(new WatchInput.Answered(ask.id(), answer)));
+            case WatchEffect.Changed(var objects) -> objects.forEach(each -> events.change(each, wish.values()));
+            case WatchEffect.Progress(WatchCursor cursor) ->
+                events.progress(cursor.text(ring().clusterId(), wish.selection()));
+            case WatchEffect.Reset() -> events.reset();
+            case WatchEffect.Heartbeat() -> events.heartbeat();
+            case WatchEffect.Fail(Failed failed) -> fail(Problem.of(failed));
+        }
+    }
+
+    private void stepLater(WatchInput input) {
+        loop.runOnContext(guard.handler(here -> step(input)));
+    }
+
+    private void write(Buffer text) {
+        int bytes = text.length();
+        if (bytes > 0 && isOpen()) {
+            Future<Void> sent = Answers.part(request, text);
+            addUnsent(bytes);
+            sent.onSuccess(guard.handler(taken -> addUnsent(-bytes))).onFailure(broken -> isOver = true);
+        }
+    }
+
+    private void addUnsent(int bytes) {
+        unsentBytes += bytes;
+        step(new WatchInput.Unsent(unsentBytes));
+    }
+
+    private void fail(Problem problem) {
+        isOver = true;
+        Events last = new Events();
+        last.error(problem);
+        request.response().end(last.text());
+    }
+
+    private boolean isOpen() {
+        return !isOver && !request.response().closed();
+    }
+
+    private long sizeBytes() {
+        return Budget.CONNECTION_BYTES + (long) SHARD_BYTES * Watch.shardsOf(wish.selection(), ring().shards());
+    }
+
+    private Ring ring() {
+        return Objects.requireNonNull(all.node.founded()).ring();
+    }
+}

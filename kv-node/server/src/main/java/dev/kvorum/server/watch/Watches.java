@@ -1,0 +1,79 @@
+package dev.kvorum.server.watch;
+
+import dev.kvorum.core.lane.watch.Selection;
+import dev.kvorum.core.node.watch.WatchCursor;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.server.config.DoorSettings;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.json.Problem;
+import dev.kvorum.server.value.ValueText;
+import dev.kvorum.server.web.Refused;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The open watches of one event loop. Runs on its thread; only {@link #leave} may be called from others. */
+public final class Watches {
+    final NodeView node;
+    final DoorSettings config;
+    private int open;
+    private volatile boolean leaving;
+
+    /**
+     * What a client wants to watch.
+     *
+     * @param cursor null for a full listing first
+     * @param isAllowed whether its credentials and rights still hold
+     */
+    public record Wish(
+            Selection selection, @Nullable WatchCursor cursor, ValueText.Form values, BooleanSupplier isAllowed) {}
+
+    public Watches(NodeView node, DoorSettings config) {
+        this.node = node;
+        this.config = config;
+    }
+
+    /** Begins to answer the request with events, or throws {@link Refused}. */
+    public void open(HttpServerRequest request, Wish wish) {
+        Failed refusal = refusal();
+        if (refusal != null) {
+            throw new Refused(Problem.of(refusal));
+        }
+        // Watches never end by themselves, so they leave half of the connections to other requests.
+        if (open >= Math.ceilDiv(config.now().connections(), 2)) {
+            throw overloaded(open + " watches are open");
+        }
+        if (request.method().equals(HttpMethod.HEAD)) {
+            EventStream.withHeaders(request.response()).end();
+        } else {
+            new EventStream(this, request, wish).begin();
+        }
+    }
+
+    /** Ends all watches at their next tick, so that their clients resume on other nodes. */
+    public void leave() {
+        leaving = true;
+    }
+
+    /** Why this node serves no watch; null if it does. */
+    @Nullable
+    Failed refusal() {
+        return leaving
+                ? Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, "this node stops; resume on another")
+                : node.standing().refusal();
+    }
+
+    static Refused overloaded(String why) {
+        return new Refused(Problem.of(Failed.notApplied(ErrorCode.OVERLOADED, why + "; try another node")));
+    }
+
+    void onBegun() {
+        open++;
+    }
+
+    void onEnded() {
+        open--;
+    }
+}
